@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class SimulatorBenchTest {
   @Test
-  void everyRunHasTheShape() {
+  void everyRunHasTheBenchmarkParameters() {
     for (long seed = 1; seed <= 50; seed++) {
       assertThat(SimulatorBench.draw(seed, "register").nodes()).isIn(3, 5);
       assertThat(SimulatorBench.draw(seed, "register").timeLimitMillis()).isEqualTo(45_000);
@@ -19,7 +19,7 @@ class SimulatorBenchTest {
 
   @Test
   @Tag("simulation")
-  void aRoundSaysWhatItCameTo() throws IOException, InterruptedException {
+  void aRoundReportsItsResult() throws IOException, InterruptedException {
     Heard heard = new Heard();
 
     assertThat(new SimulatorBench("register", 3, 2, 0).run(heard)).isTrue();
@@ -36,7 +36,7 @@ class SimulatorBenchTest {
   }
 
   @Test
-  void aBenchmarkOfNothingIsRefused() {
+  void anEmptyBenchmarkIsRefused() {
     assertThatThrownBy(() -> new SimulatorBench("register", 0, 1, 0))
         .isInstanceOf(IllegalArgumentException.class);
   }

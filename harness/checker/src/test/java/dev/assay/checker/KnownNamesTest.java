@@ -23,19 +23,19 @@ final class KnownNamesTest {
     "sett, set",
     "partion-one, partition-one"
   })
-  void namesTheLikest(String wrong, String meant) {
+  void suggestsTheClosestName(String wrong, String meant) {
     assertThat(KnownNames.guess(wrong, KNOWN)).isEqualTo(" (did you mean " + meant + "?)");
   }
 
   @Test
-  void guessesNothingWhereNothingIsLikeIt() {
+  void suggestsNothingIfNoNameIsSimilar() {
     for (String wrong : List.of("", "x", "nonsense", "earthquake", "r".repeat(100_000))) {
       assertThat(KnownNames.guess(wrong, KNOWN)).as(wrong).isEmpty();
     }
   }
 
   @Test
-  void saysAllThatAreKnown() {
+  void listsAllKnownNames() {
     assertThat(KnownNames.unknown("command", "rnu", List.of("run", "set")))
         .isEqualTo("unknown command rnu (did you mean run?); expected one of: run, set");
     assertThat(KnownNames.unknown("command", "bureau", List.of("run", "set")))

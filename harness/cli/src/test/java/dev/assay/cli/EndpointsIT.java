@@ -21,8 +21,7 @@ class EndpointsIT {
 
   @Test
   @Tag("runs")
-  void checksAnExternallyStartedServerRepeatedly()
-      throws IOException, InterruptedException {
+  void checksAnExternallyStartedServerRepeatedly() throws IOException, InterruptedException {
     int port = AssayProcess.freePort();
     Process server = AssayProcess.server(folder, port, reference(port));
     try {

@@ -164,8 +164,7 @@ class LauncherTest {
   }
 
   @Test
-  void aJvmExitUnderAMemoryLimitIsNotAViolation()
-      throws IOException, InterruptedException {
+  void aJvmExitUnderAMemoryLimitIsNotAViolation() throws IOException, InterruptedException {
     String limited = "ulimit -v 8000000; exec project/assay ";
     assertThat(exit(begin(List.of("bash", "-c", limited + "check crashes")))).isEqualTo(70);
     assertThat(messages()).contains("assay: the JVM ran out of memory");

@@ -135,8 +135,7 @@ class OwnServerIT {
   }
 
   @Test
-  void aPowerLossLosesWritesAcknowledgedBeforeFsync()
-      throws IOException, InterruptedException {
+  void aPowerLossLosesWritesAcknowledgedBeforeFsync() throws IOException, InterruptedException {
     AssayProcess run =
         plugin(
             "--time-limit",

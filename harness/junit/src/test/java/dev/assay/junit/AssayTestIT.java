@@ -105,7 +105,7 @@ final class AssayTestIT {
   }
 
   @Test
-  void itsBugIsToldWithTheCommandThatRepeatsTheTest() {
+  void aBugIsReportedWithTheCommandThatRepeatsTheTest() {
     Ran ran = Ran.method(Examples.class, "isStale");
     assertThat(ran.status()).isEqualTo(Status.FAILED);
     assertThat(ran.message())
@@ -115,7 +115,7 @@ final class AssayTestIT {
   }
 
   @Test
-  void aDescriptionFileSaysWhatIsTested() {
+  void aDescriptionFileDefinesTheSystemUnderTest() {
     assumeTrue(
         Sandbox.here().lack().isEmpty() && Program.isThere("python3"),
         "needs namespaces and python3");
@@ -132,7 +132,7 @@ final class AssayTestIT {
   }
 
   @Test
-  void whatTheMachineLacksIsNoFailureUnlessItMustNotBeMissing() {
+  void aMissingPrerequisiteFailsTheTestOnlyIfItIsRequired() {
     String before = System.getProperty(ENGINE);
     System.setProperty(ENGINE, "unix:///nobody/is/here.sock");
     try {

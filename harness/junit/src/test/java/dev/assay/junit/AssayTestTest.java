@@ -34,7 +34,7 @@ final class AssayTestTest {
     }
 
     @AssayTest(cluster = "sim", faults = "none", timeLimit = "2s", seeds = 7)
-    void isLookedAtFurther(AssayRun run) {
+    void inspectsTheRun(AssayRun run) {
       assertThat(run.spec().workload()).isEqualTo("no such workload");
     }
 
@@ -68,7 +68,7 @@ final class AssayTestTest {
   @Test
   void aValidRunIsATestThatHasPassedOnceItsMethodHas() {
     assertThat(Ran.method(Examples.class, "holds" + TAKING_THE_RUN).passed()).isEqualTo(1);
-    Ran further = Ran.method(Examples.class, "isLookedAtFurther" + TAKING_THE_RUN);
+    Ran further = Ran.method(Examples.class, "inspectsTheRun" + TAKING_THE_RUN);
     assertThat(further.status()).isEqualTo(Status.FAILED);
     assertThat(further.message()).contains("no such workload");
   }
@@ -83,7 +83,7 @@ final class AssayTestTest {
 
   @Test
   @Tag("runs")
-  void freshSeedsAreDrawnAndSaid() {
+  void freshSeedsAreDrawnAndReported() {
     Ran ran = Ran.method(Examples.class, "freshSeeds");
     assertThat(ran.names()).hasSize(2).allMatch(name -> name.matches("\\[\\d] seed \\d+"));
     assertThat(ran.passed()).isEqualTo(2);
@@ -122,7 +122,7 @@ final class AssayTestTest {
   }
 
   @Test
-  void whatIsUnknownIsNoPass() {
+  void anUnknownVerdictDoesNotPass() {
     Ran ran = Ran.method(Examples.class, "tooShort");
     assertThat(ran.status()).isEqualTo(Status.FAILED);
     assertThat(ran.message())
@@ -181,7 +181,7 @@ final class AssayTestTest {
   }
 
   @Test
-  void whatIsWrongIsSaidOnceBeforeAnyRun() {
+  void aConfigurationErrorIsReportedOnceBeforeAnyRun() {
     assertWrong("workload", "unknown workload nonsense; expected one of: access, append");
     assertWrong("timeLimit", "'soon' is not a duration");
     assertWrong("runs", "runs must be between 1 and 1000, not 0");

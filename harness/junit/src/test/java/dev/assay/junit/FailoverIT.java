@@ -30,7 +30,7 @@ final class FailoverIT {
     void forwards() {}
 
     @AssayTest(server = Honest.class, nodes = 3, faults = "kill", timeLimit = "5s", seeds = 7)
-    void saysSo(AssayRun run) {
+    void declaresNoFailover(AssayRun run) {
       assertThat(run.judgement().guarantees())
           .filteredOn(guarantee -> guarantee.name().equals("progress"))
           .extracting(Guarantee::reason)
@@ -41,7 +41,7 @@ final class FailoverIT {
   }
 
   @Test
-  void aStoreThatLivesByOneNodeIsFoundOut() {
+  void aStoreThatDependsOnOneNodeIsDetected() {
     Ran ran = Ran.method(Examples.class, "forwards");
     assertThat(ran.status()).isEqualTo(Status.FAILED);
     assertThat(ran.message())
@@ -49,8 +49,8 @@ final class FailoverIT {
   }
 
   @Test
-  void oneThatPromisesNoFailoverIsToldSo() {
-    Ran ran = Ran.method(Examples.class, "saysSo(dev.assay.junit.AssayRun)");
+  void aStoreThatGuaranteesNoFailoverIsReportedAsSuch() {
+    Ran ran = Ran.method(Examples.class, "declaresNoFailover(dev.assay.junit.AssayRun)");
     assertThat(ran.ends()).isEmpty();
     assertThat(ran.passed()).isEqualTo(1);
   }

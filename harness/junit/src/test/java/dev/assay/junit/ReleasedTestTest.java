@@ -43,7 +43,7 @@ final class ReleasedTestTest {
   }
 
   @Test
-  void aBugIsAFailureWithItsStory() throws ClassNotFoundException {
+  void aBugIsAFailureWithItsCounterexample() throws ClassNotFoundException {
     Ran ran = ran("doesNotHold");
     assertThat(ran.status()).isEqualTo(Status.FAILED);
     assertThat(ran.message()).startsWith("INVALID: ").contains("\n  seed:   1");

@@ -90,8 +90,7 @@ class ProgramClientTest {
           {"id":$id,"type":"ok"}                | completed a read without a value
           [1]                                   | a line that is not a completion
           """)
-  void aMalformedCompletionMakesTheOutcomeUnknown(String said, String why)
-      throws Exception {
+  void aMalformedCompletionMakesTheOutcomeUnknown(String said, String why) throws Exception {
     try (ProgramClient client = saying(said)) {
       assertThatThrownBy(() -> client.read("k"))
           .isInstanceOf(IOException.class)

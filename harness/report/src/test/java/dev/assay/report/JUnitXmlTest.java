@@ -36,7 +36,7 @@ final class JUnitXmlTest {
   }
 
   @Test
-  void tellsTheStoryOfAFailure() throws Exception {
+  void includesTheCounterexampleOfAFailure() throws Exception {
     Document document = written(Samples.invalid(100));
     Element failure = (Element) document.getElementsByTagName("failure").item(0);
     assertThat(failure.getAttribute("type")).isEqualTo("stale read");
@@ -44,7 +44,7 @@ final class JUnitXmlTest {
   }
 
   @Test
-  void makesWhatIsNotKnownAnErrorSoThatItDoesNotPassSilently() throws Exception {
+  void reportsUnknownAsAnErrorSoThatItDoesNotPassSilently() throws Exception {
     Element suite = written(Samples.unknown(100)).getDocumentElement();
     assertThat(suite.getAttribute("errors")).isEqualTo("1");
   }

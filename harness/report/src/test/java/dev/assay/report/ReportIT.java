@@ -85,7 +85,7 @@ final class ReportIT {
   }
 
   @Test
-  void zoomsByKeyWheelAndButtonAndSaysWhatIsUnderThePointer() throws IOException {
+  void zoomsByKeyWheelAndButtonAndDescribesTheItemUnderThePointer() throws IOException {
     Browser browser = opened(Samples.invalid(20_000));
     browser.evaluate("document.getElementById('timeline-canvas').focus()");
     browser.key("n");
@@ -170,7 +170,7 @@ final class ReportIT {
   }
 
   @Test
-  void drawsTheCycleOfAHistoryOfOthers() throws IOException {
+  void drawsTheCycleOfAnExternalHistory() throws IOException {
     Path fresh = Objects.requireNonNull(folder);
     Browser browser =
         opened(RecordedHistories.judged("list-append", RecordedHistories.WRITE_SKEW, fresh));
@@ -231,7 +231,7 @@ final class ReportIT {
   }
 
   @Test
-  void stepsThroughTheCounterexampleInSightAndInWordsButNotWhileSomebodyTypes() throws IOException {
+  void stepsThroughTheCounterexampleVisuallyAndInTextExceptWhileTyping() throws IOException {
     Browser browser = opened(Samples.invalid(2_000));
     String before = browser.evaluate(RANGE).asString();
     browser.evaluate("document.querySelector('#timeline-filters [name=key]').focus()");
@@ -249,7 +249,7 @@ final class ReportIT {
 
   /** A run of which one operation in thirty is unknown must not look as if all were. */
   @Test
-  void whatIsUnknownIsHatchedAndLeavesTheRestToBeSeen() throws IOException {
+  void unknownOperationsAreHatchedAndDoNotHideOthers() throws IOException {
     Browser browser = opened(Samples.invalid(100_000));
     String solid =
         """
@@ -289,7 +289,7 @@ final class ReportIT {
   }
 
   @Test
-  void listsRunsAndFiltersThemByWhatStandsInTheAddress() throws IOException {
+  void listsRunsAndFiltersThemByTheUrl() throws IOException {
     Path results = Files.createDirectory(Objects.requireNonNull(folder).resolve("results"));
     for (int i = 0; i < 40; i++) {
       SampleRuns.write(results, i, i % 4 == 0 ? "invalid" : "valid", i % 2 == 0 ? "set" : "bank");

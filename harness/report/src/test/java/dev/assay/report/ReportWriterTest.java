@@ -41,7 +41,7 @@ final class ReportWriterTest {
   }
 
   @Test
-  void saysWhatRanAndWhatJudgedItWhereThatIsAnother() throws IOException {
+  void showsTheRunVersionsAndTheCheckerVersionIfItDiffers() throws IOException {
     assertThat(written(Samples.invalid(50)))
         .contains("<dt>Assay</dt><dd>0.1.0</dd>", "<dt>reference</dt><dd>0.1.0</dd>")
         .doesNotContain("Checked by");
@@ -74,7 +74,7 @@ final class ReportWriterTest {
   }
 
   @Test
-  void tellsTheStoryOfABrokenGuaranteeWithItsOperations() throws IOException {
+  void showsTheCounterexampleOfAViolatedGuaranteeWithItsOperations() throws IOException {
     String page = written(Samples.invalid(2_000));
     assertThat(page).contains("Client 4 asked for x at 16.532 s, after all that, and was told 3.");
     assertThat(page).contains("<svg viewBox").contains("read x → 3").contains("cas x [4, 1] ?");
@@ -187,7 +187,7 @@ final class ReportWriterTest {
   }
 
   @Test
-  void aLongStoryKeepsItsConclusion() throws IOException {
+  void aLongExplanationKeepsItsConclusion() throws IOException {
     List<String> story = new ArrayList<>();
     IntStream.range(0, 40).forEach(i -> story.add("Then let number " + i + " happen."));
     story.add("However, there is no order.");
@@ -229,7 +229,7 @@ final class ReportWriterTest {
   }
 
   @Test
-  void leadsToTheFilesThatAreThereAndToNoOther() throws IOException {
+  void linksOnlyToExistingFiles() throws IOException {
     Files.writeString(folder.resolve("messages.jsonl"), "");
     Files.createDirectories(folder.resolve("nodes/n1"));
     assertThat(written(Samples.valid(100)))

@@ -53,7 +53,7 @@ final class RunMarkdownTest {
   }
 
   @Test
-  void saysWhatAValidRunIsWorth() {
+  void reportsTheDetectionRateOfAValidRun() {
     ReportInput valid = Samples.valid(100);
     assertThat(RunMarkdown.of(Samples.worth(valid, new Worth(9_000, OptionalInt.of(7), 10))))
         .startsWith("## Assay run: VALID\n")
@@ -64,7 +64,7 @@ final class RunMarkdownTest {
   }
 
   @Test
-  void saysWhichFaultsWereNotAvailableAndWhy() {
+  void reportsWhichFaultsWereUnavailableAndWhy() {
     ReportInput lacking =
         Samples.lacking(Samples.valid(100), Map.of("clock-jump", "it needs <b>root", "cpu", "no"));
     assertThat(RunMarkdown.of(lacking))
@@ -79,7 +79,7 @@ final class RunMarkdownTest {
   }
 
   @Test
-  void obeysNothingOfWhatItShows() {
+  void escapesMarkupInDisplayedText() {
     String text = RunMarkdown.of(Samples.hostile());
     assertThat(text).doesNotContain("<img", "<script", "\u202e", "\u0000");
     assertThat(text.lines().filter(line -> line.startsWith("| ✕")).toList())

@@ -28,13 +28,13 @@ final class SchemaTest {
 
   @ParameterizedTest
   @CsvSource({"run.json, run.json", "verdict.json, verdict.json"})
-  void aFileOfARealRunIsAsItsSchemaSays(String file, String schema) throws IOException {
+  void aFileOfARealRunMatchesItsSchema(String file, String schema) throws IOException {
     assertThat(wrong(schema, Files.readString(SAMPLE.resolve(file)))).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"register", "list-append"})
-  void aVerdictWithAGraphIsAsItsSchemaSays(String model, @TempDir Path folder) throws IOException {
+  void aVerdictWithAGraphMatchesItsSchema(String model, @TempDir Path folder) throws IOException {
     String edn =
         model.equals("register") ? RecordedHistories.STALE_READ : RecordedHistories.WRITE_SKEW;
     String json =
@@ -46,7 +46,7 @@ final class SchemaTest {
   }
 
   @Test
-  void everyLineOfARealHistoryIsAsItsSchemaSays() throws IOException {
+  void everyLineOfARealHistoryMatchesItsSchema() throws IOException {
     Schema schema = schema("history-line.json");
     List<String> lines = Files.readAllLines(SAMPLE.resolve("history.jsonl"));
     assertThat(lines).hasSizeGreaterThan(100);
@@ -56,7 +56,7 @@ final class SchemaTest {
   }
 
   @Test
-  void everyLineThatCanBeWrittenIsAsItsSchemaSays() throws IOException {
+  void everyWritableLineMatchesItsSchema() throws IOException {
     Schema schema = schema("history-line.json");
     for (Entry entry : Samples.hostile().history()) {
       String line = EntryJson.toLine(entry);
@@ -75,7 +75,7 @@ final class SchemaTest {
         "run.json | {\"faultsUnavailable\":[{\"fault\":\"cpu\"}]}",
         "verdict.json | {\"verdict\":\"maybe\"}"
       })
-  void aSchemaRefusesWhatIsWrong(String schema, String json) throws IOException {
+  void aSchemaRejectsInvalidDocuments(String schema, String json) throws IOException {
     assertThat(wrong(schema, json)).isNotEmpty();
   }
 

@@ -68,7 +68,7 @@ final class TraceFormatTest {
   }
 
   @Test
-  void everyEventIsAsTheFormatSays() throws IOException {
+  void everyEventConformsToTheFormat() throws IOException {
     for (ReportInput input : List.of(sample(), Samples.invalid(2_000), Samples.hostile())) {
       JsonNode trace = parsed(written(input));
       assertThat(trace.get("displayTimeUnit").asString()).isIn("ms", "ns");

@@ -24,7 +24,7 @@ class ContainerTrialIT {
   private static final Map<String, String> QUICK = Map.of("tickTime", "200");
 
   @Test
-  void containersThatRanBeforeAreBrokenAndGivenBackWithTheirData() throws Exception {
+  void runningContainersGetFaultsAndAreRestoredWithTheirData() throws Exception {
     try (Network network = Network.newNetwork();
         ReferenceServerContainer neighbour = new ReferenceServerContainer().withNetwork(network)) {
       List<ReferenceServerContainer> nodes = ReferenceServerContainer.ensemble(3, network, QUICK);

@@ -70,7 +70,8 @@ class ConformanceIT {
   }
 
   @TestFactory
-  List<DynamicContainer> aServerOutsidePassesThem() throws IOException, InterruptedException {
+  List<DynamicContainer> anExternalServerPassesTheConformanceCases()
+      throws IOException, InterruptedException {
     for (int share = 0; share < SHARES; share++) {
       free.add(share);
     }

@@ -23,7 +23,7 @@ class ClusterFaultsTest {
   }
 
   @Test
-  void theClusterCanDoAllThatTheFamiliesCan() {
+  void theClusterSupportsTheActionsOfEveryFaultFamily() {
     assertThat(SimCluster.ACTIONS)
         .containsExactlyInAnyOrder(
             ActionKind.BIT_FLIP,

@@ -17,7 +17,7 @@ class DeliveryOrderTest {
   }
 
   @Test
-  void theFirstToApplyIsTold() {
+  void onlyTheFirstDeliveryOfAPositionReturnsTrue() {
     assertThat(order.delivered(1, 10, 7)).isTrue();
     assertThat(order.delivered(2, 10, 7)).isFalse();
     assertThat(order.delivered(2, 11, 8)).isTrue();
@@ -40,7 +40,7 @@ class DeliveryOrderTest {
   }
 
   @Test
-  void anotherContentIsTold() {
+  void anotherContentIsReported() {
     fill(1, 1);
     order.delivered(2, 1, 99);
     assertThat(broken)
@@ -48,7 +48,7 @@ class DeliveryOrderTest {
   }
 
   @Test
-  void anotherContentAfterARestartIsTold() {
+  void anotherContentAfterARestartIsReported() {
     fill(1, 2);
     order.begun(1);
     order.delivered(1, 1, 1);
@@ -58,7 +58,7 @@ class DeliveryOrderTest {
   }
 
   @Test
-  void aGapIsTold() {
+  void aGapIsReported() {
     fill(1, 3);
     order.delivered(2, 1, 1);
     order.delivered(2, 3, 3);
@@ -67,14 +67,14 @@ class DeliveryOrderTest {
   }
 
   @Test
-  void aRepetitionIsTold() {
+  void aRepetitionIsReported() {
     fill(1, 2);
     order.delivered(1, 2, 2);
     assertThat(broken).contains("n1 applies 0x2 after 0x2");
   }
 
   @Test
-  void aPositionThatWasPassedByIsTold() {
+  void aSkippedPositionIsReported() {
     order.delivered(1, 5, 5);
     order.delivered(2, 4, 4);
     assertThat(broken)
@@ -82,7 +82,7 @@ class DeliveryOrderTest {
   }
 
   @Test
-  void goingBackToASnapshotIsTold() {
+  void goingBackToASnapshotIsReported() {
     fill(1, 3);
     order.restored(1, 2);
     assertThat(broken)
@@ -90,7 +90,7 @@ class DeliveryOrderTest {
   }
 
   @Test
-  void aSnapshotOfNoKnownPositionIsTold() {
+  void aSnapshotOfNoKnownPositionIsReported() {
     fill(1, 3);
     order.restored(2, 9);
     assertThat(broken).containsExactly("n2 restores a snapshot at zxid 0x9, which no node applied");

@@ -30,7 +30,7 @@ class DiskFaultsTest {
   }
 
   @Test
-  void aNodeWhoseDiskIsFullEndsItselfAndIsBootedWhenThereIsRoom() {
+  void aNodeWhoseDiskIsFullHaltsAndIsBootedWhenThereIsRoom() {
     FaultAction full = site.nodes("disk-full", Map.of(), "n1");
     assertProven(site.inject(full));
     site.until(() -> !site.node("n1").up());
@@ -44,7 +44,7 @@ class DiskFaultsTest {
   }
 
   @Test
-  void aNodeThatWasKilledAndBootedOnAFullDiskEndsItselfToo() {
+  void aNodeThatWasKilledAndBootedOnAFullDiskHaltsToo() {
     FaultAction kill = site.nodes("kill", Map.of(), "n1");
     FaultAction full = site.nodes("disk-full", Map.of(), "n1");
     assertProven(site.inject(kill));
@@ -79,7 +79,7 @@ class DiskFaultsTest {
   }
 
   @Test
-  void anErrorThatHitsNobodyIsNotProvenAndIsTakenBack() {
+  void anErrorThatHitsNoCallIsNotProvenAndIsWithdrawn() {
     FaultAction kill = site.nodes("kill", Map.of(), "n1");
     assertProven(site.inject(kill));
     FaultAction error = site.nodes("disk-error", Map.of("failing", "sync"), "n1");

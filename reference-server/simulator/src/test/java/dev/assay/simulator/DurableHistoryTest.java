@@ -54,7 +54,7 @@ class DurableHistoryTest {
   }
 
   @Test
-  void whatWasTakenBackDoesNotCount() {
+  void truncatedEntriesDoNotCount() {
     world.node(1).append(1, 5);
     world.settle();
     world.node(1).storage().truncate(Zxid.of(1, 3));
@@ -65,7 +65,7 @@ class DurableHistoryTest {
   }
 
   @Test
-  void aSnapshotStandsForWhatItCovers() {
+  void aSnapshotCountsForTheEntriesItCovers() {
     for (int counter = 1; counter <= 40; counter++) {
       world.node(1).append(counter, counter);
       world.settle();
@@ -112,7 +112,7 @@ class DurableHistoryTest {
   }
 
   @Test
-  void whatStandsBehindATornTailDoesNotCount() {
+  void entriesAfterATornTailDoNotCount() {
     byte[] log = logOf(1, 3);
     Storing other = new Storing(1, SEGMENT);
     DurableHistory watched = watch(other);
@@ -159,7 +159,7 @@ class DurableHistoryTest {
   }
 
   @Test
-  void aDamagedDiskIsExcusedForWhatItHad() {
+  void aDamagedDiskIsExcusedForItsEarlierEntries() {
     world.node(1).append(1, 3);
     world.settle();
     world.disk(1).aboutToDamage();
@@ -172,7 +172,7 @@ class DurableHistoryTest {
   }
 
   @Test
-  void entriesThatDoNotFollowOneAnotherAreTold() {
+  void entriesThatDoNotFollowOneAnotherAreReported() {
     byte[] three = logOf(1, 3);
     byte[] one = logOf(1, 1);
     put(three, tail(logOf(1, 2), one.length));
@@ -181,7 +181,7 @@ class DurableHistoryTest {
   }
 
   @Test
-  void aCurrentEpochAboveTheAcceptedOneIsTold() {
+  void aCurrentEpochAboveTheAcceptedOneIsReported() {
     world.node(1).storage().acceptEpoch(4);
     world.node(1).storage().enterEpoch(4);
     world.settle();
@@ -192,7 +192,7 @@ class DurableHistoryTest {
   }
 
   @Test
-  void epochsThatGoBackAreTold() {
+  void epochsThatGoBackAreReported() {
     world.node(1).storage().acceptEpoch(4);
     world.settle();
     world.node(1).storage().acceptEpoch(3);
@@ -201,7 +201,7 @@ class DurableHistoryTest {
   }
 
   @Test
-  void aSnapshotThatMayBeLeftWithoutALogIsTold() {
+  void aSnapshotThatMayBeLeftWithoutALogIsReported() {
     world.node(1).append(1, 3);
     world.settle();
     world.node(1).storage().snapshot(Zxid.of(1, 3), List.of(new byte[9]).iterator());

@@ -19,7 +19,7 @@ class InvariantsTest {
   }
 
   @Test
-  void whatAQuorumHoldsMayBeApplied() {
+  void anEntryHeldByAQuorumMayBeApplied() {
     world.node(1).append(1, 2);
     world.node(3).append(1, 2);
     world.settle();
@@ -30,7 +30,7 @@ class InvariantsTest {
   }
 
   @Test
-  void whatOnlyOneNodeHoldsMustNotBeApplied() {
+  void anEntryHeldByOnlyOneNodeMustNotBeApplied() {
     world.node(1).append(1, 1);
     world.settle();
     deliver(1, 1);
@@ -40,7 +40,7 @@ class InvariantsTest {
   }
 
   @Test
-  void whatIsWrittenAndNotSyncedIsNotHeld() {
+  void anUnsyncedEntryIsNotHeld() {
     world.node(1).append(1, 1);
     world.settle();
     world.node(2).append(1, 1);
@@ -58,7 +58,7 @@ class InvariantsTest {
   }
 
   @Test
-  void whatWasAppliedMustNotBeTakenBackFromTheQuorum() {
+  void anAppliedEntryMustNotBeRemovedFromTheQuorum() {
     world.node(1).append(1, 2);
     world.node(2).append(1, 2);
     world.settle();
@@ -73,7 +73,7 @@ class InvariantsTest {
   }
 
   @Test
-  void whatTheWorldDamagesIsNobodysFault() {
+  void injectedDamageIsNotAViolation() {
     world.node(1).append(1, 2);
     world.node(2).append(1, 2);
     world.settle();
@@ -86,7 +86,7 @@ class InvariantsTest {
   }
 
   @Test
-  void aNodeThatEndsItselfIsTold() {
+  void aNodeThatHaltsIsReported() {
     invariants.halted("n2", "something is wrong", false);
     assertThat(world.broken()).containsExactly("n2 halted unexpectedly: something is wrong");
   }
@@ -101,7 +101,7 @@ class InvariantsTest {
   }
 
   @Test
-  void noClientIsToldOfWhatNobodyHasApplied() {
+  void noClientGetsAReplyForAnUnappliedEntry() {
     world.node(1).append(1, 1);
     world.node(2).append(1, 1);
     world.settle();
@@ -128,7 +128,7 @@ class InvariantsTest {
   }
 
   @Test
-  void aLargeStateIsLookedAtFewerTimesAndByAllAtTheSamePositions() {
+  void aLargeStateIsComparedLessOftenAndAtTheSamePositionsOnAllNodes() {
     world.node(1).stateSize(3 * StateSamples.EVERY * 2);
     applyThrough(4 * StateSamples.EVERY);
     assertThat(world.broken()).isEmpty();
@@ -167,7 +167,7 @@ class InvariantsTest {
   }
 
   @Test
-  void whatDoesNotFitTogetherInANodeIsTold() {
+  void anInconsistencyWithinANodeIsReported() {
     applyThrough(1);
     world.node(1).inconsistent("a watch of a connection that is gone");
     invariants.end(world.ensemble);
@@ -176,7 +176,7 @@ class InvariantsTest {
   }
 
   @Test
-  void nothingIsSaidWhenSwitchedOff() {
+  void nothingIsReportedWhenDisabled() {
     Invariants off = new Invariants(false);
     off.watch(world.ensemble);
     off.begun(1, world.node(1));

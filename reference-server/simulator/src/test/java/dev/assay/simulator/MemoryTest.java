@@ -25,7 +25,7 @@ class MemoryTest {
   }
 
   @Test
-  void aNodeWhoseDiskDoesNotTakeWhatItIsGivenIsEnded() {
+  void aNodeWithAnExcessiveDiskBacklogIsTerminated() {
     world.ensemble.node(1).memory().most(5_000);
     world.node(1).append(1, 10);
     world.settle();
@@ -41,7 +41,7 @@ class MemoryTest {
   }
 
   @Test
-  void whatTheOtherSideHasNotReadCounts() {
+  void bytesUnreadByThePeerCountAsMemory() {
     Ensemble ensemble = world.ensemble;
     SimNode sender = ensemble.node(1);
     long link = sender.connect(2);

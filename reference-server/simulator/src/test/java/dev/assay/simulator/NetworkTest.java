@@ -74,7 +74,7 @@ class NetworkTest {
   }
 
   @Test
-  void theOtherEndHearsOfACloseBehindWhatWasSent() {
+  void thePeerSeesACloseAfterTheSentData() {
     Connection connection = connected();
     connection.sendForth(1);
     connection.closeBy("a");
@@ -85,7 +85,7 @@ class NetworkTest {
   }
 
   @Test
-  void aCutHoldsAndAfterItAllComesOrNothingAndTheEnd() {
+  void aCutHoldsDataAndThenDeliversAllOfItOrClosesTheConnection() {
     int lost = 0;
     for (long seed = 1; seed <= 50; seed++) {
       fresh(seed);
@@ -112,7 +112,7 @@ class NetworkTest {
   }
 
   @Test
-  void aHealNeverDeliversWhatADeadConnectionHeld() {
+  void aHealNeverDeliversDataOfADeadConnection() {
     for (long seed = 1; seed <= 50; seed++) {
       fresh(seed);
       RandomGenerator dice = new Seed(seed).random();
@@ -133,7 +133,7 @@ class NetworkTest {
   }
 
   @Test
-  void whatIsInFlightOnALostConnectionNeverArrives() {
+  void dataInFlightOnALostConnectionNeverArrives() {
     Connection connection = connected();
     connection.sendForth(1);
     connection.fail();
@@ -144,7 +144,7 @@ class NetworkTest {
   }
 
   @Test
-  void nobodyIsReachedThroughACutOfEitherDirection() {
+  void noConnectionIsMadeThroughACutOfEitherDirection() {
     network.cut(BACK);
     Connection connection = connected();
     pass(SECOND);
@@ -168,7 +168,7 @@ class NetworkTest {
   }
 
   @Test
-  void aHostWithoutPowerSaysNothingAndRefusesWhatComesWhenItIsBack() {
+  void aHostWithoutPowerIsSilentAndRefusesOldTrafficWhenItIsBack() {
     Connection connection = connected();
     connection.sendBack("sent before");
     network.powerOff("b");
@@ -236,7 +236,7 @@ class NetworkTest {
   }
 
   @Test
-  void datagramsAreLostDoubledAndOvertakenAsMuchAsTheWorldSays() {
+  void datagramsAreLostDuplicatedAndReorderedAtTheConfiguredRates() {
     network.datagrams(new Network.Datagrams(0.2, 0, 0));
     assertThat(datagrams(1_000)).isBetween(730, 870);
     network.datagrams(new Network.Datagrams(0, 0.3, 0));

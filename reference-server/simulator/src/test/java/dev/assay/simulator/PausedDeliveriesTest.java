@@ -24,7 +24,7 @@ class PausedDeliveriesTest {
   }
 
   @Test
-  void whileNobodyPausesItEverythingPassesAtOnce() {
+  void withoutAPauseEverythingIsDeliveredAtOnce() {
     held.offer(message(1));
     held.offer(timer(2));
     assertThat(handled).containsExactly(message(1), timer(2));
@@ -42,7 +42,7 @@ class PausedDeliveriesTest {
   }
 
   @Test
-  void inOtherWorldsTheLateTimersComeFirst() {
+  void lateTimersCanBeConfiguredToComeFirst() {
     held.timersFirst(true);
     held.pause(1);
     held.offer(message(1));
@@ -70,7 +70,7 @@ class PausedDeliveriesTest {
   }
 
   @Test
-  void aPauseOfAnEarlierProcessSaysNothingOfThePresentOne() {
+  void aPauseOfAnEarlierProcessDoesNotAffectTheCurrentOne() {
     held.pause(1);
     held.offer(message(1));
     held.clear();
@@ -83,7 +83,7 @@ class PausedDeliveriesTest {
   }
 
   @Test
-  void nothingOvertakesWhatWasHeldEvenWhenItComesWhileThatIsHandedOver() {
+  void newMessagesDoNotOvertakeHeldOnesDuringTheirDelivery() {
     List<Event> order = new ArrayList<>();
     PausedDeliveries[] node = new PausedDeliveries[1];
     node[0] =

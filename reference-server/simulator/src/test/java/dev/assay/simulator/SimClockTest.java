@@ -67,7 +67,7 @@ class SimClockTest {
   }
 
   @Test
-  void aRateThatNoClockHasIsRefused() {
+  void anInvalidRateIsRefused() {
     assertThatThrownBy(() -> clock.drift(0))
         .hasMessage("clock rate 0.0 is not 0.1 to 10 times real time");
     assertThatThrownBy(() -> clock.rate(Double.NaN)).isInstanceOf(RuntimeException.class);

@@ -126,7 +126,7 @@ class SimDiskTest {
   }
 
   @Test
-  void aProcessThatDiesLosesNothingThatItWroteAndHearsOfNoSync() {
+  void aKilledProcessLosesNoWritesAndGetsNoSyncCompletion() {
     disk.log().append("f", bytes("12"));
     disk.log().sync("f");
     disk.loseProcess();
@@ -154,7 +154,7 @@ class SimDiskTest {
   }
 
   @Test
-  void aFullDiskTakesAPartOfWhatIsWrittenAndTellsTheProcessOnce() {
+  void aFullDiskAcceptsAPartialWriteAndNotifiesTheProcessOnce() {
     durable("f", "12345");
     disk.full(true);
     disk.log().append("f", bytes("6789"));

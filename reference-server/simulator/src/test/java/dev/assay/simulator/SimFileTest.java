@@ -68,7 +68,7 @@ class SimFileTest {
   }
 
   @Test
-  void aReaderSeesWhatWasWrittenAndAPowerLossLeavesOnlyWhatItMay() {
+  void readsSeeAllWritesAndAPowerLossLeavesOnlyPermittedContents() {
     for (long seed = 1; seed <= SEEDS; seed++) {
       RandomGenerator dice = new Seed(seed).random();
       SimFile file = new SimFile();
@@ -141,7 +141,7 @@ class SimFileTest {
   }
 
   @Test
-  void whatWasSettledIsWhatWasDurableBeforeTheLastBatch() {
+  void settledDataIsTheDataDurableBeforeTheLastBatch() {
     SimFile file = twoBatches();
     assertThat(file.settled()).isZero();
     file.synced(file.length());

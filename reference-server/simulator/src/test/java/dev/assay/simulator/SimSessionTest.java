@@ -123,7 +123,7 @@ final class SimSessionTest {
   }
 
   @Test
-  void aWatchTellsOfTheNextChangeOnce() {
+  void aWatchFiresOnceForTheNextChange() {
     assertThat(ask(new Request.Exists("/f", true))).isEqualTo(new Reply.Refused(Refusal.NO_NODE));
     askOther(FOLDER);
     until(() -> !fired().isEmpty());
@@ -164,7 +164,7 @@ final class SimSessionTest {
   }
 
   @Test
-  void aSessionThatMovesIsTheSameElsewhere() {
+  void aMovedSessionKeepsItsIdentity() {
     ask(FOLDER);
     ask(OWNED);
     final String id = session.session();
@@ -194,7 +194,7 @@ final class SimSessionTest {
   }
 
   @Test
-  void aMoveToANodeThatIsDownIsUnknownInTimeAndTriedOn() {
+  void aMoveToANodeThatIsDownTimesOutAsUnknownAndIsStillRetried() {
     ask(FOLDER);
     ensemble.node(3).crash(false);
     long began = world.now();
@@ -210,7 +210,7 @@ final class SimSessionTest {
   }
 
   @Test
-  void aSecondMoveTakesThePlaceOfTheFirst() {
+  void aSecondMoveReplacesTheFirst() {
     ask(FOLDER);
     submit(new Request.Move("n3"));
     submit(new Request.Move("n2"));
@@ -221,7 +221,7 @@ final class SimSessionTest {
   }
 
   @Test
-  void anEndedSessionTakesWhatItOwnsAndTheNextRequestOpensAnother() {
+  void anEndedSessionLosesItsEphemeralsAndTheNextRequestOpensAnother() {
     ask(FOLDER);
     ask(OWNED);
     final String first = session.session();
@@ -253,7 +253,7 @@ final class SimSessionTest {
   }
 
   @Test
-  void aSessionThatIsLeftExpiresLater() {
+  void anAbandonedSessionExpiresLater() {
     ask(FOLDER);
     ask(OWNED);
     final String first = session.session();
@@ -271,7 +271,7 @@ final class SimSessionTest {
   }
 
   @Test
-  void whatIsOpenWhenTheSessionExpiresIsGoneAndTheNextRequestOpensAnother() {
+  void sessionExpiryEndsPendingRequestsAndTheNextRequestOpensAnother() {
     ask(FOLDER);
     ask(OWNED);
     ask(new Request.GetData("/f", true));
@@ -294,7 +294,7 @@ final class SimSessionTest {
   }
 
   @Test
-  void aServerThatSaysNothingIsGivenUp() {
+  void aSilentServerIsAbandoned() {
     ask(FOLDER);
     ensemble.node(1).pause(0);
     long began = world.now();

@@ -93,14 +93,14 @@ class WorldSettingsTest {
         "clockRate.n1 | 3 | the setting clockRate.n1 must be between 0.5 and 2, not 3.0",
         "timersFirst | yes | the setting timersFirst must be true or false, not yes",
       })
-  void whatMakesNoSenseIsRefused(String name, String value, String message) {
+  void invalidSettingsAreRefused(String name, String value, String message) {
     assertThatThrownBy(() -> WorldSettings.of(Map.of(name, value)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(message);
   }
 
   @Test
-  void aNodeThatThereIsNotIsRefused() {
+  void anUnknownNodeIsRefused() {
     assertThatThrownBy(() -> ensemble(Map.of("clockRate.n4", "1.1")))
         .hasMessage("a setting refers to node n4, but the nodes are [n1, n2, n3]");
     assertThatThrownBy(() -> ensemble(Map.of("slowSyncNode", "m1")))
@@ -108,7 +108,7 @@ class WorldSettingsTest {
   }
 
   @Test
-  void theWorldIsAsItIsDescribed() {
+  void theWorldMatchesItsSettings() {
     Ensemble ensemble =
         ensemble(Map.of("clockRate.n2", "1.1", "slowSyncNode", "n3", "slowSyncMicros", "5000000"));
     World world = ensemble.world();
@@ -131,7 +131,7 @@ class WorldSettingsTest {
   }
 
   @Test
-  void itSaysWhichNamesItKnows() {
+  void listsTheKnownSettingNames() {
     assertThat(WorldSettings.knows("timersFirst")).isTrue();
     assertThat(WorldSettings.knows("clockRate.n7")).isTrue();
     assertThat(WorldSettings.knows("faultMillis")).isFalse();

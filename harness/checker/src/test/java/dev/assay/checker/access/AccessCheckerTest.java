@@ -52,7 +52,7 @@ class AccessCheckerTest {
   }
 
   @Test
-  void whoKeepsToItsOwnAndHearsOfItIsValid() {
+  void clientsThatAccessAndWatchOnlyTheirOwnNodesAreValid() {
     expect(
         "",
         did(1, "listen", "-", "done"),
@@ -66,7 +66,7 @@ class AccessCheckerTest {
   }
 
   @Test
-  void nobodyGetsAtOrHearsOfTheNodeOfAnother() {
+  void noClientAccessesOrIsNotifiedOfAnotherClientsNode() {
     String entered = did(1, "enter", "c/p1", "done");
     expect("trespass", entered, did(2, "pry", "c/p1", "done"));
     expect("overheard", entered, PRIED, told(2, "c/p1", "data-changed"));
@@ -74,7 +74,7 @@ class AccessCheckerTest {
   }
 
   @Test
-  void anOwnerGetsAtItsNodeUntilItLeaves() {
+  void anOwnerCanAccessItsNodeUntilItLeaves() {
     String entered = did(1, "enter", "c/p1", "done");
     expect("locked-out", entered, PRIED, did(1, "write", "c/p1", "refused"));
     expect("vanished", entered, PRIED, did(1, "write", "c/p1", "nothing"));
@@ -82,7 +82,7 @@ class AccessCheckerTest {
   }
 
   @Test
-  void whoListensIsToldOnceBeforeTheAnswer() {
+  void aListenerIsNotifiedOnceBeforeTheReply() {
     String listens = did(1, "listen", "-", "done") + "\n" + PRIED;
     expect("missed", listens, did(1, "enter", "c/p1", "done"));
     expect("missed", listens, did(1, "enter", "c/p1", "done"), told(1, "c/p1", "created"));
@@ -93,7 +93,7 @@ class AccessCheckerTest {
   }
 
   @Test
-  void whatWasNotTriedIsUnknown() {
+  void anUnexercisedGuaranteeIsUnknown() {
     assertThat(judge(did(1, "enter", "c/p1", "done")).verdict()).isEqualTo(Verdict.UNKNOWN);
   }
 }

@@ -70,7 +70,7 @@ class AppendCheckerTest {
   }
 
   @Test
-  void whatNobodyKnowsMayComeLateOrNever() {
+  void anIndeterminateAppendMayTakeEffectLateOrNever() {
     String table =
         """
         1 - invoke append - 7
@@ -167,14 +167,14 @@ class AppendCheckerTest {
   }
 
   @Test
-  void anElementThatNobodyCanHaveAppendedIsAPhantom() {
+  void anElementThatNoClientCouldHaveAppendedIsAPhantom() {
     expect("phantom", TWO + finalRead("[1, 2, 3]"));
     expect("phantom", TWO + "1 - invoke append - 3\n1 - fail append - 3\n" + finalRead("[1,2,3]"));
     expect("phantom", "3 - invoke read -\n3 - ok read - [1]\n" + TWO + finalRead("[1, 2]"));
   }
 
   @Test
-  void whatWasAppendedAfterwardsDoesNotComeBefore() {
+  void appendsKeepTheirRealTimeOrder() {
     Guarantee guarantee = expect("out-of-order", TWO + finalRead("[2, 1]"));
     assertThat(guarantee.story())
         .containsExactly(
@@ -184,7 +184,7 @@ class AppendCheckerTest {
   }
 
   @Test
-  void listsUnderDifferentKeysAreJudgedOneByOne() {
+  void listsUnderDifferentKeysAreCheckedIndependently() {
     expectValid(
         """
         1 - invoke append a 1
@@ -204,7 +204,7 @@ class AppendCheckerTest {
   }
 
   @Test
-  void whatIsNoHistoryOfAListIsUnknownWithItsIndex() {
+  void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke push - 1").reason())
         .contains("index 0: unknown operation push; a list supports append and read");
     assertThat(judge("1 - invoke append -").reason()).contains("index 0: each append needs");

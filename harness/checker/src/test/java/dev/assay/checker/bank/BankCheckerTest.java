@@ -41,13 +41,13 @@ class BankCheckerTest {
   }
 
   @Test
-  void aTotalThatStaysIsValidHoweverLateTheReadIs() {
+  void aConstantTotalIsValidHoweverStaleTheReadIs() {
     expect(judge(OPENED + TRANSFERRED + read("{'a':95,'b':105}")), Verdict.VALID, "");
     expect(judge(OPENED + TRANSFERRED + read("{'a':100,'b':100}")), Verdict.VALID, "");
   }
 
   @Test
-  void aTransferOfWhichNobodyKnowsDoesNotMatter() {
+  void anIndeterminateTransferDoesNotAffectTheVerdict() {
     String lost =
         """
         3 - invoke transfer - {"from":"a","to":"b","amount":50}
@@ -155,7 +155,7 @@ class BankCheckerTest {
   }
 
   @Test
-  void theOpeningMayBeOneOfWhichNobodyKnowsIfAllAreAlike() {
+  void theOpeningMayBeIndeterminateIfAllOpeningsAreEqual() {
     String unknown =
         """
         3 - invoke open - {"accounts":["a","b"],"balance":%d}
@@ -170,7 +170,7 @@ class BankCheckerTest {
   }
 
   @Test
-  void banksUnderDifferentKeysAreJudgedOneByOne() {
+  void banksUnderDifferentKeysAreCheckedIndependently() {
     String other = OPENED.replace("open -", "open y").replace("100", "7");
     String read = "2 - invoke read y\n2 - ok read y {'a':14,'b':0}";
     expect(judge(OPENED + TRANSFERRED + other + read), Verdict.VALID, "");
@@ -189,7 +189,7 @@ class BankCheckerTest {
   }
 
   @Test
-  void whatIsNoBankIsUnknownWithItsIndex() {
+  void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge(OPENED + read("{'a':'x','b':1}")).reason())
         .contains("index 3: the balance a of read is not a number");
     assertThat(judge(OPENED + read("{'a':9223372036854775807,'b':1}")).reason())

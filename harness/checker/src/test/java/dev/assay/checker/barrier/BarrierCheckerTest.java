@@ -56,7 +56,7 @@ class BarrierCheckerTest {
   }
 
   @Test
-  void nobodyPassesBeforeAllHaveBegunToEnter() {
+  void noPartyPassesBeforeAllHaveBegunToEnter() {
     expect("entered-early", did(0, "enter", "pass"), did(1, "enter"));
     expect("", did(0, "enter"), line(1, "invoke", "enter"), did(0, "pass"));
     expect(
@@ -77,7 +77,7 @@ class BarrierCheckerTest {
   }
 
   @Test
-  void nobodyExitsBeforeAllHaveBegunToLeave() {
+  void noPartyExitsBeforeAllHaveBegunToLeave() {
     String[] entered = {did(0, "enter"), did(1, "enter"), did(0, "pass", "leave", "exit")};
     String all = String.join("\n", entered);
     expect("left-early", all, did(1, "leave"));
@@ -100,7 +100,7 @@ class BarrierCheckerTest {
   }
 
   @Test
-  void whoBeganToLeaveBeforeTheExitWasOverIsNoViolation() {
+  void aLeaveThatBeganBeforeTheExitCompletedIsValid() {
     expect(
         "",
         did(0, "enter"),
@@ -113,7 +113,7 @@ class BarrierCheckerTest {
   }
 
   @Test
-  void whatWasNotTriedIsUnknown() {
+  void anUnexercisedBarrierIsUnknown() {
     assertThat(judge(did(0, "enter")).verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judge("0 a invoke wait r {'party':0,'parties':2}").reason())
         .contains("enter, pass, leave and exit");

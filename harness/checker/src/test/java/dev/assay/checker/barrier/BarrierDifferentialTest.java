@@ -204,7 +204,7 @@ class BarrierDifferentialTest {
   }
 
   @Test
-  void whatIsInvalidNoBarrierExplainsAndMostOfThatIsFound() {
+  void raisesNoFalseAlarmAndFindsMostViolations() {
     int found = 0;
     int missed = 0;
     for (long seed = SEED; seed < SEED + Histories.count(4_000); seed++) {

@@ -63,7 +63,7 @@ class ConfigCheckerTest {
   }
 
   @Test
-  void aLookWithoutASyncMayBeLateButNotGoBack() {
+  void anUnsyncedReadMayBeStaleButMustBeMonotonic() {
     expect("", WRITES + look(2, "b", "10", 0));
     Guarantee back = expect("went-back", WRITES + look(2, "b", "11", 1) + look(2, "b", "10", 0));
     assertThat(back.reason())
@@ -76,7 +76,7 @@ class ConfigCheckerTest {
   }
 
   @Test
-  void aSyncedLookShowsWhatWasThereBefore() {
+  void aSyncedReadShowsAllEarlierChanges() {
     expect("stale", WRITES + synced(2, "b", "10", 0));
     expect("stale", WRITES + synced(2, "b", "null", -1));
     expect("", synced(2, "b", "null", -1) + WRITES + synced(2, "b", "11", 1));
@@ -91,7 +91,7 @@ class ConfigCheckerTest {
   }
 
   @Test
-  void whatNobodyWroteIsAPhantom() {
+  void aValueThatWasNeverWrittenIsAPhantom() {
     assertThat(expect("phantom", WRITES + look(2, "b", "99", 1)).story().getFirst())
         .isEqualTo("No client wrote 99.");
     expect("phantom", look(2, "b", "10", 0) + WRITES);
@@ -130,7 +130,7 @@ class ConfigCheckerTest {
   }
 
   @Test
-  void aRunThatEndsWithoutALastLookIsUnknown() {
+  void aRunWithoutAFinalReadIsUnknown() {
     assertThat(judge(WRITES).verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judge(WRITES).reason()).contains("final phase");
     assertThat(judge(END).verdict()).isEqualTo(Verdict.INVALID);

@@ -82,7 +82,7 @@ class CounterCheckerTest {
   }
 
   @Test
-  void whatNobodyKnowsMayTakeEffectLateAndWhatFailedDoesNot() {
+  void anIndeterminateIncrementMayTakeEffectLateAndAFailedOneNever() {
     String table =
         """
         1 - invoke increase -
@@ -146,7 +146,7 @@ class CounterCheckerTest {
   }
 
   @Test
-  void moreThanWasBegunIsAPhantom() {
+  void aCountAboveTheInvokedIncrementsIsAPhantom() {
     Guarantee guarantee =
         expect(
             "phantom-increment",
@@ -198,7 +198,7 @@ class CounterCheckerTest {
   }
 
   @Test
-  void countersUnderDifferentKeysAreJudgedOneByOne() {
+  void countersUnderDifferentKeysAreCheckedIndependently() {
     expectValid(
         """
         1 - invoke increase a
@@ -224,7 +224,7 @@ class CounterCheckerTest {
   }
 
   @Test
-  void whatIsNoHistoryOfACounterIsUnknownWithItsIndex() {
+  void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke read -\n1 - ok read - 'a'").reason())
         .isEqualTo("The history cannot be checked: index 1: the value of read is not a number");
     assertThat(judge("1 - invoke add -").reason())

@@ -94,7 +94,7 @@ class EphemeralCheckerTest {
 
   /** Its name stands on the lines of the client until the next session is served. */
   @Test
-  void whoLeavesAfterGivingASessionUpEndsTheNextOne() {
+  void aLeaveAfterAnAbandonedSessionEndsTheNextSession() {
     String table =
         """
         @10   1/n1 0xa invoke own     - 'a'
@@ -111,7 +111,7 @@ class EphemeralCheckerTest {
   }
 
   @Test
-  void aNodeOfASessionThatAServerSaysHasExpiredMustBeGone() {
+  void aNodeOfASessionReportedAsExpiredMustBeGone() {
     String table =
         """
         @10   1/n1 0xa invoke own     - 'a'
@@ -136,7 +136,7 @@ class EphemeralCheckerTest {
   }
 
   @Test
-  void aSignOfLifeThatBeganBeforeTheListWasOverProvesNothing() {
+  void aHeartbeatThatBeganBeforeTheListCompletedProvesNothing() {
     expectValid(
         """
         @10 1 0xa invoke own  - 'a'
@@ -258,7 +258,7 @@ class EphemeralCheckerTest {
   }
 
   @Test
-  void withoutServingOrATimeoutNobodyKnowsWhenASessionMustEnd() {
+  void withoutServingOrATimeoutTheSessionDeadlineIsUnknown() {
     String table = finalPhase("@11 1 0xa ok own - 'a'", 99_000);
     expectValid(table.replace("event serving", "event served"));
     expectValid(table.replace("event healed", "event heals"));
@@ -267,7 +267,7 @@ class EphemeralCheckerTest {
   }
 
   @Test
-  void aSessionThatExpiresSoonAfterASignOfLifeExpiredEarly() {
+  void aSessionThatExpiresSoonAfterAHeartbeatExpiredEarly() {
     String table =
         """
         @10   1 0xa event  session - {'state':'connected','session':'0xa','timeoutMillis':2000}
@@ -290,7 +290,7 @@ class EphemeralCheckerTest {
   }
 
   @Test
-  void itIsUnknownWhenNothingHadToBeThereOrToBeGone() {
+  void isUnknownIfNoNodeHadToBePresentOrAbsent() {
     assertThat(judge("").verdict()).isEqualTo(Verdict.UNKNOWN);
     Guarantee nobodyLives =
         judge(
@@ -328,7 +328,7 @@ class EphemeralCheckerTest {
   }
 
   @Test
-  void refusesWhatItDoesNotKnow() {
+  void refusesUnknownOperations() {
     assertThat(judge("1 0xa invoke add - 'a'").reason())
         .contains("index 0: unknown operation add; expected one of: die, leave, list");
     assertThat(judge("1 0xa invoke own -").reason())

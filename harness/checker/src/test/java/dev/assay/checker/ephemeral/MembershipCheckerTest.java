@@ -76,7 +76,7 @@ class MembershipCheckerTest {
   }
 
   @Test
-  void whoHasQuitIsShownNoMoreThoughItsSessionLives() {
+  void aMemberThatQuitIsNotListedEvenIfItsSessionLives() {
     expect("", QUITS.formatted("ok") + SHOWS.formatted("g", "g", "[]"));
     expect("survives", QUITS.formatted("ok") + SHOWS.formatted("g", "g", "[1]"));
     Guarantee guarantee = judge(GOOD + QUITS.formatted("ok") + SHOWS.formatted("g", "g", "[1]"));
@@ -89,7 +89,7 @@ class MembershipCheckerTest {
   }
 
   @Test
-  void whoMayHaveQuitIsShownOrNot() {
+  void aMemberThatMayHaveQuitMayBeListedOrNot() {
     for (String shown : new String[] {"[]", "[1]"}) {
       expect("", QUITS.formatted("info") + SHOWS.formatted("g", "g", shown));
     }
@@ -108,7 +108,7 @@ class MembershipCheckerTest {
   }
 
   @Test
-  void whoLeavesIsShownInNoGroup() {
+  void aMemberThatLeavesIsListedInNoGroup() {
     String leaves =
         """
         8 e invoke leave -
@@ -121,7 +121,7 @@ class MembershipCheckerTest {
   }
 
   @Test
-  void whatGroupsDoNotKnowIsUnknown() {
+  void anUnsupportedOperationMakesTheVerdictUnknown() {
     assertThat(judge(GOOD + "1 a invoke own g 9").reason())
         .contains("unknown operation own; expected one of: die, join, leave, members, quit");
   }
@@ -142,7 +142,7 @@ class MembershipCheckerTest {
   }
 
   @Test
-  void membersAreJudgedAsNodesAre() {
+  void membersAreCheckedLikeEphemeralNodes() {
     int invalid = 0;
     for (long seed = SEED; seed < SEED + 2_000; seed++) {
       Random random = new Random(seed);

@@ -14,7 +14,7 @@ class LibraryPageTest {
   private static final String SOURCE = "src/test/java/dev/assay/checker/example/Tickets.java";
 
   @Test
-  void thePageShowsWhatIsCompiledHereAndWhatItSays() throws IOException {
+  void thePageShowsTheCompiledExampleAndItsOutput() throws IOException {
     String page = Files.readString(Path.of("../../docs/library.md"));
     String source = Files.readString(Path.of(SOURCE));
     String shown = source.substring(source.indexOf("import"));

@@ -28,7 +28,7 @@ final class AnsweredOperationsTest {
     "register, mismatch, true",
     "register, the client has given the session up, false"
   })
-  void aRefusalIsAnAnswerAndToHaveNoConnectionIsNone(String workload, String error, boolean is) {
+  void aRefusalIsAnAnswerAndAConnectionFailureIsNot(String workload, String error, boolean is) {
     Actor client = new Actor.Client(1);
     List<Entry> history =
         List.of(

@@ -68,7 +68,7 @@ class CircumstanceTest {
   }
 
   @Test
-  void thoseThatOverlapAndTheLastOnesBeforeAreNamed() {
+  void overlappingAndImmediatelyPrecedingFaultsAreNamed() {
     leader(0, "n1");
     fault(1, 2, "kill", Map.of());
     fault(3, 4, "pause", Map.of("proven", false));

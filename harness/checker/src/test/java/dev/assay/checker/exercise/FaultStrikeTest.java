@@ -38,7 +38,7 @@ class FaultStrikeTest {
   }
 
   @Test
-  void tellsWhoLedWhatWasOpenAndWhatANodeHadJustSaid() {
+  void reportsTheLeaderTheOpenOperationsAndTheLatestRequest() {
     FaultStrike strike = FaultStrike.all(history(), List.of()).getFirst();
     assertThat(strike.fault()).isEqualTo(7);
     assertThat(strike.nanos()).isEqualTo(21_000_000);
@@ -58,7 +58,7 @@ class FaultStrikeTest {
   }
 
   @Test
-  void aFaultThatDidNothingStruckNobody() {
+  void aFaultWithoutEffectIsNotReportedAsAStrike() {
     List<Entry> history = new RunHistory().event("phase", "main").notApplied(1, "kill").build();
     assertThat(FaultStrike.all(history, List.of())).isEmpty();
   }

@@ -162,7 +162,7 @@ class MajorityDifferentialTest {
   }
 
   @Test
-  void saysWhatALookAtEachMillisecondSays() {
+  void agreesWithACheckOfEveryMillisecond() {
     int stuck = 0;
     int left = 0;
     int all = Histories.count(250);

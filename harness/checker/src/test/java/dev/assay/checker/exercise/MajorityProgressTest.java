@@ -90,7 +90,7 @@ class MajorityProgressTest {
   }
 
   @Test
-  void whoServesInTimeAndGoesOnDoesWhatItSays() {
+  void aMajorityThatServesInTimeAndKeepsServingIsValid() {
     Guarantee guarantee =
         judge(
             5_000,
@@ -130,7 +130,7 @@ class MajorityProgressTest {
   }
 
   @Test
-  void whoPromisesNoFailoverIsToldSoAndWhoSaysNothingIsNotJudged() {
+  void failoverIsReportedAsUntestedIfDisclaimedAndSkippedIfUndeclared() {
     String mute = asked("n2", 10_200, 17_900, "info");
     Guarantee none = judge(0, KILLED, mute);
     assertThat(none.verdict()).isEqualTo(Verdict.VALID);
@@ -139,14 +139,14 @@ class MajorityProgressTest {
   }
 
   @Test
-  void whatElseHappensToADeadNodeChangesNothing() {
+  void furtherFaultsOnADeadNodeChangeNothing() {
     String slow = fault(2, "disk-slow", "n1", 12_000, 12_100, 16_000, 16_100);
     String mute = asked("n2", 10_200, 17_900, "info");
     assertThat(judge(5_000, KILLED, slow, mute).anomaly()).isEqualTo("no-progress");
   }
 
   @Test
-  void whatIsDoubtfulIsHeldAgainstNobody() {
+  void doubtfulPeriodsAreNotViolations() {
     String mute = asked("n2", 10_200, 17_900, "info");
     for (String kind : List.of("kill", "clock-jump", "disk-slow", "sunshine")) {
       assertNotServed(
@@ -158,7 +158,7 @@ class MajorityProgressTest {
   }
 
   @Test
-  void nobodyIsBlamedForClientsOfTheDeadNodeOrForNone() {
+  void havingNoClientsOrOnlyClientsOfTheDeadNodeIsNotAViolation() {
     assertNotServed(judge(5_000, KILLED, asked("n1", 10_200, 17_900, "info")));
     assertNotServed(judge(5_000, KILLED, asked("n2", 13_000, 17_900, "info")));
     assertNotServed(judge(5_000, KILLED, asked("n2", 10_200, 12_000, "info")));

@@ -47,7 +47,7 @@ class ProgressCheckerTest {
   }
 
   @Test
-  void withoutSuchAFaultThereIsNothingToLookAt() {
+  void withoutAMatchingFaultThereIsNothingToCheck() {
     Guarantee guarantee =
         judge("@0 nemesis - event run - {'faults':['kill']}\n", read(1, "n1", 1, 2, "ok"));
     assertThat(guarantee.verdict()).isEqualTo(Verdict.VALID);
@@ -99,7 +99,7 @@ class ProgressCheckerTest {
   }
 
   @Test
-  void aSessionThatHasMovedIsAskedWhereItIsNow() {
+  void aMovedSessionCountsForItsCurrentNode() {
     String toDead = "@9000 1/n1 - invoke move - 'n3'\n@9010 1/n1 - ok move - 'n3'\n";
     String toAlive = "@10150 2/n3 - event session - {'state':'connected','node':'n2'}\n";
     String tried = read(1, "n1", 10_200, 14_000, "fail");
@@ -115,7 +115,7 @@ class ProgressCheckerTest {
   }
 
   @Test
-  void aFaultThatWasShorterIsNotJudgedUnlessTheCoreServed() {
+  void aFaultThatWasShorterIsNotCheckedUnlessTheCoreServed() {
     String shorter = BACK.replace("@17000", "@15099");
     expectUnknown(
         "the fault lasted only 4999 ms, less than the 5000 ms allowed for a failover",
@@ -128,7 +128,7 @@ class ProgressCheckerTest {
   }
 
   @Test
-  void aFaultWithAnotherOneBesideItIsNotJudged() {
+  void aFaultWithAnotherOneBesideItIsNotChecked() {
     String other = "@%d nemesis - invoke kill#7 - {'fault':2,'phase':'begin'}\n";
     String over =
         """
@@ -145,7 +145,7 @@ class ProgressCheckerTest {
   }
 
   @Test
-  void whoWasNotAskedInTimeIsNotBlamed() {
+  void aMajorityThatGotNoRequestInTimeIsNotBlamed() {
     expectUnknown("no client sent the majority", RUN, DEAD, BACK);
     expectUnknown("no client sent", RUN, DEAD, read(1, "n1", 12_601, 16_000, "info"), BACK);
     Guarantee asked = judge(RUN, DEAD, read(1, "n1", 12_600, 16_000, "info"), BACK);
@@ -153,12 +153,12 @@ class ProgressCheckerTest {
   }
 
   @Test
-  void aHistoryThatEndsEarlyIsNotJudged() {
+  void aHistoryThatEndsEarlyIsNotChecked() {
     expectUnknown("the history ends before", RUN, DEAD, read(1, "n1", 10_200, 14_000, "info"));
   }
 
   @Test
-  void aFaultThatWasNeverBegunOrNeverProvenIsNotJudged() {
+  void aFaultThatWasNeverBegunOrNeverProvenIsNotChecked() {
     expectUnknown("none was started", RUN, read(1, "n1", 1, 2, "ok"));
     expectUnknown(
         "the fault was never proven", RUN, DEAD.replace("'proven':true", "'proven':false"), BACK);
@@ -166,7 +166,7 @@ class ProgressCheckerTest {
   }
 
   @Test
-  void oneFaultThatCouldBeJudgedIsEnough() {
+  void oneFaultThatCouldBeCheckedIsEnough() {
     String second =
         """
         @20000 nemesis - invoke core - {'fault':3,'phase':'begin','deadlineMillis':5000}

@@ -43,7 +43,7 @@ class RunCheckersTest {
   }
 
   @Test
-  void aRunSaysIfItsPartitionsMissedTheLeader() {
+  void aRunReportsIfItsPartitionsMissedTheLeader() {
     String run =
         """
         @1 n1 - event leader - {'node':'n1'}
@@ -75,7 +75,7 @@ class RunCheckersTest {
   }
 
   @Test
-  void whatSucceedsOnlyInTheFinalPhaseDoesNotCount() {
+  void successOnlyInTheFinalPhaseDoesNotCount() {
     RunHistory history =
         new RunHistory()
             .run(List.of("read"), List.of())
@@ -111,7 +111,7 @@ class RunCheckersTest {
   }
 
   @Test
-  void ofManyGapsTheReasonNamesTheFirstAndTheStoryAll() {
+  void theReasonNamesTheFirstGapAndTheExplanationNamesAll() {
     RunHistory history =
         new RunHistory()
             .run(List.of("read", "write", "cas"), List.of("kill", "pause"))
@@ -177,7 +177,7 @@ class RunCheckersTest {
   }
 
   @Test
-  void whoIsWithoutAProcessIsSaid() {
+  void nodesThatAreNotRunningAreReported() {
     RunHistory history =
         goodRun()
             .died("n1", true)
@@ -204,7 +204,7 @@ class RunCheckersTest {
   }
 
   @Test
-  void whatTheHarnessCouldNotDoIsNotHeldAgainstTheSystem() {
+  void aHarnessFailureIsNotBlamedOnTheSystem() {
     RunHistory history =
         goodRun()
             .fault(7, "kill", "begin", true)

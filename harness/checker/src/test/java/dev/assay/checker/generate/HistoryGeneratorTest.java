@@ -82,7 +82,7 @@ class HistoryGeneratorTest {
   }
 
   @Test
-  void everyModelThatCanBeCheckedCanBeMade() {
+  void everyCheckableModelCanBeGenerated() {
     assertThat(GeneratedModel.names()).containsExactlyInAnyOrderElementsOf(ModelCheckers.names());
     assertThat(GeneratedModel.names())
         .allSatisfy(name -> {
@@ -94,7 +94,7 @@ class HistoryGeneratorTest {
 
   /** Registers and transactions promise what the models of that name do. */
   @Test
-  void everyWorkloadThatPromisesMoreThanAModelCanBeMade() {
+  void everyWorkloadThatGuaranteesMoreThanAModelCanBeGenerated() {
     List<String> left = new ArrayList<>(WorkloadCheckers.names());
     assertThat(left).containsAll(GeneratedWorkload.names());
     left.removeAll(GeneratedWorkload.names());
@@ -112,7 +112,7 @@ class HistoryGeneratorTest {
   @ParameterizedTest
   @MethodSource("subjects")
   @Tag("judges")
-  void withoutAPlantAllIsValid(Subject model) {
+  void historiesWithoutAPlantedAnomalyAreValid(Subject model) {
     for (HistorySettings settings : small()) {
       List<Entry> history = HistoryGenerator.generate(model, settings);
       Guarantee guarantee = judge(model, history);
@@ -129,7 +129,7 @@ class HistoryGeneratorTest {
   @ParameterizedTest
   @MethodSource("plants")
   @Tag("judges")
-  void aPlantIsFoundAndNamedAndShown(Subject model, String plant) {
+  void aPlantedAnomalyIsFoundNamedAndShown(Subject model, String plant) {
     for (HistorySettings settings : small()) {
       List<Entry> history = new ArrayList<>();
       HistoryGenerator.Generated made =
@@ -161,7 +161,7 @@ class HistoryGeneratorTest {
   @ParameterizedTest
   @MethodSource("plants")
   @Tag("judges")
-  void nothingButWhatIsUntrueIsWrong(Subject model, String plant) {
+  void onlyThePlantedEntriesMakeTheHistoryInvalid(Subject model, String plant) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       List<Entry> history = new ArrayList<>();
       HistoryGenerator.Generated made =
@@ -230,7 +230,7 @@ class HistoryGeneratorTest {
 
   @ParameterizedTest
   @MethodSource("subjects")
-  void soManyOperationsStayUnknownAndTheirProcessesAreReplaced(Subject model) {
+  void theConfiguredNumberOfOperationsStaysUnknownAndTheirProcessesAreReplaced(Subject model) {
     HistorySettings settings = HistorySettings.of(3, 2_000, 8, 60);
     List<Entry> history = new ArrayList<>();
     HistoryGenerator.Generated made =
@@ -249,7 +249,7 @@ class HistoryGeneratorTest {
   }
 
   @Test
-  void whatNobodyCanMakeIsRefused() {
+  void anImpossibleRequestIsRefused() {
     assertThatThrownBy(() -> HistorySettings.of(1, 10, 0, 0)).hasMessageContaining("clients");
     assertThatThrownBy(() -> HistorySettings.of(1, 10, 2, 6)).hasMessageContaining("at most half");
     HistorySettings settings = HistorySettings.of(1, 10, 2, 0);

@@ -41,7 +41,7 @@ final class WorthTest {
   }
 
   @Test
-  void aLevelIsAsDenseAsItsMiddleRunAndFindsWhatOneRunForEachBugFindsOnAverage() {
+  void aLevelHasItsMedianDensityAndItsMeanDetectionsPerRun() {
     assertThat(MADE_UP.levels())
         .containsExactly(new Level(20, 0), new Level(200, 1), new Level(2_000, 2));
   }
@@ -69,7 +69,7 @@ final class WorthTest {
         "9000000 | 9,000,000 operations succeeded under faults. By Assay's measurements,"
             + " that is enough to find 2 of the 3 seeded bugs"
       })
-  void aRunIsWorthWhatTheDensestLevelFindsThatItReaches(long density, String text) {
+  void aRunGetsTheDetectionRateOfTheDensestLevelItReaches(long density, String text) {
     Worth worth = MADE_UP.worth(density);
     assertThat(worth.text()).startsWith(text).contains("%,d operation".formatted(density));
     assertThat(worth.thin()).isEqualTo(text.startsWith("Thin"));
@@ -80,7 +80,7 @@ final class WorthTest {
   }
 
   @Test
-  void whatWasMeasuredIsReadAsItWasWrittenAndMeasuredAgainBugByBug() {
+  void measurementsRoundTripAndAreUpdatedPerBug() {
     assertThat(SeededRuns.parse(MADE_UP.text()).text()).isEqualTo(MADE_UP.text());
     SeededRuns again = MADE_UP.with(Map.of(), List.of(run("a", 0, 7, 5, false)));
     assertThat(again.bugs()).containsExactly("a", "b", "c");
@@ -89,7 +89,7 @@ final class WorthTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "[]", "{\"about\":{},\"runs\":[{\"bug\":\"a\"}]}"})
-  void whatIsNoMeasurementIsRefused(String text) {
+  void aMalformedMeasurementIsRefused(String text) {
     assertThatThrownBy(() -> SeededRuns.parse(text)).isInstanceOf(HistoryException.class);
   }
 
@@ -118,7 +118,7 @@ final class WorthTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"process", "docker"})
-  void aValidRunOnRealNodesSaysWhatItIsWorth(String cluster) {
+  void aValidRunOnRealNodesReportsItsDetectionRate(String cluster) {
     Judgement judgement = judged(cluster, 1);
     assertThat(judgement.worth().orElseThrow().text())
         .startsWith("Thin run: 1 operation succeeded");
@@ -127,7 +127,7 @@ final class WorthTest {
   }
 
   @Test
-  void nothingIsSaidOfSimulatedInvalidAndRecordedOnes() {
+  void simulatedInvalidAndRecordedRunsGetNoDetectionRate() {
     assertThat(judged("sim", 1).worth()).isEmpty();
     assertThat(judged("endpoints", 1).worth()).isEmpty();
     assertThat(judged("process", 2).worth()).isEmpty();

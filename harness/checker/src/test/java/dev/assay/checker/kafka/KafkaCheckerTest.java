@@ -151,7 +151,7 @@ class KafkaCheckerTest {
   }
 
   @Test
-  void eachPlantIsReportedUnderItsOwnName() {
+  void eachPlantedAnomalyIsReportedUnderItsOwnName() {
     for (String plant : GeneratedModel.KAFKA.plants().keySet()) {
       List<Entry> history = new ArrayList<>();
       HistorySettings settings = HistorySettings.of(1, 50, 3, 2);

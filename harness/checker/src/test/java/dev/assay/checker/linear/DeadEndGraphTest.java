@@ -51,7 +51,7 @@ class DeadEndGraphTest {
   }
 
   @Test
-  void whatIsOpenMayGoEitherWayAndLaterOnesSayWhatTheyWaitFor() {
+  void openOperationsBranchAndLaterOnesShowTheirPrerequisites() {
     FailureGraph graph =
         judge(
                 new HistoryBuilder()
@@ -93,7 +93,7 @@ class DeadEndGraphTest {
   }
 
   @Test
-  void whatHasAnOrderHasNoGraph() {
+  void aLinearizableHistoryHasNoGraph() {
     Guarantee guarantee = judge(new HistoryBuilder().did(1, "write", 1L).did(2, "read", 1L));
     assertThat(guarantee.graph()).isEqualTo(FailureGraph.NONE);
   }

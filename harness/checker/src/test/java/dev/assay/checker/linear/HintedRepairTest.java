@@ -211,7 +211,7 @@ class HintedRepairTest {
   }
 
   @Test
-  void whatTheHintsLeadToIsReplayed() {
+  void theOrderDerivedFromHintsIsReplayed() {
     begin(0, "write", 1L).end(0, "write", 1L, 1).begin(0, "read", null).end(0, "read", 2L, 2);
     Deceived model = new Deceived(REGISTER, new int[1]);
     assertThat(OrderChecker.linearizable(model).decide(lines, Limits.DEFAULT))

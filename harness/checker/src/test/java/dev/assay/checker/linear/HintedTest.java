@@ -125,7 +125,7 @@ class HintedTest {
   }
 
   @Test
-  void aStaleReadThatSaysSoItselfIsStillOne() {
+  void aStaleReadWithAMatchingHintIsStillStale() {
     List<Entry> lines = new ArrayList<>();
     Map<String, Object> created = Map.of("path", "/a", "data", "old");
     Map<String, Object> set = Map.of("path", "/a", "data", "new", "version", -1L);

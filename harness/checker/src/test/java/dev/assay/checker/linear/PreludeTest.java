@@ -40,7 +40,7 @@ class PreludeTest {
   }
 
   @Test
-  void aStaleReadAfterManyWritesIsToldFromTheLastOfThem() {
+  void aStaleReadAfterManyWritesIsExplainedFromTheLastWrite() {
     for (int number = 1; number <= 100; number++) {
       did(0, "put", "v" + number);
     }
@@ -54,7 +54,7 @@ class PreludeTest {
   }
 
   @Test
-  void whatIsOpenAllTheTimeHidesNothingAndTheEndIsAlwaysTold() {
+  void aLongOpenOperationHidesNothingAndTheEndIsAlwaysShown() {
     line(EntryType.INVOKE, 9, "append", "z");
     for (int number = 1; number <= 60; number++) {
       did(0, "append", Integer.toString(number % 10));
@@ -78,7 +78,7 @@ class PreludeTest {
   }
 
   @Test
-  void whatComesAfterTheMomentIsImpossibleFromItsStateAlone() {
+  void theSuffixAfterThePreludeIsNotLinearizableFromItsState() {
     int found = 0;
     for (int seed = 0; seed < HISTORIES; seed++) {
       List<OperationRecord> operations = random(new Random(seed));

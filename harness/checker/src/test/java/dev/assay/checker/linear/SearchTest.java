@@ -67,7 +67,7 @@ class SearchTest {
   }
 
   @Test
-  void theSettingsDecideWhatAFailureAndAnAbsentValueSay() {
+  void theSettingsDecideTheMeaningOfAFailureAndAnAbsentValue() {
     List<Entry> refused =
         new HistoryBuilder()
             .did(2, "write", 1L)
@@ -137,7 +137,7 @@ class SearchTest {
   }
 
   @Test
-  void writesKeepRealTimeAndNobodyReadsTheFuture() {
+  void writesKeepRealTimeOrderAndNoReadSeesTheFuture() {
     HistoryBuilder swapped =
         new HistoryBuilder()
             .did(1, "write", 1L)

@@ -34,7 +34,7 @@ class ShrinkerTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void theSmallHistoryIsImpossible(boolean sessions) {
+  void theShrunkHistoryIsNotLinearizable(boolean sessions) {
     Order order = sessions ? Order.SESSION : Order.REAL_TIME;
     int shrunk = 0;
     for (int round = 0; round < 400; round++) {
@@ -58,7 +58,7 @@ class ShrinkerTest {
   /** If the whole is possible, so is every rest that {@link Removal} allows. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void whatMayBeRemovedLeavesAPossibleHistoryPossible(boolean sessions) {
+  void permittedRemovalsKeepAHistoryLinearizable(boolean sessions) {
     Order order = sessions ? Order.SESSION : Order.REAL_TIME;
     int removals = 0;
     for (int round = 0; round < 1_500; round++) {
@@ -87,7 +87,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void manyWritesOfTheSameValueDoNotSwellTheStory() {
+  void manyWritesOfTheSameValueDoNotEnlargeTheCounterexample() {
     HistoryBuilder history = new HistoryBuilder();
     for (int round = 0; round < 200; round++) {
       history.did(round % 5, "write", 2L).did(round % 3, "read", 2L).did(1, "write", 3L);

@@ -129,14 +129,14 @@ class UniqueCounterTest {
   }
 
   @Test
-  void readsWithoutAResultSayNothing() {
+  void readsWithoutAResultAreIgnored() {
     add(1).begin(1, "read", null).line(EntryType.OK, 1, "read", null).isValid();
     add(1).begin(1, "read", null).line(EntryType.INFO, 1, "read", null).isValid();
     add(1).begin(1, "read", null).line(EntryType.FAIL, 1, "read", null).isValid();
   }
 
   @Test
-  void otherCountersAreForTheSearch() {
+  void otherCountersFallBackToTheSearch() {
     add(1).add(2).read(3).isForTheSearch();
     add(0).read(0).isForTheSearch();
     add(1).add(-1).isForTheSearch();
@@ -147,7 +147,7 @@ class UniqueCounterTest {
   }
 
   @Test
-  void aStoryOfALongHistoryIsShort() {
+  void theCounterexampleOfALongHistoryIsShort() {
     List<Entry> history =
         new ArrayList<>(
             HistoryGenerator.generate(

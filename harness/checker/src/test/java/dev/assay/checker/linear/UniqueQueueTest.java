@@ -134,7 +134,7 @@ class UniqueQueueTest {
   }
 
   @Test
-  void saysNothingWhenAnElementIsPutInTwice() {
+  void givesNoVerdictWhenAnElementIsEnqueuedTwice() {
     RandomQueue twice = new RandomQueue(1);
     twice.line(EntryType.INVOKE, 0, "enqueue", 1L);
     twice.line(EntryType.OK, 0, "enqueue", 1L);

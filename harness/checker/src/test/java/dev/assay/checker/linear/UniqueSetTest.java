@@ -35,7 +35,7 @@ class UniqueSetTest {
   }
 
   @Test
-  void anOrderIsWrittenDownOnRequest() {
+  void aWitnessOrderIsProducedOnRequest() {
     begin(0, "add", 1L).begin(1, "add", 2L).begin(2, "read", null);
     end(0, "add", 1L).end(1, "add", 2L).end(2, "read", List.of(2L));
     begin(0, "add", 3L).line(EntryType.INFO, 0, "add", 3L);
@@ -47,7 +47,7 @@ class UniqueSetTest {
   }
 
   @Test
-  void setsOfTheSearchHaveOneToo() {
+  void setsDecidedByTheSearchHaveAWitnessToo() {
     begin(0, "add", 1L).end(0, "add", 1L).begin(0, "add", 1L).end(0, "add", 1L);
     Guarantee told = CHECKER.withWitness().check(lines, Limits.DEFAULT).getFirst();
     assertThat(told.details()).containsEntry("witness", Map.of("", List.of(0L, 2L)));

@@ -91,7 +91,7 @@ class UniqueWritesTest {
   }
 
   @Test
-  void saysNothingWhenAValueIsWrittenTwice() {
+  void givesNoVerdictWhenAValueIsWrittenTwice() {
     List<Entry> history = new RandomHistories(1, 6, 2, 1, 0).generate(0);
     assertThat(
             UniqueWrites.decide(

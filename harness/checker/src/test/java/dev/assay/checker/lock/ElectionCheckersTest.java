@@ -61,7 +61,7 @@ class ElectionCheckersTest {
   }
 
   @Test
-  void aSecondLeaderWhileTheFirstOneSurelyLeadsIsOneTooMany() {
+  void aSecondLeaderDuringADefiniteLeadershipIsInvalid() {
     String table = FIRST + SECOND_LEADS + FIRST_PUBLISHES.formatted("ok");
     expect(table, Verdict.INVALID, "two-leaders");
     assertThat(judge(0, table).reason())
@@ -83,7 +83,7 @@ class ElectionCheckersTest {
   }
 
   @Test
-  void whoWasToldInAnotherSessionThanItsNodeEndsWithDoesNotSurelyLead() {
+  void leadershipConfirmedInAnotherSessionThanTheCandidacyIsNotDefinite() {
     String table = FIRST + SECOND_LEADS + FIRST_PUBLISHES.formatted("ok");
     String moved = table.replace("1/n1 a ok     campaign", "1/n1 c ok     campaign");
     expect(moved, Verdict.UNKNOWN, "");
@@ -92,7 +92,7 @@ class ElectionCheckersTest {
   }
 
   @Test
-  void aResignationThatHasBegunEndsWhatIsKnown() {
+  void anInvokedResignationEndsDefiniteLeadership() {
     String begun = "1/n1 a invoke resign e {'candidate':1,'epoch':5}\n";
     String alive =
         """
@@ -114,7 +114,7 @@ class ElectionCheckersTest {
   }
 
   @Test
-  void whoAsksAgainIsStillTheSameLeader() {
+  void aLeaderThatAsksAgainIsStillTheSameLeader() {
     String leads =
         """
         1/n1 a invoke lead e {'candidate':1}
@@ -144,7 +144,7 @@ class ElectionCheckersTest {
   }
 
   @Test
-  void whatIsNoElectionIsUnknown() {
+  void aMalformedHistoryIsUnknown() {
     assertThat(judge(0, FIRST + "1 a invoke acquire e {'item':5}").reason())
         .contains("expected campaign, lead, publish, resign");
     assertThat(judge(0, FIRST + "3 c invoke lead e {'item':5}\n3 c ok lead e {'epoch':5}").reason())

@@ -164,7 +164,7 @@ class ElectionDifferentialTest {
   }
 
   @Test
-  void whatIsInvalidNoElectionExplainsAndMostOfThatIsFound() {
+  void raisesNoFalseAlarmAndFindsMostViolations() {
     Map<Error, Integer> found = new TreeMap<>();
     int missed = 0;
     int undecided = 0;

@@ -83,7 +83,7 @@ class LockCheckersTest {
   }
 
   @Test
-  void oneThatIsAliveWhenAnotherHoldsDidNotHoldBefore() {
+  void activityBeforeAnAcquisitionCompletesDoesNotProveHolding() {
     String table =
         """
         1 a invoke acquire -
@@ -129,7 +129,7 @@ class LockCheckersTest {
   }
 
   @Test
-  void aReleaseThatHasBegunEndsWhatIsKnownWhateverBecomesOfIt() {
+  void anInvokedReleaseEndsDefiniteHoldingWhateverItsOutcome() {
     for (String end : new String[] {"ok", "fail", "info"}) {
       Guarantee guarantee =
           exclusion(
@@ -165,7 +165,7 @@ class LockCheckersTest {
   }
 
   @Test
-  void twoThatOverlapAndAreBothAliveAfterwardsHoldBoth() {
+  void overlappingHoldersThatAreBothAliveAfterwardsAreInvalid() {
     String table =
         """
         1 a invoke acquire -
@@ -188,7 +188,7 @@ class LockCheckersTest {
   }
 
   @Test
-  void whoHoldsItMayNotGetItAgain() {
+  void aHolderMayNotAcquireTheLockAgain() {
     expect(
         exclusion(
             """
@@ -339,7 +339,7 @@ class LockCheckersTest {
   }
 
   @Test
-  void workUnderOneTokenAloneSaysNothingOfFencing() {
+  void workUnderASingleTokenDoesNotTestFencing() {
     expect(fencing(""), Verdict.UNKNOWN, "");
     expect(
         fencing(

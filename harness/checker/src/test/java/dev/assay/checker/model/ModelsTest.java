@@ -95,7 +95,7 @@ class ModelsTest {
   }
 
   @Test
-  void aTreeRefusesWhatItDoesNotKnow() {
+  void aTreeRefusesUnknownOperations() {
     then(0, "sync", Map.of("path", "/a"), Map.of("path", "/a"));
     assertThatThrownBy(() -> new ZnodeModel().interpret(Operations.ofClients(entries).getFirst()))
         .isInstanceOf(HistoryException.class)

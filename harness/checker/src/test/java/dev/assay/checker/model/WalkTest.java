@@ -53,7 +53,7 @@ class WalkTest {
   }
 
   @Test
-  void aTreeGoesBack() {
+  void treeStepsCanBeUndone() {
     ZnodeModel model = new ZnodeModel();
     goesBack(
         model,
@@ -64,7 +64,7 @@ class WalkTest {
   }
 
   @Test
-  void aRegisterGoesBack() {
+  void registerStepsCanBeUndone() {
     RegisterModel model = new RegisterModel(FailedOps.CONSTRAIN, NilReads.ABSENT);
     goesBack(
         model,
@@ -75,7 +75,7 @@ class WalkTest {
   }
 
   @Test
-  void aQueueGoesBack() {
+  void queueStepsCanBeUndone() {
     List<QueueModel.Call> calls = new ArrayList<>();
     for (long element = 0; element < 3; element++) {
       calls.add(new QueueModel.Call.Enqueue(element));
@@ -87,7 +87,7 @@ class WalkTest {
   }
 
   @Test
-  void aSetGoesBack() {
+  void setStepsCanBeUndone() {
     List<SetModel.Call> calls = new ArrayList<>();
     for (long element = 0; element < 3; element++) {
       calls.add(new SetModel.Call.Add(element));
@@ -99,7 +99,7 @@ class WalkTest {
   }
 
   @Test
-  void noStepsAreTakenBackThatWereNotTaken() {
+  void stepsThatWereNotTakenCannotBeUndone() {
     assertThat(new ZnodeModel().walk().back()).isFalse();
     assertThat(new QueueModel(true).walk().back()).isFalse();
     assertThat(new QueueModel(false).walk().back()).isFalse();

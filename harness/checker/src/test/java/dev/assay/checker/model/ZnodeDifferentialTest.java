@@ -166,7 +166,7 @@ class ZnodeDifferentialTest {
   }
 
   @Test
-  void agreesWithAnObviousTree() {
+  void agreesWithANaiveTree() {
     int[] counts = new int[2];
     for (long seed = SEED; seed < SEED + Histories.count(4_000); seed++) {
       List<Entry> history = history(seed);

@@ -37,7 +37,7 @@ class QueueCheckerTest {
   }
 
   @Test
-  void whatIsPutInComesOutOnceAndInOrder() {
+  void enqueuedElementsAreDequeuedOnceAndInOrder() {
     expectValid(
         """
         1 - invoke enqueue - 1
@@ -52,7 +52,7 @@ class QueueCheckerTest {
   }
 
   @Test
-  void elementsThatArePutInOrTakenAtOnceComeOutEitherWay() {
+  void concurrentEnqueuesOrDequeuesMayTakeEitherOrder() {
     expectValid(
         """
         1 - invoke enqueue - 1
@@ -135,7 +135,7 @@ class QueueCheckerTest {
   }
 
   @Test
-  void anAcknowledgedElementThatIsNeverGivenToAnybodyIsLost() {
+  void anAcknowledgedElementThatIsNeverDequeuedIsLost() {
     Guarantee guarantee =
         expect(
             "lost",
@@ -162,7 +162,7 @@ class QueueCheckerTest {
   }
 
   @Test
-  void withoutAnEmptyQueueNothingIsLostButWhatIsOvertakenIsOutOfOrder() {
+  void withoutAnEmptyDequeueAnOvertakenElementIsReorderedRatherThanLost() {
     String table =
         """
         1 - invoke enqueue - 1
@@ -191,7 +191,7 @@ class QueueCheckerTest {
   }
 
   @Test
-  void anElementThatNobodyCanHavePutInIsAPhantom() {
+  void anElementThatNoClientCouldHaveEnqueuedIsAPhantom() {
     expect("phantom", "2 - invoke dequeue -\n2 - ok dequeue - 1\n");
     expect(
         "phantom",
@@ -212,7 +212,7 @@ class QueueCheckerTest {
   }
 
   @Test
-  void whatWasPutInLaterDoesNotComeOutEarlier() {
+  void anElementEnqueuedLaterIsNotDequeuedEarlier() {
     Guarantee guarantee =
         expect(
             "out-of-order",
@@ -239,7 +239,7 @@ class QueueCheckerTest {
   }
 
   @Test
-  void aQueueInWhichSomethingIsIsNotEmpty() {
+  void aQueueWithAnElementMustNotAppearEmpty() {
     String table =
         """
         1 - invoke enqueue - 1
@@ -253,7 +253,7 @@ class QueueCheckerTest {
   }
 
   @Test
-  void ifOneAfterTheOtherIsThereAllTheTimeTheQueueIsNotEmpty() {
+  void aQueueThatAlwaysHoldsSomeElementMustNotAppearEmpty() {
     String table =
         """
         1 - invoke enqueue - 1
@@ -273,7 +273,7 @@ class QueueCheckerTest {
   }
 
   @Test
-  void queuesUnderDifferentKeysAreJudgedOneByOne() {
+  void queuesUnderDifferentKeysAreCheckedIndependently() {
     expectValid(
         """
         1 - invoke enqueue a 1
@@ -286,7 +286,7 @@ class QueueCheckerTest {
   }
 
   @Test
-  void whatIsNoHistoryOfAQueueIsUnknownWithItsIndex() {
+  void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke push - 1").reason())
         .contains("index 0: unknown operation push; a queue supports enqueue, dequeue, drain");
     assertThat(judge("1 - invoke enqueue -").reason()).contains("index 0: an enqueue has no");

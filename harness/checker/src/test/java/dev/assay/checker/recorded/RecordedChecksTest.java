@@ -94,7 +94,7 @@ class RecordedChecksTest {
   }
 
   @Test
-  void aRefusalSaysWhatItsRecordersToolTakesItFor() throws IOException {
+  void theMeaningOfAFailedCasDependsOnTheRecordingTool() throws IOException {
     String refused =
         ok(0, "write", "1") + operation(1, "cas", "[1 2]", ":type :fail, :value [1 2]");
     assertThat(verdict("cas-register", refused)).isEqualTo(Verdict.VALID);
@@ -121,7 +121,7 @@ class RecordedChecksTest {
   }
 
   @Test
-  void nilIsNothingKnownToJepsenAndNothingThereToUs() throws IOException {
+  void nilMeansUnknownInJepsenAndAbsentInAssay() throws IOException {
     String edn = ok(0, "write", "1") + ok(1, "read", "nil", "nil");
     assertThat(verdict("register", edn)).isEqualTo(Verdict.VALID);
     String ours =
@@ -136,7 +136,7 @@ class RecordedChecksTest {
   }
 
   @Test
-  void aValueThatMayHaveBeenThereAtFirstLeavesDoubt() throws IOException {
+  void aPossibleInitialValueLeavesDoubt() throws IOException {
     String history = ok(0, "read", "nil", "0") + ok(1, "cas", "[0 3]") + ok(0, "read", "nil", "3");
     Guarantee guarantee = judge("cas-register", history, NOTHING);
     assertThat(guarantee.verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -179,7 +179,7 @@ class RecordedChecksTest {
   }
 
   @Test
-  void logsPutOneBehindTheOtherAreInDoubt() throws IOException {
+  void concatenatedLogsLeaveDoubt() throws IOException {
     String first =
         """
         {:process 0, :type :invoke, :f :write, :value 1, :time 100}
@@ -231,7 +231,7 @@ class RecordedChecksTest {
   }
 
   @Test
-  void whatIsAssumedIsSaid() throws IOException {
+  void assumptionsAreReported() throws IOException {
     RecordedHistory recorded =
         read(operation(1, "cas", "[1 2]", ":type :fail") + ok(1, "read", "nil", "nil"));
     List<Entry> entries = recorded.history().entries();

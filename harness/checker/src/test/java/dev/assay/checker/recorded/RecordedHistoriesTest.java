@@ -51,7 +51,7 @@ class RecordedHistoriesTest {
   }
 
   @Test
-  void areJudgedAsTheirOwnersSay() throws IOException {
+  void verdictsMatchThoseOfTheOriginalAuthors() throws IOException {
     String named = System.getProperty(FOLDER);
     Path folder =
         Path.of(

@@ -77,7 +77,7 @@ class ReplicaCheckerTest {
   }
 
   @Test
-  void whatALookShowsIsComparedTooHoweverLateItIs() {
+  void aReadIsComparedTooHoweverStaleItIs() {
     String look = A.replace("'data':'d1',", "");
     expect(judge(inspected(1, A), inspected(2, A), looked(2, look)), Verdict.VALID, "");
     Guarantee guarantee =
@@ -171,7 +171,7 @@ class ReplicaCheckerTest {
   }
 
   @Test
-  void aNodeThatGoesByItselfMayBeGoneThoughItWasDeletedOnceBefore() {
+  void aSelfDeletingNodeMayBeAbsentEvenIfItWasDeletedBefore() {
     String delete = "3 - invoke change - {'op':'delete','path':'/a'}";
     for (String mode : new String[] {"ttl", "container"}) {
       String create = "3 - invoke change - {'op':'create','path':'/a','mode':'%s'}".formatted(mode);
@@ -221,7 +221,7 @@ class ReplicaCheckerTest {
   }
 
   @Test
-  void onlyInspectionsThatBeganLaterAreHeldAgainstEarlierOnes() {
+  void anInspectionIsComparedOnlyWithEarlierOnes() {
     expect(
         judge(
             """
@@ -249,12 +249,12 @@ class ReplicaCheckerTest {
   }
 
   @Test
-  void aLookThatShowsNothingSaysNothing() {
+  void anEmptyReadImpliesNothing() {
     expect(judge(inspected(1, A), inspected(2, A), looked(2, "'path':'/a'")), Verdict.VALID, "");
   }
 
   @Test
-  void whatIsNoTreeIsUnknownWithItsIndex() {
+  void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge(inspected(1, "'data':'x'")).reason())
         .contains("index 1: a znode in the result has no path");
     assertThat(judge(inspected(1, A.replace("5", "'5'"))).reason())

@@ -53,7 +53,7 @@ class SequenceCheckerTest {
   }
 
   @Test
-  void sequencesUnderDifferentKeysAreJudgedOneByOne() {
+  void sequencesUnderDifferentKeysAreCheckedIndependently() {
     expectValid(
         """
         1 - invoke next a
@@ -125,7 +125,7 @@ class SequenceCheckerTest {
   }
 
   @Test
-  void theWorstIsToldAndAllAreCounted() {
+  void theWorstAnomalyIsReportedAndAllAreCounted() {
     Guarantee guarantee =
         expect(
             "duplicated",
@@ -146,7 +146,7 @@ class SequenceCheckerTest {
   }
 
   @Test
-  void nothingIsConcludedFromWhatNobodyKnowsOrWhatFailed() {
+  void indeterminateAndFailedOperationsImplyNothing() {
     expectValid(
         """
         1 - invoke next -
@@ -166,7 +166,7 @@ class SequenceCheckerTest {
   }
 
   @Test
-  void whatIsNoHistoryOfASequenceIsUnknownWithItsIndex() {
+  void aMalformedHistoryIsUnknownWithItsIndex() {
     assertThat(judge("1 - invoke next -\n1 - ok next - 'a'").reason())
         .isEqualTo("The history cannot be checked: index 1: the value of next is not a number");
     assertThat(judge("1 - invoke add - 1").reason())

@@ -35,7 +35,7 @@ class SessionDifferentialTest {
   }
 
   @Test
-  void whatACorrectServiceDoesIsNeverInvalid() {
+  void aCorrectServiceIsNeverInvalid() {
     int valid = 0;
     for (int round = 0; round < ROUNDS; round++) {
       long seed = SEED + round;
@@ -51,7 +51,7 @@ class SessionDifferentialTest {
   }
 
   @Test
-  void agreesWithTheObviousCheckerOnSpoiledHistories() {
+  void agreesWithTheNaiveCheckerOnCorruptedHistories() {
     TreeMap<String, Integer> seen = new TreeMap<>();
     for (int round = 0; round < ROUNDS; round++) {
       long seed = SEED + round;

@@ -134,7 +134,7 @@ class SessionOrderCheckerTest {
   }
 
   @Test
-  void aWriteThatBecomesOlderThanWhatItsSessionHadReadWentBack() {
+  void aWriteOlderThanItsSessionsLastReadIsARegression() {
     Guarantee guarantee =
         expect(
             "went-back",
@@ -267,7 +267,7 @@ class SessionOrderCheckerTest {
   }
 
   @Test
-  void aValueThatNobodyWroteIsAPhantom() {
+  void aValueThatWasNeverWrittenIsAPhantom() {
     expect(
         "phantom",
         """
@@ -318,7 +318,7 @@ class SessionOrderCheckerTest {
   }
 
   @Test
-  void refusesWhatIsNoBurst() {
+  void refusesAMalformedBurst() {
     for (String value : List.of("5", "[5]", "[['w','x']]", "[['w',1,2]]", "[['q','x']]")) {
       Guarantee guarantee = judge("1 0xa invoke burst - " + value);
       assertThat(guarantee.verdict()).as(value).isEqualTo(Verdict.UNKNOWN);
@@ -334,7 +334,7 @@ class SessionOrderCheckerTest {
   }
 
   @Test
-  void givesUpWhenTheMemoryIsUsedUpAndSaysHowFarItCame() {
+  void givesUpAtTheMemoryLimitAndReportsItsProgress() {
     List<Entry> history =
         HistoryTable.of(
             """

@@ -77,7 +77,7 @@ class SetCheckerTest {
   }
 
   @Test
-  void whatWasSeenBeforeItWasAddedAgainComesFromTheAddThatFailed() {
+  void anElementReadBeforeItsSecondAddIsAttributedToTheFailedAdd() {
     add(1, EntryType.FAIL).read("n1", 1L).add(1, EntryType.OK);
     finalPhase().read("n1", 1L);
     expect("resurrected", "Element 1, whose add had failed, appears in");
@@ -92,7 +92,7 @@ class SetCheckerTest {
   }
 
   @Test
-  void anElementThatNobodyAcknowledgedMayBeMissing() {
+  void anUnacknowledgedElementMayBeMissing() {
     add(1, EntryType.INFO).add(2, EntryType.FAIL);
     finalPhase().read("n1");
     assertThat(judge().verdict()).isEqualTo(Verdict.VALID);
@@ -131,7 +131,7 @@ class SetCheckerTest {
   }
 
   @Test
-  void anElementThatNobodyAddedIsAPhantom() {
+  void anElementThatWasNeverAddedIsAPhantom() {
     add(1, EntryType.OK);
     finalPhase().read("n1", 1L, 7L);
     expect("phantom", "Element 7", "no client had added it");
@@ -152,7 +152,7 @@ class SetCheckerTest {
   }
 
   @Test
-  void theWorstIsToldFirstAndAllAreCounted() {
+  void theWorstAnomalyIsReportedFirstAndAllAreCounted() {
     add(1, EntryType.OK).add(2, EntryType.OK).add(3, EntryType.OK);
     finalPhase().read("n1", 3L, 3L, 9L);
     expect("lost", "and 1 more like it");
@@ -192,7 +192,7 @@ class SetCheckerTest {
   }
 
   @Test
-  void refusesWhatIsNoSet() {
+  void refusesAMalformedHistory() {
     line(EntryType.INVOKE, new Actor.Client(1), "remove", 1L, "n1");
     assertThat(judge().verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judge().reason())
@@ -205,7 +205,7 @@ class SetCheckerTest {
   }
 
   @Test
-  void givesUpWhenTheMemoryIsUsedUpAndSaysHowFarItCame() {
+  void givesUpAtTheMemoryLimitAndReportsItsProgress() {
     for (long element = 0; element < 10; element++) {
       add(element, EntryType.OK);
     }

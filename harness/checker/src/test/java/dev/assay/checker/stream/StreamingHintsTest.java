@@ -73,7 +73,7 @@ class StreamingHintsTest {
   }
 
   @Test
-  void aLongHistoryIsForgottenUpToWhatIsOpen() {
+  void onlyTheOpenOperationsOfALongHistoryAreRetained() {
     StreamingChecker checker = checker();
     long most = 0;
     for (Entry entry :
@@ -141,13 +141,13 @@ class StreamingHintsTest {
   }
 
   @Test
-  void anOpenOperationThatMakesNoSenseIsNamed() {
+  void aMalformedOpenOperationIsNamed() {
     did(0, "create", "", 0, 1).line(EntryType.INVOKE, 0, "set", Map.of("data", "x"), null);
     assertThat(judge(lines).reason()).contains("cannot be checked: index 2");
   }
 
   @Test
-  void saysWhatItCannotRemember() {
+  void exceedingTheMemoryLimitIsReportedAsUnknown() {
     StreamingChecker checker = new StreamingHints<>(TREE, 1 << 20);
     List<Entry> history =
         HistoryGenerator.generate(
@@ -161,7 +161,7 @@ class StreamingHintsTest {
 
   @Test
   @Tag("judges")
-  void neverSaysYesWhereTheWholeCheckSaysNoAndSeldomGivesUp() {
+  void neverAcceptsAHistoryThatTheFullCheckRejectsAndSeldomGivesUp() {
     Map<Verdict, Integer> decided = new EnumMap<>(Verdict.class);
     Map<Verdict, Integer> all = new EnumMap<>(Verdict.class);
     for (int round = 0; round < HISTORIES; round++) {

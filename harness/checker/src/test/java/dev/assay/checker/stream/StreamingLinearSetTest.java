@@ -144,7 +144,7 @@ class StreamingLinearSetTest {
   }
 
   @Test
-  void sometimesNothingIsSaid() {
+  void uninformativeHistoriesAndRepeatedAddsAreUndecided() {
     Lines read = new Lines().invoke(0, "read", null).line(EntryType.INFO, 0, "read", List.of(1L));
     assertThat(judge(read.entries()).guarantee().reason()).isEqualTo(OrderChecker.NOTHING_SAID);
     isValid(read.did(0, "read", List.of()));
@@ -241,7 +241,7 @@ class StreamingLinearSetTest {
   }
 
   @Test
-  void elementsThatAreAddedAgainAreNeverJudgedWrongly() {
+  void elementsThatAreAddedAgainAreNeverCheckedWrongly() {
     int unknown = 0;
     for (int round = 0; round < ROUNDS / 4; round++) {
       long seed = SEED + round;
@@ -287,7 +287,7 @@ class StreamingLinearSetTest {
 
   @Test
   @Tag("judges")
-  void whatIsOverIsForgotten() {
+  void completedOperationsAreDiscarded() {
     StreamingLinearSet checker = new StreamingLinearSet(1 << 20);
     Lines lines = new Lines(checker::accept);
     List<Object> shown = new ArrayList<>();
@@ -311,7 +311,7 @@ class StreamingLinearSetTest {
    * The slower read must show the element that was seen late, too: a faster one lacked the early.
    */
   @Test
-  void whatAReadToComeMustShowIsForgottenToo() {
+  void constraintsOnFutureReadsAreDiscardedToo() {
     StreamingLinearSet checker = new StreamingLinearSet(1 << 20);
     Lines lines = new Lines(checker::accept);
     List<Object> shown = new ArrayList<>();
@@ -328,7 +328,7 @@ class StreamingLinearSetTest {
   }
 
   @Test
-  void whatNeedsTooMuchIsUnknown() {
+  void exceedingTheMemoryLimitIsUnknown() {
     StreamingLinearSet checker = new StreamingLinearSet(1 << 20);
     Lines lines = new Lines(checker::accept).invoke(0, "read", null);
     for (long element = 0; element < 100_000; element++) {

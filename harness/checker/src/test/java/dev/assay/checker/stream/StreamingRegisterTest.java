@@ -59,7 +59,7 @@ class StreamingRegisterTest {
   }
 
   @Test
-  void aReadThatDoesNotSayWhatItSawIsNoFault() {
+  void aReadWithoutAValueIsNotAViolation() {
     Lines silent = new Lines().did(0, "write", 1L).invoke(1, "read", null).ok(1, "read", null);
     assertThat(judge(silent).verdict()).isEqualTo(Verdict.VALID);
     expect("stale-read", silent.did(0, "write", 2L).did(1, "read", 1L));
@@ -81,7 +81,7 @@ class StreamingRegisterTest {
   }
 
   @Test
-  void whatFailedIsNotSeen() {
+  void aFailedWriteMustNotBeRead() {
     Lines seen = new Lines().invoke(0, "write", 1L).did(1, "read", 1L);
     expect("failed-write", seen.line(EntryType.FAIL, 0, "write", 1L));
     Lines failed = new Lines().invoke(0, "write", 1L).line(EntryType.FAIL, 0, "write", 1L);
@@ -89,7 +89,7 @@ class StreamingRegisterTest {
   }
 
   @Test
-  void aRefusalSaysThatTheValueWasAnother() {
+  void aRefusedCasImpliesADifferentValue() {
     Lines lines = new Lines().did(0, "write", 1L).invoke(1, "cas", List.of(1L, 2L));
     lines.line(EntryType.FAIL, 1, "cas", List.of(1L, 2L));
     assertThat(judge(lines).verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -138,7 +138,7 @@ class StreamingRegisterTest {
   }
 
   @Test
-  void whatIsNoRegisterIsUnknown() {
+  void aMalformedHistoryIsUnknown() {
     assertThat(judge(new Lines()).verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(judge(new Lines().did(0, "enqueue", 1L)).reason())
         .contains("unknown operation enqueue");
@@ -151,7 +151,7 @@ class StreamingRegisterTest {
 
   /** A million operations of ten clients; every tenth is of unknown outcome in the second half. */
   @Test
-  void aMillionOperationsAreJudgedWithWhatIsOpen() {
+  void aMillionOperationsAreCheckedRetainingOnlyOpenOnes() {
     StreamingRegister checker = checker(64 << 20);
     long[] most = new long[1];
     long[] seen = new long[1];
@@ -183,7 +183,7 @@ class StreamingRegisterTest {
   }
 
   @Test
-  void whatNobodyCompletesIsBounded() {
+  void memoryForUncompletedOperationsIsBounded() {
     StreamingRegister checker = checker(1 << 20);
     Lines lines = new Lines(checker::accept);
     lines.invoke(99, "read", null);
@@ -197,7 +197,7 @@ class StreamingRegisterTest {
 
   /** A violation on another key is told all the same. */
   @Test
-  void whatIsGivenUpIsNotRemembered() {
+  void abandonedKeysAreNotRetained() {
     StreamingRegister checker = checker(1 << 20);
     Lines lines = new Lines(checker::accept);
     Actor client = new Actor.Client(0);

@@ -42,7 +42,7 @@ class StreamingSetTest {
   }
 
   @Test
-  void tellsWhatIsWrongAsSoonAsItIsSeen() {
+  void reportsAViolationAsSoonAsItIsSeen() {
     Lines added = new Lines().did(0, "add", 1L).did(0, "add", 2L);
     assertThat(judge(added.did(1, "read", List.of(1L)))).satisfies(of("missing"));
     assertThat(judge(new Lines().did(0, "read", List.of(7L)))).satisfies(of("phantom"));
@@ -62,7 +62,7 @@ class StreamingSetTest {
   }
 
   @Test
-  void saysUnknownWhereItCannotTell() {
+  void reportsUnknownIfItCannotDecide() {
     assertThat(judge(new Lines().did(0, "add", 1L)).reason()).contains("final phase");
     assertThat(judge(new Lines().did(0, "add", 1L).did(0, "add", 1L)).reason())
         .contains("element 1 is added a second time at index 2");
@@ -139,7 +139,7 @@ class StreamingSetTest {
   }
 
   @Test
-  void rangesAreAsASet() {
+  void rangesBehaveLikeASet() {
     Random random = new Random(SEED);
     ElementSet ranges = new ElementSet();
     Set<Object> set = new LinkedHashSet<>();
@@ -160,7 +160,7 @@ class StreamingSetTest {
 
   @Test
   @Tag("judges")
-  void aMillionElementsOfFewRangesAreKeptInLittle() {
+  void aMillionElementsInFewRangesNeedLittleMemory() {
     StreamingSet checker = new StreamingSet(1 << 20);
     Lines lines = new Lines(checker::accept);
     for (long element = 0; element < 500_000; element++) {

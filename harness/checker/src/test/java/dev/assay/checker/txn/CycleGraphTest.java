@@ -72,7 +72,7 @@ class CycleGraphTest {
   }
 
   @Test
-  void registersHaveTheSame() {
+  void registerCyclesHaveAGraphToo() {
     FailureGraph graph =
         TxnChecker.ofRegisters(Consistency.STRICT_SERIALIZABLE)
             .check(

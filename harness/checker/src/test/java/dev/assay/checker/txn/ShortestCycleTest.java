@@ -37,7 +37,7 @@ class ShortestCycleTest {
   }
 
   @Test
-  void aStaleReadIsToldByOneWriteAlthoughManyFollowed() {
+  void aStaleReadIsExplainedByOneWriteAlthoughManyFollowed() {
     Txns txns = new Txns();
     List<Long> appended = new ArrayList<>();
     for (long value = 1; value <= 50; value++) {
@@ -52,7 +52,7 @@ class ShortestCycleTest {
 
   /** The third and the fourth are before each other by what they did to x and y alone. */
   @Test
-  void whatOnlyConnectsOthersIsNotTold() {
+  void merelyConnectingTransactionsAreOmitted() {
     Txns txns =
         new Txns()
             .together(
@@ -68,7 +68,7 @@ class ShortestCycleTest {
   }
 
   @Test
-  void aProcessIsBeforeAllThatItDoesLater() {
+  void processOrderIsTransitive() {
     Txns txns = new Txns().alone(0, append("x", 1));
     for (long value = 1; value <= 5; value++) {
       txns.alone(0, append("y", value));
@@ -91,7 +91,7 @@ class ShortestCycleTest {
         "STRICT_SERIALIZABLE"
       })
   @Tag("judges")
-  void noCycleHasFewer(Consistency model) {
+  void noCycleIsShorter(Consistency model) {
     int compared = 0;
     for (long seed = SEED; seed < SEED + HISTORIES; seed++) {
       Random random = new Random(seed);

@@ -40,7 +40,7 @@ class TxnCheckerTest {
   }
 
   @Test
-  void anOrderExplainsWhatHasOne() {
+  void aValidHistoryHasAWitnessOrder() {
     Txns txns =
         new Txns()
             .alone(0, append("x", 1))
@@ -101,7 +101,7 @@ class TxnCheckerTest {
   }
 
   @Test
-  void readsInACircleAreG1c() {
+  void cyclicReadsAreG1c() {
     Txns txns =
         new Txns()
             .together(
@@ -209,7 +209,7 @@ class TxnCheckerTest {
   }
 
   @Test
-  void whatNobodyEverReadsAgainCountsToo() {
+  void writesThatAreNeverReadCountToo() {
     Txns txns = new Txns().alone(0, append("x", 1)).alone(1, read("x"));
     breaks(strict(txns), "G-single-realtime", "strong-snapshot-isolation");
   }
@@ -254,7 +254,7 @@ class TxnCheckerTest {
   }
 
   @Test
-  void aValueWrittenTwiceCannotBeJudged() {
+  void aValueWrittenTwiceCannotBeChecked() {
     Txns txns = new Txns().alone(0, append("x", 1)).alone(0, append("x", 1));
     assertThat(strict(txns).verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(strict(txns).reason()).contains("written to key x twice");
@@ -326,7 +326,7 @@ class TxnCheckerTest {
   }
 
   @Test
-  void nothingIsSaidWhereNothingIsCommitted() {
+  void aHistoryWithoutCommitsIsUndecided() {
     Txns txns = new Txns().invoke(0, append("x", 1)).invoke(1, append("x", 2));
     assertThat(strict(txns).verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(lists(txns, Consistency.READ_COMMITTED).verdict()).isEqualTo(Verdict.UNKNOWN);

@@ -87,7 +87,7 @@ class TxnExplanationTest {
   }
 
   @Test
-  void countsSayHowManyTransactionsAborted() {
+  void countsIncludeTheNumberOfAbortedTransactions() {
     Guarantee valid =
         check(
             new Txns()

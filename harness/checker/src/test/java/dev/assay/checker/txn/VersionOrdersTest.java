@@ -64,7 +64,7 @@ class VersionOrdersTest {
   }
 
   @Test
-  void aSessionKeepsItsOrderInTheOneThatExplainsAll() {
+  void theSerialOrderRespectsSessionOrder() {
     Txns txns =
         new Txns()
             .invoke(1, write("x", 2))
@@ -119,7 +119,7 @@ class VersionOrdersTest {
   }
 
   @Test
-  void withTooManyOrdersNothingIsSaid() {
+  void tooManyVersionOrdersLeaveTheHistoryUndecided() {
     List<List<Object>> transactions = new ArrayList<>();
     transactions.add(List.of(read("a"), append("b", 1), append("x", 1)));
     transactions.add(List.of(read("b"), append("a", 1), append("x", 2)));
@@ -151,7 +151,7 @@ class VersionOrdersTest {
   }
 
   @Test
-  void readsInACircleDoNotBreakReadUncommitted() {
+  void cyclicReadsDoNotBreakReadUncommitted() {
     Txns txns =
         new Txns()
             .together(
@@ -164,7 +164,7 @@ class VersionOrdersTest {
   }
 
   @Test
-  void appendsOfOneTransactionStandInItsOrder() {
+  void appendsOfOneTransactionKeepTheirOrder() {
     Txns txns = new Txns().alone(0, append("x", 1), append("x", 2)).alone(0, read("x", 2L, 1L));
     breaks(lists(txns, Consistency.READ_COMMITTED), "incompatible-order", "read-committed");
   }
@@ -188,7 +188,7 @@ class VersionOrdersTest {
 
   @Test
   @Timeout(600)
-  void manyThatOverlapArePutInOrderWithoutLookingAtAllForEach() {
+  void manyOverlappingTransactionsAreOrderedWithoutQuadraticWork() {
     LargeCheck.assertValid(
         TxnChecker.ofRegisters(Consistency.SERIALIZABLE), 100_000, VersionOrdersTest::overlapping);
     LargeCheck.assertScales(VersionOrdersTest::ordersAll, 100_000, VersionOrdersTest::overlapping);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** A text of the history is never anything but text in the drawing. */
 class FailureDotTest {
   @Test
-  void nodesAndEdgesStandInTheirOrder() {
+  void nodesAndEdgesKeepTheirOrder() {
     FailureGraph graph =
         new FailureGraph(
             "why",
@@ -59,7 +59,7 @@ class FailureDotTest {
   }
 
   @Test
-  void anEmptyGraphIsADrawingOfNothing() {
+  void anEmptyGraphGivesAnEmptyDrawing() {
     assertThat(FailureGraph.NONE.isEmpty()).isTrue();
     assertThat(FailureDot.of(FailureGraph.NONE))
         .startsWith("digraph failure {\n  label=\"\";")

@@ -44,7 +44,7 @@ class WatchCheckerTest {
   }
 
   @Test
-  void whoIsToldOfEachChangeBeforeItIsSeenIsWellServed() {
+  void aNotificationBeforeEachObservedChangeIsValid() {
     Guarantee guarantee =
         judge(
             GOOD
@@ -71,7 +71,7 @@ class WatchCheckerTest {
   }
 
   @Test
-  void aChangeThatIsSeenAndWasNotToldOfIsMissed() {
+  void aChangeObservedWithoutANotificationIsMissed() {
     Guarantee guarantee =
         expect(
             "missed",
@@ -175,7 +175,7 @@ class WatchCheckerTest {
   }
 
   @Test
-  void anEventThatNobodyEverAskedForIsOneTooMany() {
+  void anEventWithoutARegistrationIsSpurious() {
     Guarantee guarantee = expect("twice", "1 0xa event watch x {'change':'created'}");
     assertThat(guarantee.story()).hasSize(2);
     assertThat(guarantee.reason()).contains("x was created, but had set no watch for that change.");
@@ -197,7 +197,7 @@ class WatchCheckerTest {
   }
 
   @Test
-  void whoWasToldAndStillSeesTheOldWasToldBeforeTheData() {
+  void aStaleReadAfterANotificationMeansTheEventPrecededTheData() {
     String table =
         """
         1 0xa invoke observe x
@@ -227,7 +227,7 @@ class WatchCheckerTest {
   }
 
   @Test
-  void anEventAfterWhichTheConnectionWasLostPromisesNothing() {
+  void anEventFollowedByAConnectionLossGuaranteesNothing() {
     String table =
         """
         1 0xa invoke observe x
@@ -253,7 +253,7 @@ class WatchCheckerTest {
   }
 
   @Test
-  void whatIsDeletedMayBeginAgain() {
+  void aDeletedNodeMayBeRecreated() {
     String table =
         """
         2 0xb invoke delete  x
@@ -357,7 +357,7 @@ class WatchCheckerTest {
   }
 
   @Test
-  void aVersionThatGrowsSmallerIsNoMatterOfWatches() {
+  void aDecreasingVersionIsNotAWatchViolation() {
     expectValid(
         """
         1 0xa invoke observe x
@@ -368,7 +368,7 @@ class WatchCheckerTest {
   }
 
   @Test
-  void withoutAnEventAndALookAfterItItIsUnknown() {
+  void isUnknownWithoutAnEventFollowedByARead() {
     Guarantee guarantee =
         judge(
             """
@@ -384,7 +384,7 @@ class WatchCheckerTest {
   }
 
   @Test
-  void refusesWhatItDoesNotKnow() {
+  void refusesUnknownOperations() {
     assertThat(judge("1 0xa invoke lock x").reason())
         .contains("index 0: unknown operation lock; expected write");
     assertThat(judge("1 0xa invoke observe -").reason()).contains("index 0: observe has no key");
@@ -404,7 +404,7 @@ class WatchCheckerTest {
   }
 
   @Test
-  void aWatchThatWakesMayFireWithoutAChangeOnANewConnectionAlone() {
+  void aWakingWatchMayFireWithoutAChangeOnlyOnANewConnection() {
     String table =
         """
         1 0xa invoke observe x

@@ -34,7 +34,7 @@ class WatchDifferentialTest {
   }
 
   @Test
-  void whatACorrectServiceDoesIsNeverInvalid() {
+  void aCorrectServiceIsNeverInvalid() {
     int valid = 0;
     for (int round = 0; round < ROUNDS; round++) {
       long seed = SEED + round;
@@ -50,7 +50,7 @@ class WatchDifferentialTest {
   }
 
   @Test
-  void agreesWithTheObviousCheckerOnSpoiledHistories() {
+  void agreesWithTheNaiveCheckerOnCorruptedHistories() {
     TreeMap<String, Integer> seen = new TreeMap<>();
     for (int round = 0; round < ROUNDS; round++) {
       long seed = SEED + round;

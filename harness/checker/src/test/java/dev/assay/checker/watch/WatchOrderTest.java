@@ -40,7 +40,7 @@ class WatchOrderTest {
       "1/n1 0xa event session - {'state':'connected','session':'0xa'}\n";
 
   @Test
-  void changesAreToldOfInTheOrderInWhichTheyWereMade() {
+  void notificationsFollowTheOrderOfChanges() {
     String changed = BOTH_WATCHED + X_WRITTEN + Y_WRITTEN;
     expectValid(changed + TOLD_OF_X + TOLD_OF_Y);
     Guarantee guarantee = expect("ordered", changed + TOLD_OF_Y + TOLD_OF_X);
@@ -80,7 +80,7 @@ class WatchOrderTest {
 
   /** The event of y tells of the write before, and the one of x of the write after that. */
   @Test
-  void anEventTellsOfTheFirstChangeAfterWhatWasShown() {
+  void anEventRefersToTheFirstChangeAfterTheLastRead() {
     String twice = "3 0xc invoke write y 9\n3 0xc ok write y [9,8]\n";
     String later = Y_WRITTEN.replace("[4,8]", "[4,9]");
     expectValid(BOTH_WATCHED + twice + X_WRITTEN + later + TOLD_OF_Y + TOLD_OF_X);
@@ -99,7 +99,7 @@ class WatchOrderTest {
   }
 
   @Test
-  void whatIsDeletedHasNoOrder() {
+  void deletedNodesAreNotOrdered() {
     String changed = BOTH_WATCHED + X_WRITTEN + Y_WRITTEN + TOLD_OF_Y + TOLD_OF_X;
     for (String key : List.of("x", "y")) {
       expectValid(changed + "2 0xb invoke delete %s\n2 0xb info delete %s\n".formatted(key, key));
@@ -131,7 +131,7 @@ class WatchOrderTest {
   }
 
   @Test
-  void whoSeesALaterChangeWithoutHavingBeenToldMissedOne() {
+  void observingALaterChangeWithoutANotificationIsAMissedEvent() {
     String changed = BOTH_WATCHED + X_WRITTEN;
     String own = "1/n1 0xa invoke write z 5\n1/n1 0xa ok write z [5,0]\n";
     Guarantee guarantee = expect("missed", changed + own);

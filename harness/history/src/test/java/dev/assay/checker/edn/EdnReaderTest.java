@@ -118,7 +118,7 @@ class EdnReaderTest {
         "#:a[1]",
         "\"\\u00g0\""
       })
-  void saysThatATextIsBroken(String text) {
+  void reportsMalformedText(String text) {
     assertThatThrownBy(() -> OneValue.parse(text)).isInstanceOf(HistoryException.class);
   }
 

@@ -53,7 +53,7 @@ class BinaryFormTest {
   }
 
   @Test
-  void whatIsCutShortLosesItsLastChunk() throws IOException {
+  void aTruncatedFileLosesItsLastChunk() throws IOException {
     List<Entry> entries = history(40_000);
     byte[] bytes = Reading.written(entries, HistoryFormat.BINARY, false);
     int end = BinaryForm.HEAD_BYTES + BinaryForm.END_BYTES;
@@ -89,7 +89,7 @@ class BinaryFormTest {
   }
 
   @Test
-  void somethingAfterTheEndIsBroken() throws IOException {
+  void trailingBytesAreRefused() throws IOException {
     byte[] bytes = Reading.written(history(10), HistoryFormat.BINARY, false);
     byte[] longer = Arrays.copyOf(bytes, bytes.length + 1);
     assertThatThrownBy(() -> read(longer))
@@ -102,7 +102,7 @@ class BinaryFormTest {
 
   /** A chunk whose checksums are right and whose content is not. */
   @Test
-  void nonsenseInAChunkIsBrokenToo() {
+  void aMalformedChunkIsRefused() {
     Random random = new Random(SEED);
     for (int round = 0; round < 20_000; round++) {
       byte[] content = new byte[random.nextInt(200)];

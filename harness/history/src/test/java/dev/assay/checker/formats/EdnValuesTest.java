@@ -34,7 +34,7 @@ class EdnValuesTest {
   }
 
   @Test
-  void elementsStandInTheirOrder() {
+  void elementsKeepTheirOrder() {
     assertThat(value("#{10 9 -1 \"b\" :a}")).isEqualTo(List.of(-1L, 9L, 10L, "a", "b"));
     assertThat(value("{[2] 1, [1] 2}"))
         .isEqualTo(List.of(List.of(List.of(1L), 2L), List.of(List.of(2L), 1L)));
@@ -56,7 +56,7 @@ class EdnValuesTest {
   }
 
   @Test
-  void nothingIsLostOnTheWayThroughOurOwnFormat() throws IOException {
+  void aRoundTripThroughTheNativeFormatLosesNothing() throws IOException {
     List<Entry> entries = Reading.entries(BANK);
     for (HistoryFormat format : List.of(HistoryFormat.JSONL, HistoryFormat.EDN)) {
       byte[] written = Reading.written(entries, format, false);

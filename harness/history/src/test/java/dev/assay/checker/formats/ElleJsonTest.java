@@ -47,7 +47,7 @@ class ElleJsonTest {
   }
 
   @Test
-  void aGuessIsTold() throws IOException {
+  void aGuessedFormatIsReported() throws IOException {
     assertThat(Reading.history(FIRST, HistoryFormat.AUTO).notices())
         .containsExactly(
             "assuming --format elle-json, since the file does not start like Assay's own jsonl");
@@ -55,7 +55,7 @@ class ElleJsonTest {
   }
 
   @Test
-  void ourOwnLinesStayOurs() throws IOException {
+  void nativeLinesAreStillDetectedAsNative() throws IOException {
     String ours =
         "{\"index\":0,\"time\":1,\"type\":\"invoke\",\"process\":0,\"f\":\"read\",\"op\":3}\n";
     History history = Reading.history(ours, HistoryFormat.AUTO);

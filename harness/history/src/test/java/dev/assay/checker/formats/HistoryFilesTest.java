@@ -79,7 +79,7 @@ class HistoryFilesTest {
   }
 
   @Test
-  void namesTheLineOfWhatIsNoOperation() {
+  void namesTheLineOfAMalformedOperation() {
     assertThatThrownBy(() -> read(MAPS + "{:process 0, :type :done, :f :write}"))
         .isInstanceOf(HistoryException.class)
         .hasMessage("line 3: unknown type :done");

@@ -89,7 +89,7 @@ class LineScannerTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void whatItAcceptsTheFullParserReadsAlike(boolean edn) throws IOException {
+  void acceptedLinesMatchTheFullParser(boolean edn) throws IOException {
     LineScanner scanner = new LineScanner(edn);
     int all = Integer.getInteger("assay.histories", 8_000);
     int accepted = 0;
@@ -124,7 +124,7 @@ class LineScannerTest {
   }
 
   @Test
-  void linesAreCountedWhileTheTwoTakeTurns() throws IOException {
+  void linesAreCountedAcrossSwitchesBetweenScannerAndParser() throws IOException {
     String usual = "{:type :invoke, :process %d, :f :read}";
     List<String> forms =
         List.of(

@@ -42,7 +42,7 @@ class LooseEntriesTest {
   }
 
   @Test
-  void severalThatAreOpenAreToldApartByWhatTheyDo() throws IOException {
+  void concurrentOperationsAreDistinguishedByTheirContent() throws IOException {
     List<OperationRecord> operations =
         Operations.ofClients(
             Reading.entries(
@@ -77,7 +77,7 @@ class LooseEntriesTest {
         "{:f :w :type :invoke :value 1}{:f :w :type :invoke :value 1}"
             + "{:f :x :type :invoke}{:f :w :type :ok :value 1} | matches 2 open operations",
       })
-  void whatCannotBeToldIsBroken(String text, String message) {
+  void anUninterpretableEntryIsRefused(String text, String message) {
     assertThatThrownBy(() -> Reading.entries(text))
         .isInstanceOf(HistoryException.class)
         .hasMessageStartingWith("line 1: ")
@@ -94,7 +94,7 @@ class LooseEntriesTest {
   }
 
   @Test
-  void othersThanClientsHaveNames() throws IOException {
+  void nonClientProcessesHaveNames() throws IOException {
     List<Entry> entries =
         Reading.entries(
             """

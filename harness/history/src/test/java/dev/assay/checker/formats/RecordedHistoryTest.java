@@ -87,7 +87,7 @@ class RecordedHistoryTest {
         "{:process 1, :type :invoke, :f :read}{:process 1, :type :ok, :f :w} | this completion has"
             + " :f w, but its invocation has :f read",
       })
-  void whatContradictsItselfIsNamedWithItsLine(String text, String message) {
+  void aContradictionIsReportedWithItsLine(String text, String message) {
     assertThatThrownBy(() -> Reading.entries(WRITTEN + "; a comment\n\n" + text))
         .isInstanceOf(HistoryException.class)
         .hasMessageStartingWith("line 5: ")
@@ -197,7 +197,7 @@ class RecordedHistoryTest {
   }
 
   @Test
-  void peopleLeaveCommasAndCommentsInJson() throws IOException {
+  void extraCommasAndCommentsInJsonAreAccepted() throws IOException {
     String edited = "// by hand\n" + JSON.replace("}]", "},\n]").replace("},\n {", "},# one\n {");
     assertThat(Reading.entries(edited)).isEqualTo(Reading.entries(JSON));
     String lines = "# by hand\n" + LINES.replace("\"}\n", "\",}, \n// and\n\n");
@@ -220,7 +220,7 @@ class RecordedHistoryTest {
   }
 
   @Test
-  void blanksAroundWordsSayNothing() throws IOException {
+  void whitespaceAroundWordsIsIgnored() throws IOException {
     for (String text : List.of(WRITTEN, JSON, LINES)) {
       String blanks =
           text.replace(", :", ",\u00a0:")
@@ -248,13 +248,13 @@ class RecordedHistoryTest {
   }
 
   @Test
-  void whyItIsNoJsonIsSaidWithoutAdviceForProgrammers() {
+  void aJsonSyntaxErrorIsReportedWithoutParserAdvice() {
     assertThatThrownBy(() -> Reading.entries(LINES.replace("\"grün\"", "NaN")))
         .hasMessage("line 1: not JSON: Non-standard token 'NaN'");
   }
 
   @Test
-  void whatIsNoHistoryIsToldSo() {
+  void aFileThatIsNotAHistoryIsReported() {
     for (String text : List.of("time,process,f\n1,2,read\n", "hello", "<html>", "process: 1\n")) {
       assertThatThrownBy(() -> Reading.entries(text))
           .isInstanceOf(HistoryException.class)

@@ -170,7 +170,7 @@ class RoundTripTest {
       mode = Mode.INCLUDE,
       names = {"JSONL", "EDN", "ELLE_JSON", "BINARY"})
   @Tag("judges")
-  void nothingIsLostOnTheWay(HistoryFormat format) throws IOException {
+  void aRoundTripLosesNothing(HistoryFormat format) throws IOException {
     List<Entry> entries = history(20_000);
     byte[] bytes = Reading.written(entries, format, false);
     List<Entry> read = Reading.lines(bytes, format);
@@ -187,7 +187,7 @@ class RoundTripTest {
       value = HistoryFormat.class,
       mode = Mode.INCLUDE,
       names = {"JSONL", "EDN", "BINARY"})
-  void whatWasWrittenIsRecognised(HistoryFormat format) throws IOException {
+  void theWrittenFormatIsDetected(HistoryFormat format) throws IOException {
     List<Entry> entries =
         Reading.entries(
             "{:process 0 :type :invoke :f :read :key \"k\"}{:process 0 :type :ok :f :read}");
@@ -236,7 +236,7 @@ class RoundTripTest {
    * a process that begins something after it has said {@code :info}.
    */
   @Test
-  void jepsenPairsWhatWeWrite() throws IOException {
+  void jepsenCanPairTheWrittenEntries() throws IOException {
     List<Entry> entries = history(20_000);
     String text =
         new String(Reading.written(entries, HistoryFormat.EDN, false), StandardCharsets.UTF_8);
@@ -273,7 +273,7 @@ class RoundTripTest {
    * Knossos takes the value of what was done from its completion; Elle that of what failed, too.
    */
   @Test
-  void aCompletionRepeatsWhatWasAskedForAndNotWhatWasFound() throws IOException {
+  void aCompletionRepeatsTheArgumentsRatherThanTheResult() throws IOException {
     List<Entry> entries =
         Reading.entries(
             """

@@ -116,7 +116,7 @@ class EntryJsonTest {
   }
 
   @Test
-  void refusesToWriteWhatAHistoryCannotHold() {
+  void refusesToWriteUnsupportedValues() {
     assertThatThrownBy(() -> EntryJson.toLine(withValue('1')))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("java.lang.Character");
@@ -160,14 +160,14 @@ class EntryJsonTest {
             + " bits",
         "{\"index\":0,\"type\":\"ok\",\"process\":1,\"f\":\"x\",\"value\":1e999} | out of range"
       })
-  void saysWhatIsWrongWithALine(String line, String complaint) {
+  void reportsWhyALineIsInvalid(String line, String complaint) {
     assertThatThrownBy(() -> EntryJson.parse(line))
         .isInstanceOf(HistoryException.class)
         .hasMessageContaining(complaint);
   }
 
   @Test
-  void whatSteersATerminalOrTurnsTextAroundIsEscaped() {
+  void controlAndBidiCharactersAreEscaped() {
     Entry hostile =
         Entry.line(0, EntryType.INVOKE, new Actor.Client(0), "write", "a\u001b[2J\u009b\u202eb");
     String line = EntryJson.toLine(hostile);

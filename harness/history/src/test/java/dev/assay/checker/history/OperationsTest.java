@@ -44,7 +44,7 @@ class OperationsTest {
   }
 
   @Test
-  void whatHasNoCompletionMayTakeEffectAnyTime() {
+  void anUncompletedOperationMayTakeEffectAtAnyTime() {
     line(EntryType.INVOKE, 1, "write", 5)
         .line(EntryType.INVOKE, 2, "write", 6)
         .line(EntryType.INFO, 2, "write", 6);
@@ -61,7 +61,7 @@ class OperationsTest {
   }
 
   @Test
-  void namesTheIndexOfWhatContradictsItself() {
+  void namesTheIndexOfAContradiction() {
     line(EntryType.INVOKE, 1, "read", -1).line(EntryType.INVOKE, 1, "read", -1);
     assertThatThrownBy(() -> Operations.pair(entries))
         .isInstanceOf(HistoryException.class)

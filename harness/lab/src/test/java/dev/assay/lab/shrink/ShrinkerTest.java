@@ -110,8 +110,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void shrinksToOneFaultOneClientAndTheTimeTheyNeed()
-      throws IOException, InterruptedException {
+  void shrinksToOneFaultOneClientAndTheTimeTheyNeed() throws IOException, InterruptedException {
     Shrinker shrunk = shrink(form -> has(form, "reset"), 0);
     ShrinkCandidate small = shrunk.best();
     assertThat(repeated).isTrue();

@@ -51,7 +51,7 @@ class CounterexampleDiagramTest {
   }
 
   @Test
-  void theAnswerDoesNotRepeatWhatWasAsked() {
+  void theResultDoesNotRepeatTheArguments() {
     Map<String, Object> answer = Map.of("path", "/a", "version", 3L);
     did("set", Map.of("path", "/a"), answer);
     assertThat(drawn()).contains("set {path: /a} → {version: 3}");
@@ -68,7 +68,7 @@ class CounterexampleDiagramTest {
   }
 
   @Test
-  void whatNobodyAskedForIsAMarkAtItsMoment() {
+  void anUnsolicitedEventIsAMarkAtItsTime() {
     did("get", Map.of("path", "/a"), Map.of("version", 1L));
     operations.add(new Operation(line(2, EntryType.EVENT, "changed", Map.of("path", "/a")), null));
     String event = drawn().substring(drawn().indexOf("class=\"bar event\""));
@@ -77,7 +77,7 @@ class CounterexampleDiagramTest {
   }
 
   @Test
-  void aLongListSaysWhatIsNotInIt() {
+  void aLongListShowsItsMissingElements() {
     operations.add(
         new Operation(line(0, EntryType.INVOKE, "add", 32L), line(1, EntryType.OK, "add", 32L)));
     List<Long> all = LongStream.range(0, 500).filter(each -> each != 32).boxed().toList();
@@ -88,7 +88,7 @@ class CounterexampleDiagramTest {
   }
 
   @Test
-  void belowABarStandsWhatIsKnownThenAndAMarkWhereItBreaks() {
+  void theKnownStateIsShownBelowABarAndTheViolationIsMarked() {
     did("add", Map.of("element", 308L), Map.of());
     did("read", Map.of("all", true), Map.of());
     known.add(new KnownThen(1, "308 is in the set for good, whatever else is added", false));
@@ -118,7 +118,7 @@ class CounterexampleDiagramTest {
   }
 
   @Test
-  void aFewOfThemKeepTheirText() {
+  void aDiagramOfFewOperationsKeepsTheirFullText() {
     did("get", Map.of("path", "/directory/node"), Map.of("version", 1L));
     assertThat(drawn()).contains("get {path: /directory/node} → {version: 1}");
   }

@@ -25,7 +25,7 @@ final class NodeMessageTest {
   @TempDir private Path folder;
 
   @Test
-  void theFileGivesBackWhatWasWritten() throws IOException {
+  void messagesRoundTripThroughTheFile() throws IOException {
     List<NodeMessage> messages = List.of(LOST, new NodeMessage("n2", "n1", 6, 9L, "\"\u2028</a>"));
     NodeMessage.write(messages, folder.resolve("messages.jsonl"));
 

@@ -81,7 +81,7 @@ final class RunHistoryTest {
   }
 
   @Test
-  void countsAnOperationByTheMostThatItSawOfFaults() {
+  void classifiesAnOperationByItsStrongestFaultExposure() {
     Object begin = Map.of("fault", 0L, "phase", "begin");
     Object seen = Map.of("fault", 0L, "phase", "begin", "proven", true);
     List<Entry> lines =
@@ -109,7 +109,7 @@ final class RunHistoryTest {
   }
 
   @Test
-  void letsALeaderReignUntilTheNextOneOrItsDeath() {
+  void aLeadershipLastsUntilTheNextLeaderOrTheNodesExit() {
     List<NodeStory> nodes =
         NodeStory.of(
             RunHistory.of(

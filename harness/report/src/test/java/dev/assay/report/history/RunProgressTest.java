@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class RunProgressTest {
   @Test
-  void tellsRateLatencyFaultsLeaderAndOpenOperationsOfTheLastSeconds() {
+  void reportsRecentRateLatencyFaultsLeaderAndOpenOperations() {
     RunProgress progress = new RunProgress();
     new Lines()
         .event(0, new Actor.Node("n2"), "leader", Map.of("epoch", 1L))
@@ -38,7 +38,7 @@ final class RunProgressTest {
   }
 
   @Test
-  void saysHowLongNothingWasServedAndWhichFaultBeginsOrEnds() {
+  void reportsTheOutageDurationAndWhichFaultBeginsOrEnds() {
     RunProgress progress = new RunProgress();
     Lines lines =
         new Lines()
@@ -74,7 +74,7 @@ final class RunProgressTest {
   }
 
   @Test
-  void drawsItsCourseFromTheBegin() {
+  void plotsProgressFromTheStart() {
     ProgressChart course = new ProgressChart();
     course.ok(100_000_000);
     course.faults(600_000_000, true);
@@ -88,7 +88,7 @@ final class RunProgressTest {
   }
 
   @Test
-  void twoStretchesBecomeOneWhenThereAreTooMany() {
+  void adjacentIntervalsMergeWhenThereAreTooMany() {
     ProgressChart course = new ProgressChart();
     for (int second = 0; second < 100_000; second++) {
       course.faults(second * 1_000_000_000L, second % 10_000 < 1_000);

@@ -52,7 +52,7 @@ final class ComparisonTest {
   }
 
   @Test
-  void saysWhichFileIsMissing() throws IOException {
+  void reportsWhichFileIsMissing() throws IOException {
     Path run = run("a", Samples.valid(100));
     Files.delete(run.resolve("history.jsonl"));
     assertThatThrownBy(() -> Comparison.read(run, run))

@@ -43,7 +43,7 @@ final class ResultsPageTest {
   }
 
   @Test
-  void saysWhyARunHasNoVerdict() throws IOException {
+  void reportsWhyARunHasNoVerdict() throws IOException {
     Path alive = run(1, "", "set");
     run(2, "", "queue");
     Path broken = run(3, "valid", "bank");
@@ -80,7 +80,7 @@ final class ResultsPageTest {
   }
 
   @Test
-  void listsSuitesAndHunts() throws IOException {
+  void listsSuitesAndSeededBugSearches() throws IOException {
     Path suite = Files.createDirectories(results.resolve("suite-1"));
     Files.writeString(
         suite.resolve("suite.json"),

@@ -18,7 +18,7 @@ final class HuntPageTest {
   @TempDir private Path folder;
 
   @Test
-  void listsFailuresFirstAndSaysThemOnTop() throws IOException {
+  void listsFailuresFirstAndSummarizesThemOnTop() throws IOException {
     String page =
         written(
             Verdict.INVALID,
@@ -29,7 +29,7 @@ final class HuntPageTest {
   }
 
   @Test
-  void keepsBugsTwinsAndWhatNobodyCanSeeApart() throws IOException {
+  void separatesBugsNegativeControlsAndUndetectableBugs() throws IOException {
     String page =
         written(
             Verdict.VALID,
@@ -50,7 +50,7 @@ final class HuntPageTest {
   }
 
   @Test
-  void aHuntOfNothingIsAPageToo() throws IOException {
+  void anEmptySearchStillHasAPage() throws IOException {
     assertThat(written(Verdict.UNKNOWN)).contains("Not finished", "0 of 0 bugs caught");
   }
 

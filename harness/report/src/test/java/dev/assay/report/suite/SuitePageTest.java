@@ -30,7 +30,7 @@ final class SuitePageTest {
   @TempDir private Path folder;
 
   @Test
-  void redComesFirst() throws IOException {
+  void failuresComeFirst() throws IOException {
     String page =
         page(table(row(Status.VALID, "bank", "fine"), row(Status.INVALID, "set", "lost")));
     String matrix = page.substring(page.indexOf("id=\"matrix\""), page.indexOf("id=\"runs\""));
@@ -45,7 +45,7 @@ final class SuitePageTest {
   }
 
   @Test
-  void saysWhichKindsWereNeverProven() throws IOException {
+  void reportsWhichKindsWereNeverProven() throws IOException {
     String page = page(table(row(Status.UNKNOWN, "set", "idle")));
     assertThat(page).contains("class=\"lacking\">0/1<", "1 of 2");
   }
@@ -58,7 +58,7 @@ final class SuitePageTest {
   }
 
   @Test
-  void markdownObeysNothingOfWhatItShows() {
+  void markdownEscapesMarkupInDisplayedText() {
     String text = SuiteMarkdown.of(table(row(Status.INVALID, HOSTILE, HOSTILE)));
     assertThat(text).contains("&#60;img", "&#124;", "&#91;a&#93;", "&#96;c&#96;", "&#35;&#35; e");
     assertThat(text).doesNotContain("<img").doesNotContain("[a]").doesNotContain("\u202e");
@@ -77,7 +77,7 @@ final class SuitePageTest {
   }
 
   @Test
-  void markdownKeepsTheConclusionOfALongStory() {
+  void markdownKeepsTheConclusionOfALongExplanation() {
     List<String> story = new ArrayList<>();
     IntStream.range(0, 40).forEach(i -> story.add("Let number " + i + " happen."));
     story.add("However, it is lost.");
@@ -113,7 +113,7 @@ final class SuitePageTest {
   }
 
   @Test
-  void junitKeepsTheLinesOfAStory() throws Exception {
+  void junitKeepsTheLinesOfAnExplanation() throws Exception {
     List<String> story = List.of("Let 7 be added.", "\tHowever, it is lost.");
     Element suite = junit(table(row(Status.INVALID, "set", "", story))).getDocumentElement();
     Element failure = (Element) suite.getElementsByTagName("failure").item(0);
@@ -139,7 +139,7 @@ final class SuitePageTest {
   }
 
   @Test
-  void aSuiteOfNothingIsAPageToo() throws IOException {
+  void anEmptySuiteStillHasAPage() throws IOException {
     assertThat(page(table())).contains("Unknown");
   }
 

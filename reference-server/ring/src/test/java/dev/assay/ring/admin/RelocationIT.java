@@ -209,7 +209,7 @@ final class RelocationIT {
 
   /** In one attempt, with all that the longer test has. */
   @Test
-  void whatMovesIsTheSameAfterwards() throws Exception {
+  void movedDataIsUnchanged() throws Exception {
     try (Client holder = Client.of(ring.router());
         Client reader = Client.of(ring.router())) {
       for (int index = 0; index < KEYS.size(); index++) {
@@ -250,7 +250,7 @@ final class RelocationIT {
   }
 
   @Test
-  void aSessionOutlivesThePartThatABrokenOffJoinHasGivenIt() throws Exception {
+  void aSessionOutlivesItsSubsessionFromAnInterruptedJoin() throws Exception {
     try (Client holder = Client.of(ring.router());
         Client direct = Client.to(added.servers().getFirst())) {
       for (String key : KEYS) {
@@ -268,7 +268,7 @@ final class RelocationIT {
   }
 
   @Test
-  void whoBringsSomethingCannotJoin() throws Exception {
+  void aNonEmptyEnsembleCannotJoin() throws Exception {
     try (Client direct = Client.to(added.servers().getFirst())) {
       direct.create("/mine", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
@@ -347,7 +347,7 @@ final class RelocationIT {
   }
 
   @Test
-  void aMoveThatLacksARightFreezesNothing() throws Exception {
+  void aMoveWithoutPermissionFreezesNothing() throws Exception {
     String key = movingKey();
     try (Client owner = Client.of(ring.router())) {
       owner.addAuthInfo("digest", bytes("ann:a"));

@@ -50,7 +50,7 @@ final class FenceTest {
   }
 
   @Test
-  void aWriteIsCheckedAndAnsweredLikeItself() throws IOException {
+  void aFencedWriteIsCheckedAndGetsItsNormalReply() throws IOException {
     Asked create = Records.create("/a", 1);
     assertThat(parts(create)).hasSize(1).allMatch(op -> op.getPath().equals("/a"));
     byte[] created = answer(new CheckResult(), new CreateResult("/a"));
@@ -70,7 +70,7 @@ final class FenceTest {
   }
 
   @Test
-  void aWriteThatFailsSaysWhy() {
+  void aFailedWriteReturnsItsError() {
     Asked delete = Records.asked(Operation.DELETE, new DeleteRequest("/a", 4));
     byte[] failed = answer(new ErrorResult(0), new ErrorResult(BAD_VERSION));
     assertThat(Fence.without(delete, failed)).hasValue(Records.reply(BAD_VERSION));
@@ -79,7 +79,7 @@ final class FenceTest {
   }
 
   @Test
-  void anOldViewIsTurnedAway() {
+  void anOldViewIsRejected() {
     Asked delete = Records.asked(Operation.DELETE, new DeleteRequest("/a", 4));
     byte[] turnedAway = answer(new ErrorResult(NO_NODE), new ErrorResult(AFTER));
     assertThat(Fence.without(delete, turnedAway)).isEmpty();

@@ -91,7 +91,7 @@ final class GatheringTest {
   }
 
   @Test
-  void watchesGoToTheOwnersAndTellAllThatWasMissed() throws IOException {
+  void watchesGoToTheOwnersAndDeliverAllMissedEvents() throws IOException {
     Asked asked =
         Records.asked(
             Operation.SET_WATCHES2,
@@ -114,7 +114,7 @@ final class GatheringTest {
   }
 
   @Test
-  void onlyThoseAreAskedThatHaveToDoWithIt() {
+  void onlyTheAffectedEnsemblesAreQueried() {
     Asked none =
         Records.asked(
             Operation.SET_WATCHES2,
@@ -137,7 +137,7 @@ final class GatheringTest {
   }
 
   @Test
-  void anAnswerSaysWhereItNamesSessions() {
+  void sessionIdsAreLocatedInAReply() {
     Asked asked = Records.asked(Operation.EXISTS, new GetChildrenRequest(west, false));
     assertThat(owners(asked, Records.reply(0, new ExistsResponse(Records.stat(17, 1, 1)))))
         .containsExactly(17L);

@@ -73,7 +73,7 @@ final class RouteTest {
   }
 
   @Test
-  void nobodyNumbersNodesAtTheTop() {
+  void topLevelSequentialNodesAreRefused() {
     int sequential = CreateMode.PERSISTENT_SEQUENTIAL.toFlag();
     assertThat(Route.of(Records.create("/n-", sequential), VIEW)).isEqualTo(NOT_OFFERED);
     assertThat(Route.of(Records.create("/a/n-", sequential), VIEW)).isInstanceOf(Route.To.class);
@@ -84,7 +84,7 @@ final class RouteTest {
   }
 
   @Test
-  void whatTheRingKeepsForItselfIsNotForClients() {
+  void reservedPathsAreNotAvailableToClients() {
     for (String path : List.of("/zookeeper/ring", RingNodes.VIEW, RingNodes.session(7))) {
       Asked read = Records.asked(Operation.GET_DATA, new GetDataRequest(path, false));
       assertThat(Route.of(read, VIEW)).isEqualTo(new Route.Refused(Code.NO_AUTH));
@@ -95,7 +95,7 @@ final class RouteTest {
   }
 
   @Test
-  void theListOfKeysComesFromEverywhere() {
+  void theKeyListComesFromAllEnsembles() {
     Asked top = Records.asked(Operation.GET_CHILDREN, new GetChildrenRequest("/", false));
     assertThat(Route.of(top, VIEW)).isInstanceOf(Route.Everywhere.class);
     Asked count = Records.asked(Operation.COUNT_BELOW, new GetAllChildrenNumberRequest("/"));
@@ -103,7 +103,7 @@ final class RouteTest {
   }
 
   @Test
-  void whatIsNoRequestIsRefused() {
+  void aMalformedRequestIsRefused() {
     byte[] whole = Records.create("/a", 0).frame();
     assertThatThrownBy(() -> Asked.read(new byte[5])).isInstanceOf(IllegalArgumentException.class);
     for (int length = 8; length < whole.length; length++) {

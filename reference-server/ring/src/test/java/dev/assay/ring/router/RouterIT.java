@@ -154,7 +154,7 @@ final class RouterIT {
   }
 
   @Test
-  void aWatchOfTheKeysTellsOnceWhoeverOwnsTheNewOne() throws Exception {
+  void aKeyListWatchFiresOnceWhicheverEnsembleOwnsTheNewKey() throws Exception {
     client.getChildren("/", true);
     try (Client other = Client.of(ring.router())) {
       for (String name : List.of("b", "c", "a")) {
@@ -171,7 +171,7 @@ final class RouterIT {
   }
 
   @Test
-  void whoProvesToBeAUserIsThatEverywhere() throws Exception {
+  void authenticationAppliesToAllEnsembles() throws Exception {
     client.create(ring.key("a"), DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     client.addAuthInfo("digest", "me:secret".getBytes(StandardCharsets.UTF_8));
     String key = ring.key("c");

@@ -57,7 +57,7 @@ final class RouterMemoryIT {
   }
 
   @Test
-  void clientsThatStopReadingOrWritingStayWithinTheBoundAndStarveNobody() throws Exception {
+  void clientsThatStopReadingOrWritingStayWithinTheBoundAndStarveNoOthers() throws Exception {
     long bound = 8 << 20;
     Router router = router(bound);
     for (int count = 0; count < 6; count++) {

@@ -36,7 +36,7 @@ final class SessionIT {
   }
 
   @Test
-  void anotherRouterTakesTheSessionUp() throws Exception {
+  void anotherRouterResumesTheSession() throws Exception {
     Router first = ring.router();
     try (Client client = Client.of(first);
         Client other = Client.of(ring.router())) {
@@ -60,7 +60,7 @@ final class SessionIT {
   }
 
   @Test
-  void whoIsSilentExpiresEverywhere() throws Exception {
+  void aSilentSessionExpiresOnAllEnsembles() throws Exception {
     List<String> keys = List.of(ring.key("a"), ring.key("b"), ring.key("c"));
     try (Client other = Client.of(ring.router())) {
       Router lonely = ring.router();
@@ -80,7 +80,7 @@ final class SessionIT {
 
   /** Its nodes there are gone: a client that goes on would believe that it has them. */
   @Test
-  void whoseSessionHasEndedAtOneEnsembleIsTold() throws Exception {
+  void aClientIsNotifiedWhenItsSessionEndsAtOneEnsemble() throws Exception {
     try (Client client = Client.of(ring.router())) {
       client.create(ring.key("b"), DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
       client.create(ring.key("c"), DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);

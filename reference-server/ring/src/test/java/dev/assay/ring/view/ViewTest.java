@@ -35,7 +35,7 @@ final class ViewTest {
   }
 
   @Test
-  void allBelowAKeyHasItsOwner() {
+  void allPathsBelowAKeyShareItsOwner() {
     View view = view("a", "b", "c", "d");
     for (String path : PATHS) {
       Ensemble owner = view.owner(path);
@@ -45,7 +45,7 @@ final class ViewTest {
   }
 
   @Test
-  void theFirstEnsembleOwnsWhatAllShare() {
+  void theFirstEnsembleOwnsTheSharedPaths() {
     View view = view("d", "a", "b", "c");
     for (String path : List.of("/", "", "x", "/zookeeper", "/zookeeper/config")) {
       assertThat(view.owner(path).name()).as(path).isEqualTo("d");
@@ -64,7 +64,7 @@ final class ViewTest {
   }
 
   @Test
-  void aJoinMovesToTheNewOneAloneAndALeaveBack() {
+  void aJoinMovesKeysOnlyToTheNewEnsembleAndALeaveMovesThemBack() {
     View before = view("a", "b", "c", "d");
     View after = before.joined(new Ensemble("e", 1, List.of()));
     List<Movement> join = Movement.between(before, after);
@@ -101,7 +101,7 @@ final class ViewTest {
   }
 
   @Test
-  void whatIsNoViewIsRefusedWithItsLine() {
+  void aMalformedViewIsRefusedWithItsLine() {
     String head = "ring 1\nversion 1\nvirtual-nodes 4\n";
     refused("", "line 1 must be 'ring 1'");
     refused("ring 2\nversion 1\nvirtual-nodes 4\n", "line 1 must be 'ring 1'");
@@ -129,7 +129,7 @@ final class ViewTest {
   }
 
   @Test
-  void whatMovesIsReadAndNotWrittenUntilItIsThere() {
+  void movingKeysAreReadOnlyUntilTheMoveCompletes() {
     View view = view("a", "b");
     Ensemble added = new Ensemble("c", 1, List.of());
     View joining = again(view.joining(added));

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 final class SeededBugTest {
   @Test
-  void isFoundByItsWord() {
+  void isFoundByItsName() {
     assertThat(SeededBug.of("reply-before-commit")).isEqualTo(SeededBug.REPLY_BEFORE_COMMIT);
     for (SeededBug bug : SeededBug.values()) {
       assertThat(SeededBug.of(bug.word())).isEqualTo(bug);
@@ -15,7 +15,7 @@ final class SeededBugTest {
   }
 
   @Test
-  void anUnknownWordIsAnsweredWithAllWords() {
+  void anUnknownNameIsRefusedWithTheKnownNames() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> SeededBug.of("nonsense"))
         .withMessageStartingWith("unknown seeded bug 'nonsense'; valid names: ack-before-fsync, ");

@@ -49,7 +49,7 @@ final class ByteReaderTest {
   }
 
   @Test
-  void doesNotBelieveALengthBeyondTheEnd() {
+  void refusesALengthBeyondTheEnd() {
     byte[] lie = new ByteWriter().int32(Integer.MAX_VALUE).toBytes();
     assertThatIllegalArgumentException().isThrownBy(() -> new ByteReader(lie).bytes());
     assertThatIllegalArgumentException().isThrownBy(() -> new ByteReader(lie).string());
@@ -65,7 +65,7 @@ final class ByteReaderTest {
   }
 
   @Test
-  void refusesWhatIsLeftOver() {
+  void refusesTrailingBytes() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new ByteReader(new byte[1]).expectEnd())
         .withMessage("1 unexpected bytes at offset 0");

@@ -53,7 +53,7 @@ final class AccessTest {
   }
 
   @Test
-  void onlyWhoHasCreatedItMayReadChangeOrDeleteBelowIt() {
+  void onlyTheCreatorMayReadChangeOrDeleteBelowANode() {
     connect();
     assertThat(prove(1, "digest", "ben:secret")).containsExactly("proven");
     assertThat(ask(1, create(1, "/a", CREATOR))).containsExactly("1 OK");
@@ -74,7 +74,7 @@ final class AccessTest {
   }
 
   @Test
-  void anAclWithoutSenseIsRefused() {
+  void anInvalidAclIsRefused() {
     connect();
     assertThat(ask(1, create(1, "/a", CREATOR))).containsExactly("1 INVALID_ACL");
     for (String identity :
@@ -96,7 +96,7 @@ final class AccessTest {
   }
 
   @Test
-  void noAclHoldsTheSuperUserBack() {
+  void theSuperuserBypassesAcls() {
     with(Map.of("DigestAuthenticationProvider.superDigest", SUPER));
     connect();
     prove(1, "digest", "ben:secret");
@@ -108,7 +108,7 @@ final class AccessTest {
   }
 
   @Test
-  void skipAclHoldsNobodyBack() {
+  void skipAclDisablesAclChecks() {
     with(Map.of("skipACL", "yes"));
     connect();
     prove(1, "digest", "ben:secret");
@@ -125,14 +125,14 @@ final class AccessTest {
   }
 
   @Test
-  void whoProvesNothingIsSentAway() {
+  void aClientThatFailsAuthenticationIsDisconnected() {
     connect();
     assertThat(prove(1, "foo", "bar")).containsExactly("not proven");
     assertThat(fixture.env.closed).containsExactly(1L);
   }
 
   @Test
-  void whoMustAuthenticateIsServedAfterThat() {
+  void aClientIsServedAfterRequiredAuthentication() {
     with(Map.of("enforce.auth.enabled", "true", "enforce.auth.schemes", "digest"));
     connect();
     prove(1, "digest", "ben:secret");
@@ -154,7 +154,7 @@ final class AccessTest {
   }
 
   @Test
-  void hashesAreShownOnlyToWhomMaySetThem() {
+  void hashesAreShownOnlyWithAdminPermission() {
     connect();
     prove(1, "digest", "ben:secret");
     String digest = "digest:ben:";

@@ -42,7 +42,7 @@ final class ContainersTest {
   }
 
   @Test
-  void aContainerGoesWithItsLastChild() {
+  void aContainerIsDeletedWithItsLastChild() {
     create("/c", CreateMode.CONTAINER, -1);
     pass(1000);
     assertThat(fixture.version("/c")).isZero();
@@ -56,7 +56,7 @@ final class ContainersTest {
   }
 
   @Test
-  void aTtlNodeGoesWhenItWasLeftAlone() {
+  void anIdleTtlNodeIsDeleted() {
     create("/t", CreateMode.PERSISTENT_WITH_TTL, 2500);
     pass(2000);
     fixture.send(1, NodeFixture.set(2, "/t", "again"));
@@ -79,7 +79,7 @@ final class ContainersTest {
   }
 
   @Test
-  void aTtlMustMakeSense() {
+  void anInvalidTtlIsRefused() {
     create("/t", CreateMode.PERSISTENT_WITH_TTL, 0);
     create("/t", CreateMode.PERSISTENT_WITH_TTL, 1L << 40);
     create("/t", CreateMode.PERSISTENT, 5);

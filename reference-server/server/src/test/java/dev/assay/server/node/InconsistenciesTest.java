@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** What a node says of itself when something inside does not fit; seeded bugs bring it about. */
 final class InconsistenciesTest {
   @Test
-  void nothingIsSaidOfANodeThatIsWell() {
+  void reportsNothingForAConsistentNode() {
     NodeFixture fixture = new NodeFixture();
     ClientReply.Connected session = fixture.open(1);
     fixture.send(1, NodeFixture.exists(1, "/a"));
@@ -29,7 +29,7 @@ final class InconsistenciesTest {
   }
 
   @Test
-  void tellsOfSessionsWithoutADeadline() {
+  void reportsSessionsWithoutADeadline() {
     NodeFixture fixture = new NodeFixture(SeededBug.EXPIRY_FORGOTTEN);
     fixture.open(1);
     fixture.broadcast.deactivate();
@@ -39,7 +39,7 @@ final class InconsistenciesTest {
   }
 
   @Test
-  void tellsOfDeadlinesWithoutASession() {
+  void reportsDeadlinesWithoutASession() {
     NodeFixture fixture = new NodeFixture(SeededBug.EXPIRY_NOT_REPLICATED);
     fixture.open(1);
     fixture.node.on(new Event.ClientGone(1));
@@ -49,7 +49,7 @@ final class InconsistenciesTest {
   }
 
   @Test
-  void tellsOfAConnectionWhoseSessionIsElsewhere() {
+  void reportsAConnectionWhoseSessionIsElsewhere() {
     NodeFixture fixture = new NodeFixture(SeededBug.MOVED_SESSION_ACCEPTED);
     ClientReply.Connected session = fixture.open(1);
     fixture.attach(2, session);
@@ -61,7 +61,7 @@ final class InconsistenciesTest {
   }
 
   @Test
-  void tellsOfTheTree() {
+  void reportsTreeInconsistencies() {
     NodeFixture fixture = new NodeFixture(SeededBug.EPHEMERAL_SURVIVES);
     fixture.open(1);
     fixture.send(1, NodeFixture.ephemeral(1, "/e"));
@@ -72,7 +72,7 @@ final class InconsistenciesTest {
   }
 
   @Test
-  void tellsOfWatchesOfNobody() {
+  void reportsOrphanedWatches() {
     WatchTable watches = new WatchTable();
     watches.addData(1, "/a");
     watches.addChildren(2, "/a");
@@ -82,7 +82,7 @@ final class InconsistenciesTest {
   }
 
   @Test
-  void tellsOfWhatAConnectionCountsWrong() {
+  void reportsWrongConnectionCounters() {
     Connection connection = new Connection(1, 1, new byte[16], List.of());
     assertThat(connection.miscounts()).isEmpty();
     connection.syncAdded();

@@ -95,13 +95,13 @@ final class NodeBugsTest {
 
   @ParameterizedTest
   @MethodSource({"cases", "casesOfWatches"})
-  void theSwitchDoesWhatItsSentenceSays(Case each) {
+  void aSeededBugBehavesAsDescribed(Case each) {
     assertThat(each.told().apply(withOneNode(new NodeFixture(each.bug())))).isEqualTo(each.wrong());
   }
 
   @ParameterizedTest
   @MethodSource({"cases", "casesOfWatches"})
-  void withoutItThePromiseHolds(Case each) {
+  void theGuaranteeHoldsWithoutTheBug(Case each) {
     assertThat(each.told().apply(withOneNode(new NodeFixture()))).isEqualTo(each.right());
   }
 

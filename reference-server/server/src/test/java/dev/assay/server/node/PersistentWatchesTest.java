@@ -37,7 +37,7 @@ final class PersistentWatchesTest {
   }
 
   @Test
-  void aPersistentWatchTellsEveryChangeOfANodeAndOfItsChildren() {
+  void aPersistentWatchFiresForEveryChangeOfANodeAndItsChildren() {
     assertThat(watching(new ClientRequest.AddWatch(1, "/a", false))).containsExactly("1 OK");
     change(NodeFixture.create(1, "/a"));
     change(NodeFixture.set(2, "/a", "y"));
@@ -57,7 +57,7 @@ final class PersistentWatchesTest {
   }
 
   @Test
-  void aRecursiveWatchTellsEveryChangeOfANodeAndOfAllBelowIt() {
+  void aRecursiveWatchFiresForEveryChangeInASubtree() {
     watching(new ClientRequest.AddWatch(1, "/a", true));
     change(NodeFixture.create(1, "/a"));
     change(NodeFixture.create(2, "/ab"));
@@ -75,7 +75,7 @@ final class PersistentWatchesTest {
   }
 
   @Test
-  void severalWatchesOfOneClientTellOnce() {
+  void severalWatchesOfOneClientFireOnce() {
     change(NodeFixture.create(1, "/a"));
     watching(new ClientRequest.AddWatch(1, "/", true));
     watching(new ClientRequest.AddWatch(2, "/a", false));
@@ -112,7 +112,7 @@ final class PersistentWatchesTest {
   }
 
   @Test
-  void onlyWhoMayReadANodeHearsOfIt() {
+  void onlyClientsWithReadPermissionAreNotified() {
     Acl blind = new Acl(List.of(new Acl.Entry(30, Acl.ANYONE)));
     watching(new ClientRequest.AddWatch(1, "/", true));
     change(
@@ -145,7 +145,7 @@ final class PersistentWatchesTest {
   }
 
   @Test
-  void aClientThatBringsMoreWatchesThanThereIsRoomForIsToldToLookAgain() {
+  void aClientThatRestoresTooManyWatchesIsNotifiedToReread() {
     ServerSettings settings = ServerSettings.of(1000).withLimits(new ClientLimits(2, 9, 250));
     NodeFixture small = new NodeFixture(settings);
     small.open(1);

@@ -41,7 +41,7 @@ final class RandomClientsTest {
   }
 
   @Test
-  void whatIsInsideFitsTogetherAfterEveryStep() {
+  void internalStateIsConsistentAfterEveryStep() {
     run(EnumSet.noneOf(SeededBug.class), 10_000);
   }
 

@@ -38,7 +38,7 @@ class ReadOnlyModeTest {
   }
 
   @Test
-  void readsAreAnsweredAndWhatNeedsAQuorumIsRefusedInItsTurn() {
+  void readsAreAnsweredAndQuorumRequestsAreRefusedInOrder() {
     loseQuorum(fixture);
     ClientReply.Connected session = connect(2);
     assertThat(session.readOnly()).isTrue();
@@ -58,7 +58,7 @@ class ReadOnlyModeTest {
   }
 
   @Test
-  void othersAreSentAwayAndSoAreSessionsOfTheEnsemble() {
+  void readWriteClientsAndEnsembleSessionsAreRejected() {
     loseQuorum(fixture);
     fixture.send(2, new ClientRequest.Connect(0, 4000, 0, new byte[16]));
     fixture.send(3, new ClientRequest.Connect(0, 4000, 1, new byte[16], true, List.of()));
@@ -70,7 +70,7 @@ class ReadOnlyModeTest {
   }
 
   @Test
-  void whatIsWrittenDownIsShownAndThePositionIsThatOfWhatIsCommitted() {
+  void readsShowLoggedStateWithTheCommittedPosition() {
     fixture.broadcast.written.add(
         EnvelopeCodec.encode(
             new Envelope(1, 1, 2, List.of(), 9, 1, new Request.SetData("/a", new byte[2], -1))));
@@ -89,7 +89,7 @@ class ReadOnlyModeTest {
   }
 
   @Test
-  void aQuorumEndsIt() {
+  void aQuorumEndsReadOnlyMode() {
     loseQuorum(fixture);
     connect(2);
     fixture.broadcast.activate(false);
@@ -104,7 +104,7 @@ class ReadOnlyModeTest {
   }
 
   @Test
-  void withoutTheSettingNobodyIsServed() {
+  void withoutTheSettingNoClientIsServed() {
     NodeFixture plain = new NodeFixture();
     plain.broadcast.deactivate();
     plain.pass(500);
@@ -114,7 +114,7 @@ class ReadOnlyModeTest {
   }
 
   @Test
-  void withABugAnybodysWritesAreTaken() {
+  void withABugWritesOfAnyClientAreAccepted() {
     NodeFixture wrong =
         new NodeFixture(
             ServerSettings.of(1000).withBugs(EnumSet.of(SeededBug.READ_ONLY_WRITES)), true);

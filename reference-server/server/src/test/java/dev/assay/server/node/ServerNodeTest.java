@@ -94,7 +94,7 @@ final class ServerNodeTest {
   }
 
   @Test
-  void answersInTurnWhatIsTooLargeToBeReplicated() {
+  void answersInOrderARequestTooLargeToReplicate() {
     fixture.open(1);
     byte[] half = new byte[StateMachine.MAX_DATA_BYTES];
     Request.Single large = new Request.Create("/l", half, CreateMode.PERSISTENT, false);
@@ -107,7 +107,7 @@ final class ServerNodeTest {
   }
 
   @Test
-  void refusesASessionRequestDressedAsAWrite() {
+  void refusesASessionRequestDisguisedAsAWrite() {
     fixture.open(1);
     fixture.send(1, NodeFixture.write(1, new Request.CloseSession()));
     assertThat(words(1)).containsExactly("1 BAD_ARGUMENTS");
@@ -115,7 +115,7 @@ final class ServerNodeTest {
   }
 
   @Test
-  void keepsWhatComesBeforeTheSessionIsOpen() {
+  void queuesRequestsUntilTheSessionIsOpen() {
     fixture.send(1, new ClientRequest.Connect(0, 4000, 0, new byte[16]));
     fixture.send(1, NodeFixture.create(1, "/a"));
     fixture.send(1, new ClientRequest.Ping());
@@ -139,7 +139,7 @@ final class ServerNodeTest {
   }
 
   @Test
-  void endsTheOneConnectionTooMuchAndSetsNoMoreWatchesThanThereIsRoomFor() {
+  void enforcesTheConnectionAndWatchLimits() {
     ServerSettings settings = ServerSettings.of(1000).withLimits(new ClientLimits(2, 9, 2));
     NodeFixture small = new NodeFixture(settings);
     small.open(1);
@@ -155,7 +155,7 @@ final class ServerNodeTest {
   }
 
   @Test
-  void aLostNumberEndsTheConnectionAfterItsAnswer() {
+  void aLostSequenceNumberEndsTheConnectionAfterItsReply() {
     var session = fixture.open(1);
     fixture.send(1, NodeFixture.create(1, "/a"));
     fixture.elsewhere(session.session(), 1, 1, new Request.Check("/", -1));
@@ -171,7 +171,7 @@ final class ServerNodeTest {
   }
 
   @Test
-  void passesOnWhatIsNotItsOwn() {
+  void forwardsOtherEventsToTheBroadcast() {
     Event timer = new Event.TimerFired(4711);
     fixture.node.on(timer);
     fixture.node.on(new Event.LinkUp(1));
@@ -260,7 +260,7 @@ final class ServerNodeTest {
   }
 
   @Test
-  void anOlderVersionSealsWhatItUnderstandsAndHaltsAtWhatANewerOneDoes() {
+  void anOlderVersionSealsAtItsOwnLevelAndHaltsAtNewerEntries() {
     NodeFixture old = new NodeFixture(ServerSettings.of(1000).withFeatureLevel(1));
     byte[] request =
         EnvelopeCodec.encode(new Envelope(1, 1, 1, List.of(), 0, 0, new Request.Check("/", -1)));
@@ -271,7 +271,7 @@ final class ServerNodeTest {
   }
 
   @Test
-  void haltsAtAnEntryThatMakesNoSense() {
+  void haltsAtAMalformedEntry() {
     fixture.broadcast.deliverRaw(new byte[] {1, 2, 3});
     assertThat(fixture.env.halted).contains("the log entry at zxid 0x65 cannot be decoded");
   }

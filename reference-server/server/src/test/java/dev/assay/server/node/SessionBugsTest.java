@@ -24,7 +24,7 @@ final class SessionBugsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aServerThatIsBehindTakesUpASessionOnlyWithSessionGoesBack(boolean on) {
+  void aLaggingServerResumesASessionOnlyWithSessionGoesBack(boolean on) {
     NodeFixture fixture = fixture(SeededBug.SESSION_GOES_BACK, on);
     ClientReply.Connected session = fixture.open(1);
     fixture.send(
@@ -56,7 +56,7 @@ final class SessionBugsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void whatMovedToAnotherServerEndsHereOnlyWithoutMovedSessionAccepted(boolean on) {
+  void aMovedSessionsConnectionEndsOnlyWithoutMovedSessionAccepted(boolean on) {
     NodeFixture fixture = fixture(SeededBug.MOVED_SESSION_ACCEPTED, on);
     ClientReply.Connected session = fixture.open(1);
     fixture.send(1, NodeFixture.create(1, "/late"));

@@ -160,7 +160,7 @@ final class SessionLifeTest {
   }
 
   @Test
-  void refusesWhatStandsBehindAnExpiry() {
+  void refusesRequestsOrderedAfterAnExpiry() {
     var session = fixture.open(1);
     fixture.send(1, NodeFixture.create(1, "/a"));
     fixture.elsewhere(session.session(), 0, 0, new Request.CloseSession());
@@ -171,7 +171,7 @@ final class SessionLifeTest {
   }
 
   @Test
-  void signsOfLifeKeepASessionOpen() {
+  void heartbeatsKeepASessionOpen() {
     fixture.open(1);
     for (int round = 0; round < 10; round++) {
       fixture.send(1, new ClientRequest.Ping());
@@ -181,7 +181,7 @@ final class SessionLifeTest {
   }
 
   @Test
-  void aRequestThatGetsItsPlaceInTheOrderIsASignOfLifeItself() {
+  void anOrderedRequestCountsAsAHeartbeat() {
     var session = fixture.open(1);
     fixture.pass(4500);
     fixture.elsewhere(session.session(), 1, 1, new Request.Check("/", -1));
@@ -215,7 +215,7 @@ final class SessionLifeTest {
   }
 
   @Test
-  void tellsTheLeaderAtOnceOfAnOpenedSession() {
+  void notifiesTheLeaderAtOnceOfAnOpenedSession() {
     fixture.open(1);
     assertThat(fixture.broadcast.toLeader).hasSize(1);
     assertThat(SessionTouches.read(fixture.broadcast.toLeader.getFirst())).containsExactly(1L);

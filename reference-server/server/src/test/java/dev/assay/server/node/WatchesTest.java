@@ -80,7 +80,7 @@ final class WatchesTest {
   }
 
   @Test
-  void aDeletionIsToldOnceThoughTwoTablesWatch() {
+  void aDeletionFiresOnceAlthoughTwoTablesWatch() {
     change(NodeFixture.create(1, "/a"));
     watching(NodeFixture.data(1, "/a"));
     watching(NodeFixture.children(2, "/a"));
@@ -116,7 +116,7 @@ final class WatchesTest {
   }
 
   @Test
-  void watchesSetAgainTellWhatWasMissed() {
+  void restoredWatchesDeliverMissedEvents() {
     change(NodeFixture.create(1, "/kept"));
     change(NodeFixture.create(2, "/changed"));
     long since = fixture.position();

@@ -55,7 +55,7 @@ final class PaxosMadeSimpleTest {
   }
 
   @Test
-  void p2aWhatIsAcceptedAboveAChosenProposalHasItsValue() {
+  void p2aProposalsAcceptedAboveAChosenOneHaveItsValue() {
     inEveryPlay(synod ->
         synod
             .chosen()
@@ -65,7 +65,7 @@ final class PaxosMadeSimpleTest {
   }
 
   @Test
-  void p2bWhatIsProposedAboveAChosenProposalHasItsValue() {
+  void p2bProposalsIssuedAboveAChosenOneHaveItsValue() {
     inEveryPlay(synod ->
         synod
             .chosen()
@@ -96,7 +96,7 @@ final class PaxosMadeSimpleTest {
   }
 
   @Test
-  void aProposerSaysNothingBeforeAMajorityHasPromised() {
+  void aProposerProposesNothingBeforeAMajorityHasPromised() {
     Proposer<String> proposer = new Proposer<>(1, Synod.QUORUM);
     proposer.promised(1, null);
     proposer.promised(2, null);

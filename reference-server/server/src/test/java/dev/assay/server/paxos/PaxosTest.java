@@ -25,7 +25,7 @@ final class PaxosTest {
   }
 
   @Test
-  void aPromiseIsDurableBeforeItIsSaid() {
+  void aPromiseIsDurableBeforeItIsSent() {
     PaxosNode node = PaxosNode.fresh();
     node.hears(Call.Kind.PREPARE, 2, 5, 0);
     node.paxos.on(new Event.LinkUp(PaxosNode.LINK));
@@ -37,7 +37,7 @@ final class PaxosTest {
   }
 
   @Test
-  void whatIsAcceptedIsDurableBeforeItIsSaid() {
+  void anAcceptedValueIsDurableBeforeItIsAcknowledged() {
     PaxosNode node = PaxosNode.fresh();
     node.follow(5);
     node.receives(PaxosNode.accept(0, 1, "a", "b"));
@@ -52,7 +52,7 @@ final class PaxosTest {
   }
 
   @Test
-  void whatWasAcceptedUnderAnotherNumberIsNotTakenForChosen() {
+  void aValueAcceptedUnderAnotherNumberIsNotTreatedAsChosen() {
     PaxosNode node = PaxosNode.fresh();
     node.follow(5);
     node.receives(PaxosNode.accept(0, 1, "old"));
@@ -68,7 +68,7 @@ final class PaxosTest {
   }
 
   @Test
-  void aNewLeaderProposesWhatMayBeChosenAndFillsTheGap() {
+  void aNewLeaderProposesPossiblyChosenValuesAndFillsTheGap() {
     PaxosNode node = PaxosNode.fresh();
     node.follow(5);
     node.receives(PaxosNode.accept(0, 1, "mine"));
@@ -155,7 +155,7 @@ final class PaxosTest {
   }
 
   @Test
-  void aSnapshotKeepsWhatIsAcceptedAndNotDecided() {
+  void aSnapshotKeepsAcceptedUndecidedValues() {
     PaxosNode node = new PaxosNode(Map.of(), 3);
     node.completeSyncs();
     node.follow(5);

@@ -59,7 +59,7 @@ class EnsembleIT {
   }
 
   @Test
-  void whatOneNodeAcknowledgesAllNodesHave() throws Exception {
+  void aWriteAcknowledgedByOneNodeIsOnAllNodes() throws Exception {
     awaitAll();
     try (OfficialClient first = connect(1)) {
       write(first, "/a", "1");
@@ -72,7 +72,7 @@ class EnsembleIT {
   }
 
   @Test
-  void clientsReadAndOperatorsHearWhoIsInTheEnsemble() throws Exception {
+  void clientsAndOperatorsCanReadTheEnsembleMembership() throws Exception {
     start(OBSERVER);
     awaitAll();
     try (OfficialClient client = connect(1)) {
@@ -155,7 +155,7 @@ class EnsembleIT {
   }
 
   @Test
-  void aMinorityServesNobody() throws Exception {
+  void aMinorityServesNoClient() throws Exception {
     awaitAll();
     int leader = leader();
     int follower = leader % 3 + 1;
@@ -192,7 +192,7 @@ class EnsembleIT {
   }
 
   @Test
-  void anObserverServesAndItsLossMattersToNobody() throws Exception {
+  void anObserverServesAndItsLossAffectsNoOtherNode() throws Exception {
     start(OBSERVER);
     awaitAll();
     assertThat(process(OBSERVER).status().mode()).isEqualTo("observer");
@@ -239,7 +239,7 @@ class EnsembleIT {
   }
 
   @Test
-  void withoutAQuorumWhoWantsOnlyReadsIsServedAndFindsAWriterLater() throws Exception {
+  void withoutAQuorumAReadOnlyClientIsServedAndLaterFindsAWritableServer() throws Exception {
     awaitAll();
     int left = leader() % 3 + 1;
     try (OfficialClient client = connect(left)) {

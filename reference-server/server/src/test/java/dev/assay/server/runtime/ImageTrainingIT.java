@@ -14,14 +14,14 @@ class ImageTrainingIT {
   @TempDir private Path folder = Path.of("");
 
   @Test
-  void itComesToItsEndAndLeavesNothing() throws IOException {
+  void trainingCompletesAndLeavesNothingBehind() throws IOException {
     ImageTraining.main(new String[] {folder.resolve("new").toString()});
 
     assertThat(folder).isEmptyDirectory();
   }
 
   @Test
-  void itSaysHowItIsUsed() {
+  void printsItsUsage() {
     assertThatThrownBy(() -> ImageTraining.main(new String[0])).hasMessageContaining("FOLDER");
   }
 }

@@ -78,7 +78,7 @@ class NodeLoopTest {
   }
 
   @Test
-  void aTimerWithoutDelayFiresBehindWhatWasPostedAndBeforeTheTurnEnds() throws Exception {
+  void aZeroDelayTimerFiresAfterPostedTasksAndBeforeTheTurnEnds() throws Exception {
     CompletableFuture<List<Long>> seen = new CompletableFuture<>();
     loop.post(() -> {
       loop.atEndOfTurn(() -> seen.complete(List.copyOf(fired)));
@@ -124,7 +124,7 @@ class NodeLoopTest {
   }
 
   @Test
-  void whatWaitsForTheEndOfATurnComesBehindAllThatWasPosted() throws InterruptedException {
+  void endOfTurnTasksRunAfterAllPostedTasks() throws InterruptedException {
     loop.post(() -> {
       loop.atEndOfTurn(() -> fired.add(3L));
       loop.post(() -> fired.add(2L));

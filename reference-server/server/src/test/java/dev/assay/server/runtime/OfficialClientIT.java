@@ -77,7 +77,7 @@ class OfficialClientIT {
   }
 
   @Test
-  void tellsWhyARequestFails() throws Exception {
+  void reportsWhyARequestFails() throws Exception {
     create("/a", CreateMode.PERSISTENT);
     create("/a/b", CreateMode.EPHEMERAL);
 
@@ -198,7 +198,7 @@ class OfficialClientIT {
   }
 
   @Test
-  void aClientThatComesBackKeepsItsSessionAndHearsWhatItMissed() throws Exception {
+  void aReconnectingClientKeepsItsSessionAndReceivesMissedEvents() throws Exception {
     Watching others = new Watching();
     create("/a", CreateMode.PERSISTENT);
     create("/b", CreateMode.PERSISTENT);

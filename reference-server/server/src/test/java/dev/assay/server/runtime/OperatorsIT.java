@@ -31,7 +31,7 @@ class OperatorsIT {
   private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
   @Test
-  void thePeoplesCommandsTellWhatClientsDo() throws Exception {
+  void fourLetterWordsReportClientActivity() throws Exception {
     try (ServerProcess process = start("4lw.commands.whitelist=*")) {
       assertThat(process.awaitServing(DEADLINE)).isPresent();
       try (OfficialClient client = OfficialClient.connect(process.clientPort(), new Watching())) {
@@ -84,7 +84,7 @@ class OperatorsIT {
   }
 
   @Test
-  void programsAskByHttp() throws Exception {
+  void adminCommandsAreServedOverHttp() throws Exception {
     try (ServerProcess process = start("admin.serverPort=0")) {
       assertThat(process.awaitServing(DEADLINE)).isPresent();
       int port = process.adminPorts().getFirst();
@@ -99,7 +99,7 @@ class OperatorsIT {
 
   @Test
   @Tag("simulation")
-  void aServerAloneSaysWhomItMisses() throws Exception {
+  void anIsolatedServerReportsItsMissingPeers() throws Exception {
     List<Integer> ports = FreePorts.some(4);
     try (ServerProcess process =
         start(
@@ -119,7 +119,7 @@ class OperatorsIT {
   }
 
   @Test
-  void oneHostHasOnlySoManyConnections() throws Exception {
+  void connectionsPerHostAreLimited() throws Exception {
     try (ServerProcess process = start("maxClientCnxns=1")) {
       assertThat(process.awaitServing(DEADLINE)).isPresent();
       try (OfficialClient client = OfficialClient.connect(process.clientPort(), new Watching());

@@ -23,7 +23,7 @@ final class OutboxIT {
 
   /** The kernel has room again long before the loop hears of it, and writes what waits. */
   @Test
-  void whatIsWrittenAtOnceDoesNotOvertakeWhatWaits() throws Exception {
+  void aDirectWriteDoesNotOvertakeQueuedData() throws Exception {
     System.out.println("OutboxIT seed " + SEED);
     try (LoopDriver driver = new LoopDriver();
         Socket reader = new Socket()) {

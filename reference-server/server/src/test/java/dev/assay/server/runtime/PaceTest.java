@@ -23,27 +23,27 @@ final class PaceTest {
   }
 
   @Test
-  void restsLongerAndLongerWhereTheCoresAreBusyAndItPays() throws IOException {
+  void sleepsLongerWhileCoresAreBusyAndThroughputImproves() throws IOException {
     assertThat(periods(26, 0, 0, 1_200)).isEqualTo("r.rrrr.rrrrrrrrrrrrrrrr.rr");
   }
 
   @Test
-  void triesLessAndLessOftenWhereLessGetsDone() throws IOException {
+  void probesLessOftenWhenThroughputDrops() throws IOException {
     assertThat(periods(26, 0, 0, 700)).isEqualTo("r.r....r................r.");
   }
 
   @Test
-  void neverRestsWhileCoresAreIdleOrWaitForADisk() throws IOException {
+  void neverSleepsWhileCoresAreIdleOrWaitForADisk() throws IOException {
     assertThat(periods(5, 10, 0, 1_200) + periods(5, 0, 10, 1_200)).isEqualTo("..........");
   }
 
   @Test
-  void ceasesAtOnceWhenCoresFallIdle() throws IOException {
+  void stopsSleepingAsSoonAsCoresAreIdle() throws IOException {
     assertThat(periods(11, 0, 0, 1_200) + periods(3, 10, 0, 1_200)).endsWith("rr...");
   }
 
   @Test
-  void aClientThatIsAloneNeverWaitsAndNobodyForLong() throws IOException {
+  void aSingleClientNeverWaitsAndNoClientWaitsLong() throws IOException {
     assertThat(periods(1, 0, 0, 1_200)).isEqualTo("r");
 
     assertThat(pace.nanos(3, now)).isZero();
@@ -52,7 +52,7 @@ final class PaceTest {
   }
 
   @Test
-  void neverRestsWhereTheSystemDoesNotTellItsTimes() throws IOException {
+  void neverSleepsIfCpuTimesAreUnavailable() throws IOException {
     assertThat(pace.nanos(100, now += Pace.PERIOD_NANOS)).isZero();
     for (String text : new String[] {"", "cpu  0 0 0 0 0 0 0 0\n", "no numbers\n"}) {
       Files.writeString(times, text);

@@ -76,7 +76,7 @@ class PeerLinksIT {
   }
 
   @Test
-  void nobodyThereIsALinkDown() throws Exception {
+  void anAbsentPeerIsALinkDown() throws Exception {
     Address closed = new Address("127.0.0.1", FreePorts.some(1).getFirst());
     PeerLinks dialer = links(one, 1, Map.of(2, closed));
 
@@ -108,7 +108,7 @@ class PeerLinksIT {
   }
 
   @Test
-  void aStrangerIsNotLetIn() throws InterruptedException {
+  void anUnknownPeerIsRejected() throws InterruptedException {
     PeerLinks acceptor = links(two, 2, Map.of(3, NOWHERE));
     PeerLinks dialer = links(one, 1, Map.of(2, port(acceptor.listen(ANY_PORT))));
 
@@ -119,7 +119,7 @@ class PeerLinksIT {
   }
 
   @Test
-  void aLinkThatIsClosedBeforeItStandsIsSilent() throws InterruptedException {
+  void aLinkClosedBeforeItIsEstablishedIsSilent() throws InterruptedException {
     PeerLinks acceptor = links(two, 2, Map.of(1, NOWHERE));
     PeerLinks dialer = links(one, 1, Map.of(2, port(acceptor.listen(ANY_PORT))));
 
@@ -129,7 +129,7 @@ class PeerLinksIT {
   }
 
   @Test
-  void garbageClosesTheConnectionBeforeTheNodeHearsOfIt() throws Exception {
+  void garbageClosesTheConnectionBeforeTheNodeIsNotified() throws Exception {
     PeerLinks acceptor = links(two, 2, Map.of(1, NOWHERE));
     Address address = port(acceptor.listen(ANY_PORT));
 
@@ -168,7 +168,7 @@ class PeerLinksIT {
   }
 
   @Test
-  void aPeerThatTakesNothingEndsTheLink() throws Exception {
+  void aPeerThatReadsNothingEndsTheLink() throws Exception {
     PeerLinks acceptor = links(two, 2, Map.of(1, NOWHERE));
     PeerLinks dialer = links(one, 1, Map.of(2, port(acceptor.listen(ANY_PORT))));
     long link = one.call(() -> dialer.connect(2));

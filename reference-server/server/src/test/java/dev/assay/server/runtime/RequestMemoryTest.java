@@ -35,7 +35,7 @@ class RequestMemoryTest {
   }
 
   @Test
-  void whoIsGoneIsNotTold() {
+  void aRemovedClientIsNotNotified() {
     requests.changed(100);
     assertThat(requests.mayGoOn(one) || requests.mayGoOn(other)).isFalse();
     requests.forget(one);

@@ -98,7 +98,7 @@ class SecuritySettingsTest {
         "ssl.keyStore.location=/k",
         "ssl.quorum.keyStore.location=/k"
       })
-  void whatDemandsNothingIsAWarning(String settings) {
+  void aSettingThatRequiresNoSecurityIsOnlyAWarning(String settings) {
     assertThat(parse(settings).warnings()).isNotEmpty();
   }
 

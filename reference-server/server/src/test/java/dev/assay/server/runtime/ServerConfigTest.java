@@ -20,7 +20,7 @@ class ServerConfigTest {
   @TempDir private Path directory = Path.of("");
 
   @Test
-  void readsAServerAlone() throws IOException {
+  void readsAStandaloneConfiguration() throws IOException {
     ServerConfig config = load("# a comment", "", "dataDir = /var/data", "clientPort=2182");
 
     assertThat(config.node()).isEqualTo(1);
@@ -82,7 +82,7 @@ class ServerConfigTest {
   }
 
   @Test
-  void saysWhatFollowsFromAKeyWithoutEffect() throws IOException {
+  void explainsTheConsequenceOfAnIgnoredKey() throws IOException {
     assertThat(load("dataDir=/d", "autopurge.purgeInterval=1", "forceSync=no").warnings())
         .satisfiesExactly(
             purge ->
@@ -112,7 +112,7 @@ class ServerConfigTest {
   }
 
   @Test
-  void insistsOnADirectoryAndANumber() {
+  void requiresADirectoryAndAServerId() {
     assertWrong(StartFailure.USAGE, "clientPort=1").hasMessageContaining("dataDir is missing");
     assertWrong(StartFailure.USAGE, "dataDir=/nowhere", "server.1=a:1:2", "server.2=b:1:2")
         .hasMessageContaining("myid");
@@ -121,7 +121,7 @@ class ServerConfigTest {
   }
 
   @Test
-  void tellsThatAFileCannotBeRead() {
+  void reportsAnUnreadableFile() {
     assertThatThrownBy(() -> ServerConfig.load(directory.resolve("none.cfg")))
         .isInstanceOfSatisfying(
             StartFailure.class,
@@ -130,7 +130,7 @@ class ServerConfigTest {
   }
 
   @Test
-  void optionsReplaceWhatTheFileSays() throws IOException {
+  void optionsOverrideTheFile() throws IOException {
     Path file = write("dataDir=/d", "clientPort=2182");
 
     ServerConfig config =
@@ -145,7 +145,7 @@ class ServerConfigTest {
   }
 
   @Test
-  void flagsOfJavaSayLessThanTheFile() throws IOException {
+  void theFileOverridesSystemProperties() throws IOException {
     Path file = write("dataDir=/d", "snapCount=7");
 
     ServerConfig config =
@@ -167,7 +167,7 @@ class ServerConfigTest {
   }
 
   @Test
-  void saysWhatFollowsFromAFlagWithoutEffect() {
+  void explainsTheConsequenceOfAnIgnoredFlag() {
     assertThat(
             Options.parse(
                     List.of("--data", "/d", "--set", "leaderServes=no"),

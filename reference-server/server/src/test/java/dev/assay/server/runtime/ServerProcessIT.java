@@ -38,7 +38,7 @@ class ServerProcessIT {
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
 
   @Test
-  void servesAndTellsItsState() throws IOException {
+  void servesAndReportsItsState() throws IOException {
     try (ServerProcess process = start(FakeNode.serving())) {
       assertThat(word(process, "srvr"))
           .isEqualTo("This ZooKeeper instance is not currently serving requests\n");
@@ -71,7 +71,7 @@ class ServerProcessIT {
   }
 
   @Test
-  void tellsOnceThatAClientIsGone() throws Exception {
+  void reportsADisconnectedClientOnce() throws Exception {
     try (ServerProcess process = start(this::listening)) {
       try (Socket socket = socket(process)) {
         connect(socket);
@@ -105,7 +105,7 @@ class ServerProcessIT {
   }
 
   @Test
-  void whatIsSentBeforeTheSessionIsOpenWaits() throws Exception {
+  void requestsWaitUntilTheSessionIsOpen() throws Exception {
     try (ServerProcess process = start(this::listening);
         Socket socket = socket(process)) {
       sendConnect(socket);
@@ -126,7 +126,7 @@ class ServerProcessIT {
   }
 
   @Test
-  void withAllClientsThatThereMayBeItStillSaysHowItIs() throws Exception {
+  void stillReportsItsStatusAtTheConnectionLimit() throws Exception {
     List<String> options =
         List.of("--data", directory.toString(), "--port", "0", "--set", "maxClients=2");
     try (ServerProcess process =
@@ -194,7 +194,7 @@ class ServerProcessIT {
   }
 
   @Test
-  void aPortInUseIsToldAndLeavesNothingBehind() throws IOException {
+  void aPortInUseIsReportedAndLeavesNothingBehind() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       List<String> options =
           List.of("--data", directory.toString(), "--port", "" + taken.getLocalPort());
@@ -208,7 +208,7 @@ class ServerProcessIT {
   }
 
   @Test
-  void aDataDirectoryThatCannotBeMadeIsTold() throws IOException {
+  void aDataDirectoryThatCannotBeMadeIsReported() throws IOException {
     Path file = Files.createFile(directory.resolve("file"));
     List<String> options = List.of("--data", file.resolve("data").toString(), "--port", "0");
 

@@ -61,7 +61,7 @@ class TlsIT {
   }
 
   @Test
-  void takesClientsWhoProveThemselves() throws Exception {
+  void acceptsAuthenticatedClients() throws Exception {
     for (boolean pem : new boolean[] {true, false}) {
       List<String> settings = tls("ssl.", pem ? Certificates.pem(server) : server, pem);
       settings.add("secureClientPort=0");
@@ -80,7 +80,7 @@ class TlsIT {
   }
 
   @Test
-  void onlyServersThatProveThemselvesJoin() throws Exception {
+  void onlyAuthenticatedServersJoin() throws Exception {
     List<String> members = members();
     members.add("sslQuorum=true");
     List<String> known = tls("ssl.quorum.", server, false);
@@ -208,7 +208,7 @@ class TlsIT {
   }
 
   @Test
-  void saysInOneLineWhichFileIsMissing() throws Exception {
+  void reportsAMissingFileInOneLine() throws Exception {
     List<String> none = List.of("secureClientPort=0", "ssl.keyStore.location=/none.jks");
     assertThatThrownBy(() -> start(1, none, List.of()).close())
         .isInstanceOf(StartFailure.class)

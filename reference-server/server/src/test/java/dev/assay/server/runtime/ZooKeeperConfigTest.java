@@ -32,7 +32,7 @@ class ZooKeeperConfigTest {
         "a:1:2; -> 127.0.0.1:2181",
         "a:1:2:participant -> 127.0.0.1:2181"
       })
-  void takesClientsWhereTheServersOwnLineSays(String line, String client) throws IOException {
+  void takesTheClientAddressFromItsOwnServerLine(String line, String client) throws IOException {
     ServerConfig config = load(ONE + "server.2=b:1:2;9\nserver.1=" + line);
 
     assertThat(config.client()).hasToString(client);
@@ -58,7 +58,7 @@ class ZooKeeperConfigTest {
   }
 
   @Test
-  void tellsClientsTheMembersAsZooKeeperDoes() throws IOException {
+  void reportsMembersToClientsAsZooKeeperDoes() throws IOException {
     assertThat(
             load(ONE
                     + "clientPort=9\nserver.2=b:1:2;2181\nserver.1=a:1:2\n"
@@ -88,12 +88,12 @@ class ZooKeeperConfigTest {
   }
 
   @Test
-  void oneServerAloneNeedsNoNumber() throws IOException {
+  void aStandaloneServerNeedsNoId() throws IOException {
     assertThat(load("dataDir=/nowhere\nserver.5=a:1:2").node()).isEqualTo(5);
   }
 
   @Test
-  void saysInOneLineWhatIsUnlikeZooKeeper() throws IOException {
+  void reportsDifferencesFromZooKeeperInOneLine() throws IOException {
     assertThat(load("dataDir=/d").unlikeZooKeeper())
         .contains("clientPortAddress", "maxClientCnxns", "maxCnxns", "tickTime")
         .doesNotContain("\n");
@@ -104,7 +104,7 @@ class ZooKeeperConfigTest {
   }
 
   @Test
-  void operatorsAreAnsweredOnlyWhereAKeySaysSo() throws IOException {
+  void adminCommandsAreServedOnlyIfConfigured() throws IOException {
     assertThat(load("dataDir=/d").admin()).isEmpty();
     assertThat(load("dataDir=/d\nadmin.enableServer=true").admin())
         .containsExactly(new Address("127.0.0.1", 8080));
@@ -117,7 +117,7 @@ class ZooKeeperConfigTest {
   }
 
   @Test
-  void theKeysForClientsGoBeforeTheServersLine() throws IOException {
+  void clientAddressKeysOverrideTheServerLine() throws IOException {
     ServerConfig config =
         load(ONE + "clientPort=7\nclientPortAddress=[::1]\nserver.1=a:1:2;0.0.0.0:2181");
 
@@ -145,7 +145,7 @@ class ZooKeeperConfigTest {
         "znode.container.checkIntervalMs=soon -> must be an integer",
         "dataDir=\\u12 -> backslash"
       })
-  void saysWhatIsNotOfferedInOneLine(String line, String why) {
+  void reportsUnsupportedFeaturesInOneLine(String line, String why) {
     assertWrong(StartFailure.USAGE, ONE + line)
         .hasMessageStartingWith(directory.resolve("zoo.cfg") + " line 3: ")
         .hasMessageContaining(why)
@@ -167,7 +167,7 @@ class ZooKeeperConfigTest {
   }
 
   @Test
-  void aLineThatGoesOnIsCountedOnce() {
+  void aContinuedLineIsCountedOnce() {
     assertWrong(StartFailure.USAGE, "dataDir=/d\\\n/e\ntickTime=soon")
         .hasMessageContaining("line 3: tickTime=soon");
   }

@@ -42,7 +42,7 @@ final class EnvelopeCodecTest {
   }
 
   @Test
-  void whatTheFirstLevelsCannotSayIsRefusedThere() {
+  void earlyFeatureLevelsRefuseRequestsTheyCannotEncode() {
     for (int kind = 10; kind < 13; kind++) {
       Request.Single request = (Request.Single) request(kind);
       assertThat(EnvelopeCodec.obstacle(request, 3, true)).isEqualTo(Code.OK);
@@ -56,7 +56,7 @@ final class EnvelopeCodecTest {
   }
 
   @Test
-  void whatWasTooLargeForTheFirstLevelsStaysRefused() {
+  void requestsTooLargeForEarlyFeatureLevelsStayRefused() {
     byte[] bytes = EnvelopeCodec.encode(at(2, new Request.SetData("/a", new byte[1048577], 1)));
     assertThat(EnvelopeCodec.decode(bytes).request())
         .isEqualTo(new Request.Refused(Code.BAD_ARGUMENTS));
@@ -90,7 +90,7 @@ final class EnvelopeCodecTest {
   }
 
   @Test
-  void refusesWhatIsTooLongOrOfAnotherVersion() {
+  void refusesAnOversizedEnvelopeOrAnotherVersion() {
     byte[] huge = new byte[EnvelopeCodec.MAX_BYTES + 1];
     huge[0] = 1;
     assertThatIllegalArgumentException().isThrownBy(() -> EnvelopeCodec.decode(huge));
@@ -136,7 +136,7 @@ final class EnvelopeCodecTest {
   }
 
   @Test
-  void tellsTheSessionOfAClientsRequestAndNoneOfTheServersOwn() {
+  void returnsTheSessionOfClientRequestsAndNoneForInternalOnes() {
     Request request = new Request.CloseSession();
     Envelope clients = new Envelope(3, 4, 5, List.of("digest:a"), 0, 0, request);
     Envelope servers = new Envelope(3, 0, 0, List.of(), 0, 0, request);

@@ -94,7 +94,7 @@ final class SessionsTest {
   }
 
   @Test
-  void expiryAsksForNoTurn() {
+  void expiryNeedsNoSequenceNumber() {
     replica.run(newNode("/e", CreateMode.EPHEMERAL));
     attach(1, Replica.PASSWORD);
     assertThat(replica.apply(1, 0, 0, new Request.CloseSession()).result())

@@ -56,7 +56,7 @@ final class SnapshotTest {
   }
 
   @Test
-  void showsTheStateOfItsBeginningWhileApplyingGoesOn() {
+  void capturesTheStateAtItsStartWhileApplyingContinues() {
     fill();
     long position = replica.machine.position();
     long digest = replica.machine.digest();
@@ -113,7 +113,7 @@ final class SnapshotTest {
   }
 
   @Test
-  void refusesATreeThatDoesNotFitTogether() {
+  void refusesAnInconsistentTree() {
     State state = replica.machine.state();
     Znode node = Znode.created(new byte[0], Acl.OPEN, 1, 1, 77);
     State orphan =

@@ -99,18 +99,18 @@ final class StateCheckTest {
 
   @ParameterizedTest
   @MethodSource("spoilt")
-  void tellsWhatDoesNotFit(Spoilt each) {
+  void reportsInconsistencies(Spoilt each) {
     assertThat(each.how().apply(sound()).inconsistencies(4)).contains(each.said());
   }
 
   @Test
-  void saysNothingOfASoundState() {
+  void reportsNothingForAConsistentState() {
     assertThat(sound().inconsistencies(4)).isEmpty();
     assertThat(State.initial().inconsistencies(0)).isEmpty();
   }
 
   @Test
-  void doesNotGoOnForEver() {
+  void theReportIsBounded() {
     State state = sound();
     for (int index = 0; index < 100; index++) {
       state = with(state, "/lost-" + index, node(state, "/p/child"));

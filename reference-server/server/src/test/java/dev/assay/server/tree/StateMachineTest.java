@@ -81,7 +81,7 @@ final class StateMachineTest {
   }
 
   @Test
-  void refusesWhatExistsBeforeItRefusesAnEphemeralParent() {
+  void refusesAnExistingNodeBeforeAnEphemeralParent() {
     replica.run(newNode("/e", CreateMode.EPHEMERAL));
     assertThat(replica.result(newNode("/e"))).isEqualTo(failed(Code.NODE_EXISTS));
     assertThat(replica.result(newNode("/e/c"))).isEqualTo(failed(Code.NO_CHILDREN_FOR_EPHEMERALS));

@@ -45,7 +45,7 @@ final class TreeBugsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void anEarlierAttachmentIsHeardOnlyWithMovedSessionAccepted(boolean on) {
+  void anEarlierAttachmentIsAcceptedOnlyWithMovedSessionAccepted(boolean on) {
     Replica replica = replica(SeededBug.MOVED_SESSION_ACCEPTED, on);
     replica.apply(1, 0, 0, new Request.AttachSession(5, Replica.PASSWORD, 0));
     Result late = replica.apply(1, 1, 7, newNode("/late")).result();

@@ -74,7 +74,7 @@ class ClientCodecReplyTest {
   }
 
   @Test
-  void tellsAnExpiredSessionByZeros() throws IOException {
+  void encodesAnExpiredSessionAsZeros() throws IOException {
     connect();
 
     byte[] frame = codec.encode(new ClientReply.SessionExpired());
@@ -121,7 +121,7 @@ class ClientCodecReplyTest {
   }
 
   @Test
-  void tellsOfChildrenInTheFormThatWasAskedFor() throws IOException {
+  void encodesChildrenInTheRequestedForm() throws IOException {
     connect();
     Result children = new Result.Children(List.of("x", "y"), STAT);
 
@@ -143,7 +143,7 @@ class ClientCodecReplyTest {
   }
 
   @Test
-  void answersWithAHeaderAloneWhereThereIsNothingToTell() throws IOException {
+  void encodesAnEmptyResultAsAHeaderOnly() throws IOException {
     connect();
 
     assertBareAnswer(2, new DeleteRequest("/a", 0), new Result.Deleted(), 0);
@@ -154,7 +154,7 @@ class ClientCodecReplyTest {
   }
 
   @Test
-  void tellsWhoMayWhatAndWhoTheClientIs() throws IOException {
+  void encodesAclsAndClientIdentities() throws IOException {
     connect();
     Acl acl = new Acl(List.of(new Acl.Entry(5, "digest:ben:x=")));
 
@@ -181,7 +181,7 @@ class ClientCodecReplyTest {
   }
 
   @Test
-  void tellsTheResultsOfAMultiToTheOfficialClient() throws IOException {
+  void encodesMultiResultsForTheOfficialClient() throws IOException {
     MultiResponse response =
         multiAnswer(
             new Result.MultiDone(
@@ -202,7 +202,7 @@ class ClientCodecReplyTest {
   }
 
   @Test
-  void tellsWhyAMultiFailedWithoutAnErrorInTheHeader() throws IOException {
+  void encodesAMultiFailureWithoutAnErrorInTheHeader() throws IOException {
     MultiResponse response =
         multiAnswer(
             new Result.MultiFailed(List.of(Code.OK, Code.BAD_VERSION, Code.RUNTIME_INCONSISTENCY)));
@@ -215,7 +215,7 @@ class ClientCodecReplyTest {
   }
 
   @Test
-  void tellsThatAWatchFired() throws IOException {
+  void encodesAWatchEvent() throws IOException {
     connect();
 
     BinaryInputArchive in =

@@ -117,7 +117,7 @@ class ClientCodecTest {
   }
 
   @Test
-  void decodesWhatIsNeitherChangeNorRead() {
+  void decodesRequestsOtherThanChangesAndReads() {
     connect();
 
     assertThat(request(send(1, 9, new SyncRequest("/a"))))
@@ -134,7 +134,7 @@ class ClientCodecTest {
   }
 
   @Test
-  void decodesWhatIsAboutWatches() {
+  void decodesWatchRequests() {
     connect();
     SetWatches2 all =
         new SetWatches2(
@@ -185,7 +185,7 @@ class ClientCodecTest {
   }
 
   @Test
-  void decodesNodesThatGoByThemselves() {
+  void decodesContainerAndTtlNodes() {
     connect();
 
     assertChange(
@@ -232,7 +232,7 @@ class ClientCodecTest {
   }
 
   @Test
-  void decodesWhoAClientIs() throws IOException {
+  void decodesIdentityRequests() throws IOException {
     connect();
 
     assertThat(request(send(-4, 100, new AuthPacket(0, "digest", DATA))))
@@ -246,7 +246,7 @@ class ClientCodecTest {
   }
 
   @Test
-  void findsNoMeaningInGarbage() {
+  void rejectsGarbage() {
     assertThat(codec.decode(new byte[] {1, 2, 3})).isInstanceOf(Decoded.Malformed.class);
     connect();
     assertThat(codec.decode(new byte[0])).isInstanceOf(Decoded.Malformed.class);

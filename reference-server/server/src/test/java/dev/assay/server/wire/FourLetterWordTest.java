@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class FourLetterWordTest {
   @Test
-  void knowsItsLetters() {
+  void isRecognisedByItsLetters() {
     assertThat(FourLetterWord.of(bytes("srvr"))).contains(FourLetterWord.SRVR);
     assertThat(FourLetterWord.of(bytes("ruok"))).contains(FourLetterWord.RUOK);
     assertThat(FourLetterWord.of(bytes("kill"))).isEmpty();
@@ -23,7 +23,7 @@ class FourLetterWordTest {
   }
 
   @Test
-  void someAreAnsweredWithoutAList() {
+  void someAreAnsweredWithoutAWhitelist() {
     assertThat(FourLetterWord.allowed(Optional.empty(), false))
         .containsExactlyInAnyOrder(FourLetterWord.SRVR, FourLetterWord.RUOK);
     assertThat(FourLetterWord.allowed(Optional.of("stat"), true))
@@ -31,7 +31,7 @@ class FourLetterWordTest {
   }
 
   @Test
-  void aListMayHoldWhatIsNoWord() {
+  void aWhitelistMayContainUnknownWords() {
     assertThat(FourLetterWord.allowed(Optional.of(" foo bar,,, :.,@#$%^&*() , , mntr,  "), false))
         .containsExactlyInAnyOrder(FourLetterWord.SRVR, FourLetterWord.MNTR);
     assertThat(FourLetterWord.allowed(Optional.of("stat, *"), false))

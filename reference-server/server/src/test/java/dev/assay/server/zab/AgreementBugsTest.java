@@ -92,7 +92,7 @@ class AgreementBugsTest {
   @EnumSource(
       value = SeededBug.class,
       names = {"SERVES_BEFORE_UPTODATE", "ESTABLISHED_ALONE", "HOLE_ACCEPTED"})
-  void withTwoOfThemNobodyAsksWhatWasApplied(SeededBug bug) {
+  void twoOfTheBugsOmitTheAppliedPositionFromAckEpoch(SeededBug bug) {
     ScriptedNode node = ScriptedNode.fresh(bug);
     long link = node.follow();
     node.serve(link, 2, A, B);
@@ -156,7 +156,7 @@ class AgreementBugsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aFollowerWithMoreIsNotTold(boolean on) {
+  void aFollowerWithExtraEntriesIsNotTruncated(boolean on) {
     ScriptedNode node = leader(ScriptedNode.only(on, SeededBug.NO_TRUNC));
     long longer = Zxid.of(1, 5);
     node.receives(7, new Message.AckEpoch(1, longer, 0, 0, List.of(longer)));
@@ -166,7 +166,7 @@ class AgreementBugsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void oneEntryMoreIsTakenBack(boolean on) {
+  void oneEntryTooManyIsTruncated(boolean on) {
     ScriptedNode node = veteran(ScriptedNode.only(on, SeededBug.TRUNC_TOO_MUCH));
     long link = node.follow();
     node.receives(link, new Message.LeaderInfo(4));
@@ -180,7 +180,7 @@ class AgreementBugsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void oneEntryMoreIsTakenBackThoughItIsApplied(boolean on) {
+  void oneEntryTooManyIsTruncatedAlthoughItIsApplied(boolean on) {
     SeededBug[] bugs = ScriptedNode.only(on, SeededBug.TRUNC_TOO_MUCH);
     ScriptedNode node = ScriptedNode.fresh(bugs);
     long link = node.follow();
@@ -249,7 +249,7 @@ class AgreementBugsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aSnapshotTakesBackWhatWasAppliedTooEarly(boolean on) {
+  void aSnapshotRevertsEntriesAppliedTooEarly(boolean on) {
     ScriptedNode node = fresh(on, SeededBug.FOLLOWER_APPLIES_PROPOSALS);
     long link = node.follow();
     node.serve(link, 1, A);

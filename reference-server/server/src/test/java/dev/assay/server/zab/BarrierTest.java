@@ -33,7 +33,7 @@ class BarrierTest {
   }
 
   @Test
-  void oneThatIsAskedDuringARoundWaitsForTheNext() {
+  void aBarrierRequestedDuringARoundWaitsForTheNext() {
     ScriptedNode node = leading();
     node.zab.barrier(1);
     long first = lastPing(node);
@@ -55,7 +55,7 @@ class BarrierTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void withABugTheLeaderAsksNobody(boolean on) {
+  void withABugTheLeaderSkipsTheQuorumRound(boolean on) {
     ScriptedNode node = leading(ScriptedNode.only(on, SeededBug.SYNC_NO_QUORUM));
     node.env.passMillis(950);
     node.zab.barrier(1);
@@ -73,7 +73,7 @@ class BarrierTest {
   }
 
   @Test
-  void aLeaseEndsBeforeItsNodesFollowSomebodyElse() {
+  void aLeaseEndsBeforeItsNodesFollowAnotherLeader() {
     ScriptedNode node = leading(SeededBug.LEASE_BY_WALL_CLOCK);
     node.env.passMillis(100);
     node.receives(7, new Message.Pong(lastPing(node)));

@@ -79,7 +79,7 @@ class DamagedDiskTest {
 
   /** Whoever throws data away that nobody else has, or gives them up to a lagging rest, loses. */
   @Test
-  void theAdviceDependsOnWhoElseHasTheData() {
+  void theAdviceDependsOnWhetherOtherNodesHaveTheData() {
     assertThat(adviceAmong(1))
         .contains("restore the data directory from a backup")
         .doesNotContain("move");
@@ -143,7 +143,7 @@ class DamagedDiskTest {
   }
 
   @Test
-  void damageBelowWhatALaterRecordCallsDurableIsRefused() {
+  void damageBelowARecordedDurablePositionIsRefused() {
     ScriptedNode node = ScriptedNode.fresh();
     long link = node.follow();
     node.serve(link, 2);
@@ -196,7 +196,7 @@ class DamagedDiskTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void withABugWhatFollowsATornTailIsNotFoundAgain(boolean on) {
+  void withABugRecordsAfterATornTailAreLost(boolean on) {
     SeededBug[] bugs = ScriptedNode.only(on, SeededBug.TORN_TAIL_KEPT);
     ScriptedEnv env = torn();
     env.segmentBytes = 1000;
@@ -237,7 +237,7 @@ class DamagedDiskTest {
   }
 
   @Test
-  void withABugChecksumsAreNotLookedAtAndNoDamageEndsInAnException() {
+  void withABugChecksumsAreIgnoredAndNoDamageThrows() {
     ScriptedEnv whole = disk(1000);
     int wrong = 0;
     for (String log : whole.files.keySet()) {

@@ -26,7 +26,7 @@ class DurabilityBugsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aFollowerAcknowledgesWhatIsNotOnDisk(boolean on) {
+  void aFollowerAcknowledgesEntriesThatAreNotOnDisk(boolean on) {
     ScriptedNode node = fresh(on, SeededBug.ACK_BEFORE_FSYNC);
     long link = node.follow();
     node.serve(link, 3);

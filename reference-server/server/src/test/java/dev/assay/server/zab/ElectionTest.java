@@ -36,7 +36,7 @@ class ElectionTest {
   }
 
   @Test
-  void whoeverIsFollowedInThisRoundLeads() {
+  void aNodeFollowedInThisRoundLeads() {
     ScriptedNode node = ScriptedNode.fresh();
     Vote own = node.zab.ownVote();
     says(node, 2, Notification.State.LOOKING, own);
@@ -54,7 +54,7 @@ class ElectionTest {
   }
 
   @Test
-  void whoeverWasFollowedInAnEarlierRoundDoesNot() {
+  void aNodeFollowedInAnEarlierRoundDoesNotLead() {
     ScriptedNode node = ScriptedNode.fresh();
     node.zab.on(
         new Event.Datagram(
@@ -68,7 +68,7 @@ class ElectionTest {
   }
 
   @Test
-  void whoeverIsTurnedAwayForLongLooksAgain() {
+  void aNodeRejectedForLongRestartsTheElection() {
     ScriptedNode node = ScriptedNode.fresh();
     node.follow();
     node.zab.on(new Event.LinkDown(node.env.lastLink()));

@@ -69,7 +69,7 @@ class FollowerFeedTest {
   }
 
   @Test
-  void itIsToldOfNothingCommittedThatItWasNotSent() {
+  void aFollowerGetsNoCommitForAnEntryItWasNotSent() {
     ScriptedNode node = leader();
     node.receives(8, new Message.FollowerInfo(3, 0, 1));
     node.receives(8, new Message.AckEpoch(0, 0, 0, 0, List.of()), new Message.AckNewLeader(1));
@@ -93,7 +93,7 @@ class FollowerFeedTest {
   }
 
   @Test
-  void whatIsAppliedAndSentLeavesTheMemoryThoughThereIsRoom() {
+  void appliedAndSentEntriesAreEvictedEvenIfThereIsRoom() {
     ScriptedEnv env = new ScriptedEnv();
     env.budget = new MemoryBudget(128 * 4 * ENTRY, 1 << 20, 1 << 30);
     ScriptedNode node = new ScriptedNode(env, 1_000);
@@ -121,7 +121,7 @@ class FollowerFeedTest {
   }
 
   @Test
-  void withABugANodeThatStartsAgainIsAlone() {
+  void withABugARestartedNodeRunsStandalone() {
     ScriptedNode node = leader(SeededBug.OTHERS_IGNORED);
     assertThat(node.zab.status().mode()).isEqualTo("leader");
     ScriptedNode again = node.again(SeededBug.OTHERS_IGNORED);
@@ -134,7 +134,7 @@ class FollowerFeedTest {
   }
 
   @Test
-  void whatIsNotInMemoryIsReadBackAfterARestart() {
+  void entriesNotInMemoryAreReadBackAfterARestart() {
     ScriptedNode node = leader();
     write(node, 30);
     ScriptedNode again = node.again();

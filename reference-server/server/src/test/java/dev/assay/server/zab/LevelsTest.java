@@ -40,20 +40,20 @@ class LevelsTest {
   }
 
   @Test
-  void inTheFirstEpochNobodyIsOld() {
+  void inTheFirstEpochNoVoterIsOld() {
     assertThat(sealedAt(leader(0, 2))).isEqualTo(2);
     assertThat(sealedAt(leader(0, 1))).isEqualTo(1);
   }
 
   @Test
-  void theNewLevelIsSpokenOnceEveryVoterHasSaidThatItKnowsIt() {
+  void theNewLevelIsUsedOnceEveryVoterHasAnnouncedSupport() {
     ScriptedNode node = leader(2);
     node.receives(8, new Message.FollowerInfo(3, 1, 2));
     assertThat(sealedAt(node)).isEqualTo(2);
   }
 
   @Test
-  void oneOldVoterHoldsItBackUntilItComesAgainAsANewOne() {
+  void oneOldVoterBlocksTheNewLevelUntilItRejoinsUpgraded() {
     ScriptedNode node = leader(2);
     node.receives(8, new Message.FollowerInfo(3, 1, 1));
     assertThat(sealedAt(node)).isEqualTo(1);

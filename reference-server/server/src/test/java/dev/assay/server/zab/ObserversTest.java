@@ -37,7 +37,7 @@ class ObserversTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void itsAcknowledgementCommitsNothing(boolean on) {
+  void anObserversAcknowledgementCommitsNothing(boolean on) {
     ScriptedNode node = leader(ScriptedNode.only(on, SeededBug.OBSERVER_ACK_COUNTS));
     assertThat(node.env.sentOn(OBSERVER, Message.UpToDate.class)).hasSize(1);
     node.zab.submit(new byte[1]);
@@ -51,7 +51,7 @@ class ObserversTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void itsAnswerConfirmsNoLeader(boolean on) {
+  void anObserversAnswerConfirmsNoLeader(boolean on) {
     ScriptedNode node = leader(ScriptedNode.only(on, SeededBug.OBSERVER_CONFIRMS_SYNC));
     node.zab.barrier(5);
     node.receives(OBSERVER, new Message.Pong(Long.MAX_VALUE));
@@ -77,7 +77,7 @@ class ObserversTest {
   }
 
   @Test
-  void aLeaderWithoutOtherVotersStepsDownThoughItIsThere() {
+  void aLeaderWithoutOtherVotersStepsDownDespiteAnObserver() {
     ScriptedNode node = leader();
     node.zab.on(new Event.LinkDown(7));
     node.env.passMillis(200);
@@ -85,7 +85,7 @@ class ObserversTest {
   }
 
   @Test
-  void whatItAcceptedAndHasUnseatsNoLeader() {
+  void anObserversEpochAndHistoryUnseatNoLeader() {
     ScriptedNode node = ScriptedNode.fresh();
     node.lead();
     node.zab.on(new Event.LinkAccepted(OBSERVER));
@@ -104,7 +104,7 @@ class ObserversTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void itsVoteElectsNobody(boolean on) {
+  void anObserversVoteElectsNoLeader(boolean on) {
     ScriptedNode node = ScriptedNode.fresh(ScriptedNode.only(on, SeededBug.OBSERVER_VOTES));
     node.zab.on(new Event.Datagram(looking(4, 0, 1)));
     node.env.passMillis(30);
@@ -113,7 +113,7 @@ class ObserversTest {
   }
 
   @Test
-  void anObserverFollowsWhomAQuorumFollows() {
+  void anObserverFollowsTheLeaderOfAQuorum() {
     ScriptedNode node = new ScriptedNode(new ScriptedEnv(), 4, 1000);
     node.env.completeSyncs();
     node.zab.on(new Event.Datagram(looking(2, 5, 3)));

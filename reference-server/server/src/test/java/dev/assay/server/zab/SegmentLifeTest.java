@@ -18,7 +18,7 @@ class SegmentLifeTest {
    * and after the power loss there was neither.
    */
   @Test
-  void aSegmentIsDeletedOnlyWhenALaterOneIsDurableNameAndAll() {
+  void aSegmentIsDeletedOnlyWhenALaterOneAndItsNameAreDurable() {
     ScriptedNode node = new ScriptedNode(new ScriptedEnv(), 3);
     node.env.completeSyncs();
     long link = node.follow();

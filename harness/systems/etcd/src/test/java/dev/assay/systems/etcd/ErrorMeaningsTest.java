@@ -37,7 +37,7 @@ final class ErrorMeaningsTest {
   }
 
   @Test
-  void whatEtcdRefusesBeforeItChangesAnythingWasNotDone() {
+  void aRefusalBeforeAnyChangeIsADefiniteFailure() {
     expect(Reply.NotDone.class, Status.NOT_FOUND.withDescription(LEASE));
     expect(
         Reply.NotDone.class,
@@ -54,7 +54,7 @@ final class ErrorMeaningsTest {
   }
 
   @Test
-  void allElseMayHaveHappened() {
+  void allOtherErrorsAreIndeterminate() {
     expect(
         Reply.Unknown.class,
         Status.RESOURCE_EXHAUSTED.withDescription("etcdserver: mvcc: database space exceeded"));
@@ -68,7 +68,7 @@ final class ErrorMeaningsTest {
   }
 
   @Test
-  void aLeaseIsGoneWhenEtcdSaysSo() {
+  void aLeaseIsGoneWhenEtcdReportsItMissing() {
     assertThat(arriving(Status.NOT_FOUND.withDescription(LEASE)))
         .allMatch(ErrorMeanings::leaseGone);
     assertThat(arriving(Status.NOT_FOUND.withDescription("etcdserver: member not found")))

@@ -203,8 +203,7 @@ final class EtcdSystemIT {
   }
 
   @Test
-  void aMemberThatComesBackAloneRunsAndNobodyWaitsForItsAnswer()
-      throws IOException, InterruptedException {
+  void aMemberThatRestartsAloneRunsWithoutBeingAwaited() throws IOException, InterruptedException {
     FaultAction one = new FaultAction(0, ActionKind.KILL, List.of("n1"), List.of(), Map.of());
     FaultAction others =
         new FaultAction(1, ActionKind.KILL, List.of("n2", "n3"), List.of(), Map.of());
@@ -340,7 +339,7 @@ final class EtcdSystemIT {
   }
 
   @Test
-  void everyNodeCanBeCutOffAndNoConnectionPassesTheGatewayBy() throws Exception {
+  void everyNodeCanBeCutOffAndNoConnectionBypassesTheGateway() throws Exception {
     int id = 0;
     for (String node : cluster().nodes()) {
       FaultAction reset =

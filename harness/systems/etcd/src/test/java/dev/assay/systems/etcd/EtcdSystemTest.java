@@ -40,7 +40,7 @@ final class EtcdSystemTest {
   }
 
   @Test
-  void aMemberListensHereAndAnnouncesWhatOnlyTheGatewayReaches() {
+  void aMemberListensLocallyAndAdvertisesAGatewayOnlyAddress() {
     Command command = new EtcdSystem().command(plan(Map.of("snapshot-count", "50")));
     assertThat(command.words())
         .contains(
@@ -60,7 +60,7 @@ final class EtcdSystemTest {
   }
 
   @Test
-  void itsVersionIsWhatTheProgramSays() {
+  void theVersionComesFromTheProgramOutput() {
     assertThat(EtcdSystem.version("etcd Version: 3.4.23\nGit SHA: none")).isEqualTo("3.4.23");
     assertThat(EtcdSystem.version("usage")).isEmpty();
     if (new EtcdSystem().missing(Map.of()).isEmpty()) {
@@ -69,7 +69,7 @@ final class EtcdSystemTest {
   }
 
   @Test
-  void aProgramTakesThePlaceOfTheOneOnThePath(@TempDir Path folder) throws Exception {
+  void aProgramReplacesTheOneOnThePath(@TempDir Path folder) throws Exception {
     Path program = Files.writeString(folder.resolve("mine"), "#!/bin/sh\necho etcd Version: 9.9\n");
     Map<String, String> settings = Map.of("program", program.toString(), "snapshot-count", "50");
     EtcdSystem etcd = new EtcdSystem();
@@ -102,7 +102,7 @@ final class EtcdSystemTest {
   }
 
   @Test
-  void whatTheClusterDecidesCannotBeSet() {
+  void clusterManagedSettingsCannotBeSet() {
     assertThatThrownBy(() -> new EtcdSystem().command(plan(Map.of("name", "x"))))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("etcd's flag --name");
@@ -119,7 +119,7 @@ final class EtcdSystemTest {
   }
 
   @Test
-  void onOtherProcessorsItIsToldThatThisIsMeant() {
+  void otherArchitecturesSetTheUnsupportedArchVariable() {
     assertThat(EtcdSystem.willing("amd64")).isEmpty();
     assertThat(EtcdSystem.willing("aarch64")).containsEntry("ETCD_UNSUPPORTED_ARCH", "arm64");
     assertThat(EtcdSystem.willing("s390x")).containsEntry("ETCD_UNSUPPORTED_ARCH", "s390x");
@@ -148,7 +148,7 @@ final class EtcdSystemTest {
         "3.4.23, upgraded to 3.6.9",
         "3.3.27, upgraded to 3.4.41"
       })
-  void staleReadsAreKnownOfTheVersionsThatHaveThem(String version) {
+  void staleReadsAreAKnownIssueOfAffectedVersions(String version) {
     assertThat(cause(version, "pause")).contains("issue 20418").doesNotContain("unknown");
   }
 
@@ -167,7 +167,7 @@ final class EtcdSystemTest {
         "image registry.k8s.io/etcd:3.6.9-0",
         "3.5.28, upgraded to 3.6.10"
       })
-  void theyAreNotKnownOfOthers(String version) {
+  void staleReadsAreNotAKnownIssueOfOtherVersions(String version) {
     assertThat(cause(version, "pause")).isEmpty();
   }
 
@@ -182,7 +182,7 @@ final class EtcdSystemTest {
         "3.5",
         "image etcd, upgraded to image etcd:v3.6.9"
       })
-  void whereNobodyKnowsTheVersionThatIsSaid(String version) {
+  void anUnknownVersionIsReported(String version) {
     assertThat(cause(version, "pause"))
         .contains("3.5.0 to 3.5.27")
         .contains("could not determine this run's version");

@@ -106,7 +106,7 @@ final class SessionWatchesTest {
   }
 
   @Test
-  void aBrokenStreamGoesOnAfterWhatWasHeardOfIt() {
+  void aBrokenStreamResumesAfterTheLastReceivedEvent() {
     watching.attach(streams);
     watching.set(X, 10);
     streams.say(put("/f/y", 2, 20));
@@ -146,7 +146,7 @@ final class SessionWatchesTest {
 
   /** A member may answer from an old state while its stream is ahead. */
   @Test
-  void whatCameBeforeAnOldReadIsToldAfterItsAnswer() {
+  void eventsBeforeAnOldReadAreDeliveredAfterItsReply() {
     watching.attach(streams);
     watching.set(FOLDER, 10);
     streams.say(put("/f/x", 2, 21));
@@ -161,7 +161,7 @@ final class SessionWatchesTest {
   }
 
   @Test
-  void aDeletionIsToldOnceAndWatchesEndWithTheSession() {
+  void aDeletionIsNotifiedOnceAndWatchesEndWithTheSession() {
     watching.attach(streams);
     watching.set(new Place("/f", false), 10);
     watching.set(FOLDER, 10);

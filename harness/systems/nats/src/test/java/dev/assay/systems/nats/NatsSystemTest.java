@@ -32,7 +32,7 @@ class NatsSystemTest {
     "2.10.1,false",
     "2.12.2,false"
   })
-  void theHoleOfRevisionsIsToldOfVersionsThatMayHaveIt(String version, boolean has) {
+  void theKnownRevisionIssueIsReportedForAffectedVersions(String version, boolean has) {
     assertThat(cause("counter", version, "kill", Map.of()).contains("4320")).isEqualTo(has);
   }
 

@@ -245,7 +245,7 @@ final class DockerClusterIT {
 
   /** Faults of one link overlap, and a node is killed and comes back in the middle of them. */
   @Test
-  void linksAreLossySlowAndNarrowAndSoundAgain() throws IOException, InterruptedException {
+  void linkLossDelayAndThrottlingAreInjectedAndHealed() throws IOException, InterruptedException {
     needsAnEngine();
     ReferenceSystem system = system();
     try (DockerCluster cluster =

@@ -281,7 +281,7 @@ final class ReferenceSystemIT {
 
   @Test
   @Tag("runs")
-  void clientsThatAreCutOffLoseTheirConnectionAndNotTheirPlace() throws Exception {
+  void partitionedClientsLoseTheirConnectionButNotTheirSession() throws Exception {
     Coordination session = open("n2");
     assertThat(submit(session, new Request.Create(PATH, bytes("0"), Mode.PERSISTENT)))
         .isInstanceOf(Reply.Done.class);

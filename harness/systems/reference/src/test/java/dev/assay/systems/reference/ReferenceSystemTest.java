@@ -43,7 +43,7 @@ final class ReferenceSystemTest {
   }
 
   @Test
-  void linkedClassesAreUsedOnlyWhileNoJarIsNewer(@TempDir Path dist) throws IOException {
+  void theAotCacheIsUsedOnlyWhileNoJarIsNewer(@TempDir Path dist) throws IOException {
     Path jar = Files.createFile(Files.createDirectory(dist.resolve("server")).resolve("a.jar"));
     assertThat(ReferenceSystem.linkedClasses(jar.toString())).isEmpty();
 
@@ -57,7 +57,7 @@ final class ReferenceSystemTest {
   }
 
   @Test
-  void aHeapThatIsNoSizeIsRefusedBeforeANodeStarts() {
+  void anInvalidHeapSizeIsRefusedBeforeANodeStarts() {
     assertThatThrownBy(() -> new ReferenceSystem().configured(Map.of("heap", "much")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("heap must be a size such as 1g");
@@ -89,7 +89,7 @@ final class ReferenceSystemTest {
   }
 
   @Test
-  void whatTheClusterDecidesCannotBeSet() {
+  void clusterManagedSettingsCannotBeSet() {
     assertThatThrownBy(() -> ReferenceSystem.configuration(plan(Map.of("clientPort", "2181"))))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("clientPort");

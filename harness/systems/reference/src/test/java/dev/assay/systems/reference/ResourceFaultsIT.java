@@ -61,7 +61,7 @@ final class ResourceFaultsIT {
   }
 
   @Test
-  void aNodeIsStarvedAndFedAgain() throws IOException {
+  void resourceStarvationIsInjectedAndHealed() throws IOException {
     assumeTrue(Cgroup.lackToCreate().isEmpty(), Cgroup.lackToCreate());
     long pid;
     try (ProcessCluster cluster = open(Set.of(ActionKind.CPU, ActionKind.MEMORY))) {
@@ -111,7 +111,7 @@ final class ResourceFaultsIT {
   }
 
   @Test
-  void aNodeIsUpgradedAndKeepsWhatItHad() throws IOException {
+  void anUpgradedNodeKeepsItsData() throws IOException {
     try (ProcessCluster cluster = open(Set.of(ActionKind.UPGRADE))) {
       FaultAction upgrade = new FaultAction(0, ActionKind.UPGRADE, ONE, List.of(), Map.of());
       Evidence first = proven("upgrade", await(done -> cluster.inject(upgrade, done)));

@@ -136,7 +136,7 @@ final class ZooKeeperSessionIT {
   }
 
   @Test
-  void watchesTellOfTheNextChangeOnceAlsoAfterTheConnectionWasLost() throws Exception {
+  void watchesFireOnceForTheNextChangeEvenAfterAConnectionLoss() throws Exception {
     ask(new Request.GetData("/f", true));
     ask(new Request.GetChildren("/f", true));
     ask(new Request.Exists("/g", true));
@@ -159,7 +159,7 @@ final class ZooKeeperSessionIT {
   }
 
   @Test
-  void aSessionThatMovesIsTheSameElsewhere() throws Exception {
+  void aMovedSessionKeepsItsIdentity() throws Exception {
     ask(OWNED);
     ask(new Request.GetData("/f", true));
     final String id = session.session();
@@ -182,7 +182,7 @@ final class ZooKeeperSessionIT {
   }
 
   @Test
-  void whatIsOpenWhenASessionMovesIsUnknown() throws Exception {
+  void requestsPendingDuringASessionMoveAreUnknown() throws Exception {
     FaultAction pause = new FaultAction(0, ActionKind.PAUSE, List.of("n1"), List.of(), Map.of());
     inject(pause);
     submit(set("1"));
@@ -196,7 +196,7 @@ final class ZooKeeperSessionIT {
   }
 
   @Test
-  void aMoveToANodeThatIsDownIsUnknownInTimeAndTriedOn() throws Exception {
+  void aMoveToANodeThatIsDownTimesOutAsUnknownAndIsStillRetried() throws Exception {
     // The wait for n3 and the client's pause before it connects to n2 take 3.5 s together.
     int longer = 2 * TIMEOUT_MILLIS;
     session.close();
@@ -220,7 +220,7 @@ final class ZooKeeperSessionIT {
   }
 
   @Test
-  void anEndedSessionTakesWhatItOwnsAndTheNextRequestOpensAnother() throws Exception {
+  void anEndedSessionLosesItsEphemeralsAndTheNextRequestOpensAnother() throws Exception {
     ask(OWNED);
     final String first = session.session();
     submit(set("1"));
@@ -245,7 +245,7 @@ final class ZooKeeperSessionIT {
   }
 
   @Test
-  void aSessionThatIsLeftExpiresLater() throws Exception {
+  void anAbandonedSessionExpiresLater() throws Exception {
     final long beforeLastRequest = System.nanoTime();
     ask(OWNED);
     final String first = session.session();
@@ -261,7 +261,7 @@ final class ZooKeeperSessionIT {
   }
 
   @Test
-  void whatIsOpenWhenTheSessionExpiresIsGoneAndTheNextRequestOpensAnother() throws Exception {
+  void sessionExpiryEndsPendingRequestsAndTheNextRequestOpensAnother() throws Exception {
     ask(OWNED);
     final String first = session.session();
     FaultAction cut = cutClients();

@@ -169,7 +169,7 @@ final class ZooKeeperSystemIT {
    * restart both ends of each pair have called the other.
    */
   @Test
-  void everyNodeCanBeCutOffAndNoConnectionPassesTheProxyBy() throws Exception {
+  void everyNodeCanBeCutOffAndNoConnectionBypassesTheProxy() throws Exception {
     int id = 0;
     for (String node : cluster.nodes()) {
       FaultAction reset =

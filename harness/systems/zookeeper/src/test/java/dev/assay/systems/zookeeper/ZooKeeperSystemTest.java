@@ -39,7 +39,7 @@ final class ZooKeeperSystemTest {
   }
 
   @Test
-  void aFolderOfJarsTakesThePlaceOfTheServerThatIsSupplied() throws Exception {
+  void aFolderOfJarsReplacesTheServerThatIsSupplied() throws Exception {
     Path jars = Files.createDirectories(folder.resolve("lib"));
     for (String name : List.of("zookeeper-3.7.2.jar", "zookeeper-jute-3.7.2.jar", "notes.txt")) {
       Files.createFile(jars.resolve(name));
@@ -106,7 +106,7 @@ final class ZooKeeperSystemTest {
   }
 
   @Test
-  void aSettingReplacesWhatIsUsualButNotWhatTheLinksRestOn() {
+  void aSettingOverridesDefaultsButNotTheLinkConfiguration() {
     assertThat(ZooKeeperSystem.configuration(plan(Map.of("syncLimit", "9"))))
         .containsEntry("syncLimit", "9");
     assertThatThrownBy(() -> ZooKeeperSystem.configuration(plan(Map.of("reconfigEnabled", "true"))))

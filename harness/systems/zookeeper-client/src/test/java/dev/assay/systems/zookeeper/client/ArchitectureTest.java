@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class ArchitectureTest {
   /** Above all nothing of the server: a mistake that a client shared with it would cancel out. */
   @Test
-  void aSessionKnowsTheHarnessOnlyByItsSeams() {
+  void aSessionUsesOnlyTheHarnessExtensionPoints() {
     JavaClasses classes =
         new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -11,7 +11,7 @@ final class ErrorMeaningsTest {
   private static final Reply SUCCESS = new Reply.Done("/a", null, null);
 
   @Test
-  void whatMayHaveHappenedIsUnknownAndWhatDidNotIsNot() {
+  void indeterminateErrorsAreUnknownAndDefiniteFailuresAreNot() {
     assertThat(answer(Code.OK)).isEqualTo(SUCCESS);
     assertThat(answer(Code.BADVERSION)).isEqualTo(new Reply.Refused(Refusal.BAD_VERSION));
     assertThat(answer(Code.CONNECTIONLOSS)).isEqualTo(new Reply.Unknown("CONNECTIONLOSS"));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ServerJvmTest {
   @Test
-  void aHeapBringsTheOptimisingCompilerAndIsNoKeyOfTheServer() {
+  void aHeapSettingEnablesTheOptimisingCompilerAndIsNotAServerKey() {
     Map<String, String> settings = Map.of("heap", "2g");
     assertThat(ServerJvm.options(Map.of())).contains("-Xmx256m", "-XX:TieredStopAtLevel=1");
     assertThat(ServerJvm.options(settings))
@@ -18,7 +18,7 @@ class ServerJvmTest {
   }
 
   @Test
-  void whatIsNoSizeIsRefused() {
+  void anInvalidSizeIsRefused() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ServerJvm.options(Map.of("heap", "1g -Dx=y")))
         .withMessageContaining("heap must be a size such as 1g");

@@ -20,13 +20,13 @@ final class ServerWordTest {
   }
 
   @Test
-  void aServerThatSaysNothingOrIsNotThereIsNotReachable() {
+  void aSilentOrAbsentServerIsUnreachable() {
     assertThat(ServerWord.parse("").reachable()).isFalse();
     assertThat(ServerWord.ask("127.0.0.1", 1).reachable()).isFalse();
   }
 
   @Test
-  void aServerWithoutALeaderIsReachableAndServesNot() {
+  void aServerWithoutALeaderIsReachableButNotServing() {
     NodeStatus status = ServerWord.parse("not currently serving\nMode: looking\nEpoch: 3\n");
     assertThat(status.reachable()).isTrue();
     assertThat(status.serves()).isFalse();

@@ -51,7 +51,7 @@ final class SessionEndTest {
   }
 
   @Test
-  void aClientThatHearsNothingGivesTheSessionUpWhichProvesNothing() throws Exception {
+  void aClientSideSessionTimeoutDoesNotProveExpiry() throws Exception {
     assertThat(told(600, Later.SILENCE))
         .containsExactly(
             new Notice.Connected(SESSION, 600, "n1"),

@@ -17,7 +17,7 @@ final class ZooCfgWriterTest {
   @TempDir Path folder;
 
   @Test
-  void theUserReplacesWhatIsUsualAndABlankSettingIsNone() throws Exception {
+  void userSettingsOverrideDefaultsAndABlankSettingIsOmitted() throws Exception {
     Map<String, String> keys =
         ZooCfgWriter.merged(
             DECIDED, Map.of("tickTime", "200"), Map.of("tickTime", "500", "snapCount", " "));
@@ -26,7 +26,7 @@ final class ZooCfgWriterTest {
   }
 
   @Test
-  void aValueIsWhatItWasWhenItIsReadAsZooKeeperReadsIt() throws Exception {
+  void valuesRoundTripThroughZooKeepersParser() throws Exception {
     String value = "/\u00fc \u6f22\\a=b:c";
     Properties read = new Properties();
     try (InputStream file =
@@ -37,14 +37,14 @@ final class ZooCfgWriterTest {
   }
 
   @Test
-  void whatTheClusterDecidesCannotBeSet() {
+  void clusterManagedSettingsCannotBeSet() {
     assertThatThrownBy(() -> ZooCfgWriter.merged(DECIDED, Map.of(), Map.of("clientPort", "2181")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("clientPort");
   }
 
   @Test
-  void nodesThatMissEachOtherLaterHaveLongerForAFailover() {
+  void longerPeerTimeoutsAllowALongerFailover() {
     assertThat(ZooCfgWriter.failoverMillis(Map.of())).isEqualTo(5_000);
     assertThat(ZooCfgWriter.failoverMillis(Map.of("tickTime", "100"))).isEqualTo(5_000);
     assertThat(ZooCfgWriter.failoverMillis(Map.of("tickTime", "2000"))).isEqualTo(50_000);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  * `assay bugs hunt --quick` does from fresh ones.
  */
 @Tag("simulation")
-class QuickHuntTest {
+class QuickBugSearchTest {
   private static final long SEED = 20_260_101;
 
   @Test

@@ -22,7 +22,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** A violation of a tree is told of the nodes that have to do with it, and by its name. */
-class TreeStoryTest {
+class TreeCounterexampleTest {
   private static final ZnodeModel TREE = new ZnodeModel();
   private static final int HISTORIES = Histories.count(4_000);
 
@@ -90,7 +90,7 @@ class TreeStoryTest {
   }
 
   @Test
-  void dataThatNobodyPutThereAreAPhantom() {
+  void dataThatWasNeverWrittenIsAPhantom() {
     busyTree();
     get("/d/n3", "7777", 4);
     Guarantee guarantee = judge();
@@ -130,7 +130,7 @@ class TreeStoryTest {
 
   /** No view shows it: each of the two lists is right about each node at some moment. */
   @Test
-  void whatNoViewShowsIsToldOfTheNodesThatMatter() {
+  void aViolationThatNoViewShowsIsExplainedByTheRelevantNodes() {
     create("/d", "");
     for (int node = 0; node < 6; node++) {
       create("/e" + node, "");
@@ -148,7 +148,7 @@ class TreeStoryTest {
   }
 
   @Test
-  void whatAFailedSetAskedForMustNotBeRead() {
+  void theDataOfAFailedSetMustNotBeRead() {
     busyTree();
     Map<String, Object> asked = Map.of("path", "/d/n3", "data", "refused", "version", 3L);
     history.invoke(1, "set", asked).fail(1, "set", asked);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @EnabledOnOs(OS.LINUX)
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
-class HopelessCheckIT {
+class CheckLimitsIT {
 
   private static final long MOST_MEGABYTES = 700;
   private static final String PEAK = "VmHWM:";

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Servers that leave the process that they were started as, or its session. */
 @Timeout(120)
 @Tag("runs")
-final class LeftServerIT {
+final class DaemonizedServerIT {
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   @TempDir Path folder;
@@ -48,7 +48,7 @@ final class LeftServerIT {
     ProcessCluster cluster =
         ProcessCluster.open(server, 1, folder, Map.of(), Set.of(), OptionalInt.empty());
     cluster.listen(events::add);
-    assertThat(LeftServerIT.<String>await(cluster::start)).isEmpty();
+    assertThat(DaemonizedServerIT.<String>await(cluster::start)).isEmpty();
     return cluster;
   }
 
@@ -97,7 +97,8 @@ final class LeftServerIT {
       Evidence paused = inject(cluster, pause);
       assertThat(paused.proven()).as(paused.proof()).isTrue();
       assertThat(status(cluster).reachable()).as(paused.proof()).isFalse();
-      assertThat(LeftServerIT.<Evidence>await(done -> cluster.heal(pause, done)).proven()).isTrue();
+      assertThat(DaemonizedServerIT.<Evidence>await(done -> cluster.heal(pause, done)).proven())
+          .isTrue();
       assertThat(status(cluster).serves()).isTrue();
     }
     assertThat(isFree(server.port())).isTrue();
@@ -151,7 +152,7 @@ final class LeftServerIT {
     Path run = folder.resolve("quits");
     try (ProcessCluster cluster =
         ProcessCluster.open(quitting, 1, run, Map.of(), Set.of(), OptionalInt.empty())) {
-      assertThat(LeftServerIT.<String>await(cluster::start))
+      assertThat(DaemonizedServerIT.<String>await(cluster::start))
           .contains("n1", "it had daemonized: run the server in the foreground");
     }
     assertThat(run.resolve("run.pid")).doesNotExist();

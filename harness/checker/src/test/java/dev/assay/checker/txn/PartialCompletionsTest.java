@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is known where others' histories say less than ours: no values, or no real time. */
-class WhatCompletionsSayTest {
+class PartialCompletionsTest {
   private static Guarantee judge(boolean lists, List<Entry> entries) {
     Consistency strict = Consistency.STRICT_SERIALIZABLE;
     return (lists ? TxnChecker.ofLists(strict) : TxnChecker.ofRegisters(strict))
@@ -67,7 +67,7 @@ class WhatCompletionsSayTest {
   }
 
   @Test
-  void withoutRealTimeTheOrderOfLinesSaysNothing() {
+  void withoutRealTimeTheOrderOfLinesImpliesNothing() {
     List<Object> late = List.of(append("x", 1));
     assertThat(
             judge(
@@ -91,7 +91,7 @@ class WhatCompletionsSayTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Timeout(600)
-  void withoutRealTimeManyAreJudgedFast(boolean lists) {
+  void withoutRealTimeManyTransactionsAreCheckedQuickly(boolean lists) {
     TxnChecker checker = new TxnChecker(lists, Consistency.STRICT_SERIALIZABLE, false);
     LargeCheck.assertValid(checker, 200_000, size -> chained(lists, size));
   }

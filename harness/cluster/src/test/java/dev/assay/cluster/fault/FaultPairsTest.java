@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * four orders; {@code -Dassay.seed=N} repeats a run, as far as threads let it; {@code
  * -Dassay.kinds=kill,pause} picks a pair, and {@code -Dassay.stories=true} tells what happened.
  */
-class NodeMeetingsTest {
+class FaultPairsTest {
   /** All that a cluster does to nodes and links; a change of the ring is the work of a client. */
   private static final List<ActionKind> KINDS =
       FaultKinds.actions().stream().filter(kind -> kind != ActionKind.RING_CHANGE).toList();
@@ -85,8 +85,7 @@ class NodeMeetingsTest {
 
   @Test
   @Tag("runs")
-  void anyTwoFaultsOnOneNodeHealCompletely()
-      throws InterruptedException, ExecutionException {
+  void anyTwoFaultsOnOneNodeHealCompletely() throws InterruptedException, ExecutionException {
     long seed = Long.getLong("assay.seed", System.nanoTime());
     System.out.println("meetings of seed " + seed);
     Semaphore free = new Semaphore(AT_ONCE);

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a chase on real nodes comes to, with runs that only say their verdicts. */
-class RealChaseTest {
+class RealNodeBugSearchTest {
   private static final Hunt HUNT = (Hunt) Hunts.named(List.of("sync-skipped")).getFirst();
 
   private final List<String> bugs = new ArrayList<>();

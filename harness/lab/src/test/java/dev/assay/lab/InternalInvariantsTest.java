@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The invariants inside: seeded bugs break them, and only when they are looked at. */
-class InsideTest {
+class InternalInvariantsTest {
   private static final int SEEDS = 20;
 
   @ParameterizedTest

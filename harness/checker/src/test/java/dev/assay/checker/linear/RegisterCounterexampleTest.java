@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Each frequent violation gets its name and a small story. */
-class StoryTest {
+class RegisterCounterexampleTest {
   private static Guarantee judge(HistoryBuilder history) {
     RegisterModel register = new RegisterModel(FailedOps.CONSTRAIN, NilReads.ABSENT);
     Guarantee guarantee =
@@ -55,7 +55,7 @@ class StoryTest {
   }
 
   @Test
-  void aWriteThatNobodyEverSeesAgainIsLost() {
+  void aWriteThatIsNeverReadAgainIsLost() {
     Guarantee guarantee =
         judge(
             busyRegister()
@@ -94,7 +94,7 @@ class StoryTest {
   }
 
   @Test
-  void aValueThatNobodyWroteIsAPhantom() {
+  void aValueThatWasNeverWrittenIsAPhantom() {
     Guarantee guarantee = judge(busyRegister().did(3, "read", 77L));
     assertThat(guarantee.anomaly()).isEqualTo("phantom-read");
     assertThat(guarantee.evidence()).hasSize(2);
@@ -115,7 +115,7 @@ class StoryTest {
   }
 
   @Test
-  void twoCannotReplaceOneValue() {
+  void twoCompareAndSetsCannotReplaceTheSameValue() {
     Guarantee guarantee =
         judge(
             busyRegister()
@@ -129,7 +129,7 @@ class StoryTest {
   }
 
   @Test
-  void whatLedToAValueReplacedTwiceIsNotTold() {
+  void aDoubleCasCounterexampleOmitsEarlierOperations() {
     HistoryBuilder history = busyRegister();
     for (long value = 139; value < 160; value++) {
       history.did(1, "cas", List.of(value, value + 1));
@@ -151,7 +151,7 @@ class StoryTest {
   }
 
   @Test
-  void whatHasNoNameIsToldByItsDeadEnds() {
+  void anUnclassifiedViolationIsExplainedByItsDeadEnds() {
     Guarantee guarantee =
         judge(
             new HistoryBuilder()
