@@ -1,6 +1,5 @@
 package dev.assay.nemesis;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.FaultPolicy;
@@ -53,14 +52,14 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
         asked.over(usual.over(new FaultPolicy(DURATION, INTERVAL, usual.keepsData())));
     long limit = spec.timeLimitMillis();
     boolean paced = (asked.paced() || usual.paced()) && !spec.faults().isEmpty();
-    int named = (int) spec.faults().stream().filter(words::contains).count();
+    int named = Shortlist.named(words, spec.faults()).size();
     long ample = ample(policy, spec, named);
     if (paced && !limitGiven) {
       limit = Math.max(limit, ample);
     }
     long room = limit - Schedule.reservedMillis(spec.faults());
     if (paced && room >= Math.max(1, named) * Schedule.leastTurnMillis(policy)) {
-      int turns = Math.clamp(room / meanTurn(policy), 1, FaultKind.values().length);
+      int turns = Math.clamp(room / meanTurn(policy), 1, spec.faults().size());
       List<String> kinds = Shortlist.of(words, spec.faults(), turns, spec.seed());
       return spec.withFaultPolicy(policy).withTimeLimitMillis(limit).withFaults(kinds);
     }
@@ -88,7 +87,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
               .formatted(
                   policy.duration(), policy.interval(), TimeRange.text(spec.timeLimitMillis())));
     } else if (usual.duration().leastMillis() > DURATION.mostMillis() && drawn) {
-      int named = (int) spec.faults().stream().filter(run.faultWords()::contains).count();
+      int named = Shortlist.named(run.faultWords(), spec.faults()).size();
       notes.add(
           "faults were shortened and may end before the system fails over: "
               + noRoom(usual, spec, named));

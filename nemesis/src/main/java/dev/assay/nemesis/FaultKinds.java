@@ -3,37 +3,34 @@ package dev.assay.nemesis;
 import dev.assay.checker.KnownNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
+import dev.assay.checker.fault.FaultKind.Trait;
+import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.FaultPolicy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Resolves the fault names of the command line: kinds, and groups of kinds. */
+/**
+ * Resolves the fault names of the command line: kinds and groups of kinds, each optionally
+ * {@linkplain QualifiedName qualified} by a group of nodes.
+ */
 public final class FaultKinds {
   private static final String NONE = "none";
-  private static final String MIXED = "mixed";
   private static final List<String> GROUPS =
-      List.of(
-          Track.NETWORK.word(),
-          Track.PROCESS.word(),
-          Track.RESOURCES.word(),
-          Track.DISK.word(),
-          Track.CLOCK.word(),
-          MIXED,
-          "all");
-
-  /** The groups that {@code mixed} stands for. */
-  private static final List<String> USUAL = List.of(Track.NETWORK.word(), Track.PROCESS.word());
+      List.of("network", "process", "resources", "disk", "clock", "mixed", "all");
 
   private FaultKinds() {}
 
@@ -46,10 +43,10 @@ public final class FaultKinds {
         .toList();
   }
 
-  /** The actions that these kinds need. */
+  /** The actions that these kinds need, in whichever group of nodes. */
   public static Set<ActionKind> actions(Collection<String> kinds) {
-    return Arrays.stream(FaultKind.values())
-        .filter(kind -> kinds.contains(kind.word()))
+    return kinds.stream()
+        .flatMap(kind -> FaultKind.of(kind).stream())
         .map(FaultKinds::action)
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -72,12 +69,25 @@ public final class FaultKinds {
     return GROUPS.stream().filter(group -> !possible(group, nodes, means).isEmpty()).toList();
   }
 
-  private static List<String> possible(String group, int nodes, Means means) {
-    return Arrays.stream(FaultKind.values())
-        .filter(kind -> inGroup(kind, group) && kind.leastNodes() <= nodes)
-        .filter(kind -> means.lack(kind, nodes).isEmpty())
-        .map(FaultKind::word)
-        .toList();
+  private static List<String> possible(String word, int nodes, Means means) {
+    Map<String, String> kinds = selected(word, nodes, means);
+    kinds.values().removeIf(lack -> !lack.isEmpty());
+    return List.copyOf(kinds.keySet());
+  }
+
+  /** The kinds that a name selects, each with the reason why it is impossible, or else "". */
+  private static Map<String, String> selected(String word, int nodes, Means means) {
+    QualifiedName name = QualifiedName.parse(word);
+    Map<String, String> kinds = new TreeMap<>();
+    for (Group group : means.addressed(name.group(), nodes)) {
+      for (FaultKind kind : FaultKind.values()) {
+        boolean exists = group.isMain() || !kind.needsMainGroup();
+        if (exists && (kind.word().equals(name.word()) || kind.groups().contains(name.word()))) {
+          kinds.put(new QualifiedName(group.name, kind.word()).toString(), means.lack(kind, group));
+        }
+      }
+    }
+    return kinds;
   }
 
   /**
@@ -99,7 +109,9 @@ public final class FaultKinds {
    * @param peers whether faults can affect the links between nodes, and not only client links
    * @param leader whether the nodes report which of them leads
    * @param clients whether clients use the links that faults affect
-   * @param usual the system's default policy
+   * @param policy the main group's default policy
+   * @param name the main group's name; empty if it has none
+   * @param others the other groups of nodes, in start order
    */
   public record Means(
       Set<ActionKind> actions,
@@ -107,10 +119,23 @@ public final class FaultKinds {
       boolean peers,
       boolean leader,
       boolean clients,
-      FaultPolicy usual) {
+      FaultPolicy policy,
+      String name,
+      List<Group> others) {
     public Means {
       actions = new TreeSet<>(actions);
       lacking = new TreeMap<>(lacking);
+      others = List.copyOf(others);
+    }
+
+    public Means(
+        Set<ActionKind> actions,
+        Map<ActionKind, String> lacking,
+        boolean peers,
+        boolean leader,
+        boolean clients,
+        FaultPolicy policy) {
+      this(actions, lacking, peers, leader, clients, policy, "", List.of());
     }
 
     public Means(
@@ -118,63 +143,129 @@ public final class FaultKinds {
       this(actions, lacking, peers, leader, true, FaultPolicy.DEFAULT);
     }
 
-    /** Why a kind is not possible; empty if it is. */
-    private String lack(FaultKind kind, int nodes) {
-      if (!usual.keepsData() && kind.needsKeptData(nodes)) {
+    /** These means as those of the main group of a cluster with more groups. */
+    public Means withGroups(String mainName, List<Group> otherGroups) {
+      return new Means(actions, lacking, peers, leader, clients, policy, mainName, otherGroups);
+    }
+
+    /** The system's default policy. It keeps its data only if every group does. */
+    public FaultPolicy usual() {
+      boolean kept = others.stream().allMatch(group -> group.means.policy.keepsData());
+      return new FaultPolicy(policy.duration(), policy.interval(), policy.keepsData() && kept);
+    }
+
+    /** The names of all nodes, given those of the main group. */
+    public NodeGroups nodeGroups(List<String> main) {
+      Map<String, List<String>> nodes = new LinkedHashMap<>();
+      others.forEach(group -> nodes.put(group.name, group.nodes()));
+      return new NodeGroups(name, main, nodes);
+    }
+
+    /** Names that expand to exactly these kinds of an earlier run, and to no other group's. */
+    public List<String> naming(List<String> kinds) {
+      return kinds.stream()
+          .map(kind ->
+              QualifiedName.isUnqualified(kind) && !kind.equals(NONE)
+                  ? new QualifiedName(name, kind).toString()
+                  : kind)
+          .toList();
+    }
+
+    /** The named group, or without a name, the main group and all but side services. */
+    private List<Group> addressed(String qualifier, int nodes) {
+      String wanted = nodeGroups(List.of()).canonical(qualifier);
+      return Stream.concat(Stream.of(new Group("", nodes, false, this)), others.stream())
+          .filter(group -> qualifier.isEmpty() ? !group.side : group.name.equals(wanted))
+          .toList();
+    }
+
+    /** Other groups can form the second side of a partition. */
+    private int leastNodes(FaultKind kind) {
+      return kind.cutsPeers() && kind.leastNodes() == 2 && !others.isEmpty()
+          ? 1
+          : kind.leastNodes();
+    }
+
+    /** Why a kind is not possible in a group; empty if it is. */
+    private String lack(FaultKind kind, Group group) {
+      Means own = group.means;
+      if (kind.needsMainGroup() && !group.isMain()) {
+        return "it exists only for the group that clients use";
+      }
+      if (leastNodes(kind) > group.size) {
+        return "at least %d nodes are needed".formatted(leastNodes(kind));
+      }
+      if (!own.policy.keepsData() && kind.needsKeptData(group.size)) {
         return "the system keeps no data across restarts";
       }
-      if (!actions.contains(action(kind))) {
-        return lacking.getOrDefault(action(kind), "this cluster does not support it");
+      if (!own.actions.contains(action(kind))) {
+        return own.lacking.getOrDefault(action(kind), "this cluster does not support it");
       }
-      // A reset is proven by the clients' connections too.
-      if (!clients && (kind == FaultKind.ISOLATE_CLIENTS || kind == FaultKind.RESET)) {
+      if (group.isMain() && !clients && kind.has(Trait.NEEDS_CLIENTS)) {
         return "the clients follow the leader directly, bypassing the links that Assay can cut";
       }
-      if (kind.cutsPeers() && !peers) {
+      if (!own.peers && (group.isMain() ? kind.cutsPeers() : kind.track() == Track.NETWORK)) {
         return "faults can affect only client links here, not links between nodes";
       }
-      return kind.hitsLeader() && !leader ? "the nodes do not report which one is the leader" : "";
+      return kind.hitsLeader() && !own.leader
+          ? "the nodes do not report which one is the leader"
+          : "";
     }
   }
 
-  /** As {@link #expand(List, int, Set)}. */
+  /** A group of nodes. Faults hit a {@code side} service only if they name it. */
+  public record Group(String name, int size, boolean side, Means means) {
+    private boolean isMain() {
+      return name.isEmpty();
+    }
+
+    private List<String> nodes() {
+      return IntStream.rangeClosed(1, size).mapToObj(number -> name + "-" + number).toList();
+    }
+  }
+
+  /**
+   * As {@link #expand(List, int, Set)}. An unqualified kind must be possible in the main group, and
+   * also yields that kind wherever else it is possible, except in side services. In the result,
+   * only the kinds of other groups are qualified.
+   */
   public static List<String> expand(List<String> words, int nodes, Means means) {
+    Arguments.refuse(
+        words.contains(NONE) && words.size() > 1,
+        "--faults none cannot be combined with other faults: " + words);
     Set<String> kinds = new TreeSet<>();
     for (String word : words) {
-      if (GROUPS.contains(word)) {
-        List<String> group = possible(word, nodes, means);
+      List<String> possible = possible(word, nodes, means);
+      if (GROUPS.contains(QualifiedName.parse(word).word())) {
         Arguments.refuse(
-            group.isEmpty(), "no fault of the group %s is possible here".formatted(word));
-        kinds.addAll(group);
+            possible.isEmpty(), "no fault of the group %s is possible here".formatted(word));
       } else if (!word.equals(NONE)) {
-        kinds.add(named(word, nodes, means).word());
-      } else if (words.size() > 1) {
-        throw new IllegalArgumentException(
-            "--faults none cannot be combined with other faults: " + words);
+        requirePossible(QualifiedName.parse(word), nodes, means);
       }
+      kinds.addAll(possible);
     }
     return List.copyOf(kinds);
   }
 
-  /** The impossible kinds of the groups among these words, sorted, each with the reason. */
+  /** The impossible kinds that these words imply, sorted, each with the reason. */
   public static SortedMap<String, String> leftOut(List<String> words, int nodes, Means means) {
-    return leftOut(words, nodes, means, FaultKind.words(), "");
+    return leftOut(words, nodes, means, List.of(), "");
   }
 
   /** Also lists the possible kinds that are not in {@code had}, with {@code why} as the reason. */
   public static SortedMap<String, String> leftOut(
       List<String> words, int nodes, Means means, Collection<String> had, String why) {
     SortedMap<String, String> kinds = new TreeMap<>();
-    for (FaultKind kind : FaultKind.values()) {
-      String lack =
-          kind.leastNodes() > nodes
-              ? "at least %d nodes are needed".formatted(kind.leastNodes())
-              : means.lack(kind, nodes).isEmpty() && !had.contains(kind.word())
-                  ? why
-                  : means.lack(kind, nodes);
-      if (!lack.isEmpty() && words.stream().anyMatch(word -> inGroup(kind, word))) {
-        kinds.put(kind.word(), lack);
-      }
+    for (String word : words) {
+      boolean implied = GROUPS.contains(QualifiedName.parse(word).word());
+      selected(word, nodes, means)
+          .forEach((kind, lack) -> {
+            if (!lack.isEmpty() && !kind.equals(word)) {
+              kinds.put(kind, lack);
+            } else if (implied && !had.contains(kind) && !why.isEmpty()) {
+              kinds.put(kind, why);
+            }
+          });
     }
     return kinds;
   }
@@ -192,27 +283,22 @@ public final class FaultKinds {
     return ActionKind.of(kind.action()).orElseThrow();
   }
 
-  private static FaultKind named(String word, int nodes, Means means) {
+  private static void requirePossible(QualifiedName name, int nodes, Means means) {
+    Arguments.refuse(
+        name.word().equals(NONE),
+        "none takes no group: instead of %s, name the groups to hit".formatted(name));
     FaultKind kind =
-        FaultKind.of(word)
-            .orElseThrow(
-                () -> new IllegalArgumentException(KnownNames.unknown("fault", word, known())));
+        FaultKind.of(name.word())
+            .orElseThrow(() ->
+                new IllegalArgumentException(KnownNames.unknown("fault", name.word(), known())));
+    Group group = means.addressed(name.group(), nodes).getFirst();
     Arguments.refuse(
-        kind.leastNodes() > nodes,
-        "the fault %s needs at least %d nodes, but the cluster has %d"
-            .formatted(word, kind.leastNodes(), nodes));
-    String lack = means.lack(kind, nodes);
+        means.leastNodes(kind) > group.size,
+        "the fault %s needs at least %d nodes, but the %s has %d"
+            .formatted(
+                name, kind.leastNodes(), means.others.isEmpty() ? "cluster" : "group", group.size));
+    String lack = means.lack(kind, group);
     Arguments.refuse(
-        !lack.isEmpty(), "the fault %s is not possible here: %s".formatted(word, lack));
-    return kind;
-  }
-
-  private static boolean inGroup(FaultKind kind, String group) {
-    Optional<String> own = kind.group();
-    return switch (group) {
-      case MIXED -> own.filter(USUAL::contains).isPresent();
-      case "all" -> own.isPresent();
-      default -> own.filter(group::equals).isPresent();
-    };
+        !lack.isEmpty(), "the fault %s is not possible here: %s".formatted(name, lack));
   }
 }

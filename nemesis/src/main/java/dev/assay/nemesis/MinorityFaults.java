@@ -2,6 +2,7 @@ package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Parameters;
+import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.PlannedFault;
 import java.time.Duration;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The faults that test failover, limited to the kinds that the run requested. */
+/** The faults that test failover, limited to the kinds requested for the main group. */
 public record MinorityFaults(List<String> kinds, List<String> targets, List<String> nodes)
     implements FailoverFaults {
   /** Adds nothing: a plan that is repeated or shrunk has exactly its own faults. */
@@ -43,7 +44,7 @@ public record MinorityFaults(List<String> kinds, List<String> targets, List<Stri
     }
     List<FaultKind> kinds = REMOVING.stream().filter(kind -> asked.contains(kind.word())).toList();
     boolean everyNode =
-        asked.size() == 1
+        asked.stream().filter(QualifiedName::isUnqualified).count() == 1
             && kinds.stream().anyMatch(kind -> !kind.hitsLeader())
             && timeLimit.compareTo(LONG_RUN) >= 0;
     return new MinorityFaults(FaultKind.words(kinds), everyNode ? nodes : List.of(), nodes);

@@ -2,13 +2,15 @@ package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
+import dev.assay.checker.fault.FaultKind.Trait;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.spi.Cluster;
-import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.nemesis.ReplayPlan.ReplayedMoment;
@@ -19,17 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes a plan drawn by {@link Schedule}. Confined to the driver.
+ * Executes a fault plan. Confined to the driver.
  *
  * <p>A fault waits until the previous one on its track has ended, however long healing takes, so
- * the nodes that are down at any time belong to a single fault.
+ * the nodes that are down at any time belong to a single fault. Only the faults of a {@linkplain
+ * PlanStep stepwise} plan overlap as written.
  */
 public final class PlannedNemesis implements Nemesis {
   private static final long ATTEMPT_PAUSE_NANOS = 500_000_000;
@@ -39,6 +40,8 @@ public final class PlannedNemesis implements Nemesis {
 
   private final Cluster cluster;
   private final Driver driver;
+  private final NodeGroups groups;
+  private final Roles roles;
   private final @Nullable ClientLines lines;
   private final Map<Track, TrackQueue> queues = new EnumMap<>(Track.class);
   private final Map<Integer, Active> active = new TreeMap<>();
@@ -47,8 +50,8 @@ public final class PlannedNemesis implements Nemesis {
   private static final class Active {
     private final PlannedFault fault;
     private final FaultKind kind;
-    private final Consumer<Map<String, Object>> begun;
-    private final long sinceNanos;
+    private Consumer<Map<String, Object>> begun;
+    private long sinceNanos;
     private long waitedNanos;
     private @Nullable FaultAction action;
 
@@ -94,13 +97,16 @@ public final class PlannedNemesis implements Nemesis {
 
   /** A nemesis for plans that were drawn from a seed. */
   public PlannedNemesis(Cluster cluster, Driver driver) {
-    this(cluster, driver, null);
+    this(cluster, driver, List.of(), null);
   }
 
-  /** A nemesis that can replay an earlier run's timing; {@code lines} is null if not needed. */
-  public PlannedNemesis(Cluster cluster, Driver driver, @Nullable ClientLines lines) {
+  /** A nemesis for any plan; only a replay of an earlier run's timing needs {@code lines}. */
+  public PlannedNemesis(
+      Cluster cluster, Driver driver, List<PlannedFault> plan, @Nullable ClientLines lines) {
     this.cluster = cluster;
     this.driver = driver;
+    this.groups = NodeGroups.of(cluster);
+    this.roles = new Roles(cluster, driver, plan);
     this.lines = lines;
   }
 
@@ -109,7 +115,22 @@ public final class PlannedNemesis implements Nemesis {
     FaultKind kind = FaultKind.named(fault.kind());
     Active begun = new Active(fault, kind, done, driver.now());
     active.put(fault.id(), begun);
-    queue(kind).acquire(fault.id(), () -> find(begun));
+    if (fault.has(PlanStep.STEPWISE)) {
+      roles.awaitStart(fault, obstacle -> step(begun, obstacle));
+    } else {
+      queue(kind).acquire(fault.id(), () -> find(begun));
+    }
+  }
+
+  private void step(Active begun, String obstacle) {
+    if (!obstacle.isEmpty()) {
+      begun.answer(notApplied(begun.fault, "begin", obstacle));
+      return;
+    }
+    begun.cast = roles.cast(begun.fault);
+    begun.begun = roles.whenServing(begun.fault, PlanStep.SERVE, begun.begun);
+    begun.sinceNanos = driver.now();
+    find(begun);
   }
 
   private TrackQueue queue(FaultKind kind) {
@@ -124,10 +145,15 @@ public final class PlannedNemesis implements Nemesis {
     } else if (trigger.isPresent()) {
       await(begun, trigger.get());
     } else if (begun.kind.hitsLeader() || begun.fault.has(Parameters.LEADER)) {
-      LeaderSearch.start(cluster, driver, begun.kind.hitsLeader(), leader -> inject(begun, leader));
+      findLeader(begun, leader -> inject(begun, leader));
     } else {
       inject(begun, "");
     }
+  }
+
+  private void findLeader(Active begun, Consumer<String> found) {
+    List<String> nodes = groups.nodes(begun.fault.group());
+    StatusPoll.findLeader(cluster, driver, nodes, begun.kind.hitsLeader(), found);
   }
 
   /** Finds the leader before awaiting the entry, so that no status query delays the fault. */
@@ -135,19 +161,21 @@ public final class PlannedNemesis implements Nemesis {
     Consumer<String> found =
         leader -> {
           boolean special = begun.kind.hitsLeader() || begun.fault.has(Parameters.LEADER);
-          begun.cast = special ? begun.fault : then.recast(begun.fault, leader);
+          // Histories record only the main group's leaders.
+          String main = begun.fault.group().isEmpty() ? leader : "";
+          begun.cast = special ? begun.fault : then.recast(begun.fault, main);
           Runnable strike = () -> inject(begun, special ? leader : "");
           if (lines == null || then.line().isEmpty()) {
             strike.run();
           } else {
             lines.await(
                 then.line(),
-                then.now(then.node(), leader),
+                then.now(then.node(), main),
                 MOST_LINE_NANOS,
                 () -> driver.at(driver.now() + then.delayNanos(), strike));
           }
         };
-    LeaderSearch.start(cluster, driver, begun.kind.hitsLeader(), found);
+    findLeader(begun, found);
   }
 
   /** Waits for the trigger, for at most the fault's duration. */
@@ -177,8 +205,7 @@ public final class PlannedNemesis implements Nemesis {
       begun.answer(notApplied(begun.fault, "begin", "no node reported being the leader"));
       return;
     }
-    FaultAction action =
-        Targets.resolve(begun.cast, begun.kind, cluster.nodes(), cluster.reachesPeers(), special);
+    FaultAction action = Targets.resolve(begun.cast, groups, cluster.reachesPeers(), special);
     begun.action = action;
     begun.waitedNanos = driver.now() - begun.sinceNanos;
     if (begun.kind.rolls()) {
@@ -222,8 +249,8 @@ public final class PlannedNemesis implements Nemesis {
     if (begun.kind.hitsLeader()) {
       return action;
     }
-    begun.cast = Targets.rotated(begun.cast, cluster.nodes());
-    return Targets.resolve(begun.cast, begun.kind, cluster.nodes(), cluster.reachesPeers(), "");
+    begun.cast = Targets.rotated(begun.cast, groups);
+    return Targets.resolve(begun.cast, groups, cluster.reachesPeers(), "");
   }
 
   private void attempt(Active begun, FaultAction action) {
@@ -246,7 +273,7 @@ public final class PlannedNemesis implements Nemesis {
       return;
     }
     List<String> back =
-        begun.kind == FaultKind.RESTART ? action.nodes() : Targets.early(begun.cast, action);
+        begun.kind.has(Trait.BRIEF) ? action.nodes() : Targets.early(begun.cast, action);
     if (begun.ending || back.isEmpty()) {
       begun.answer(report(begun.fault, "begin", action, evidence));
       flap(begun, action);
@@ -256,7 +283,7 @@ public final class PlannedNemesis implements Nemesis {
         action.on(back),
         healed ->
             driver.post(() -> {
-              if (begun.kind == FaultKind.RESTART) {
+              if (begun.kind.has(Trait.BRIEF)) {
                 begun.restarted = healed;
               }
               Evidence both = Evidence.all(List.of(evidence, healed), "; then: ");
@@ -281,7 +308,8 @@ public final class PlannedNemesis implements Nemesis {
   }
 
   @Override
-  public void end(PlannedFault fault, Consumer<Map<String, Object>> done) {
+  public void end(PlannedFault fault, Consumer<Map<String, Object>> healed) {
+    Consumer<Map<String, Object>> done = roles.whenServing(fault, PlanStep.REJOIN, healed);
     @Nullable Active ended = active.remove(fault.id());
     if (ended == null) {
       done.accept(notApplied(fault, "end", "nothing to heal: the fault was not active"));
@@ -326,7 +354,7 @@ public final class PlannedNemesis implements Nemesis {
     }
   }
 
-  static Map<String, Object> notApplied(PlannedFault fault, String phase, String why) {
+  private static Map<String, Object> notApplied(PlannedFault fault, String phase, String why) {
     Map<String, Object> value = new LinkedHashMap<>();
     value.put("fault", (long) fault.id());
     value.put("phase", phase);
@@ -425,97 +453,6 @@ public final class PlannedNemesis implements Nemesis {
         cluster.inject(action, _ -> driver.post(this::later));
       } else {
         cluster.heal(action, _ -> driver.post(this::later));
-      }
-    }
-  }
-
-  /**
-   * Polls all nodes until one reports that it leads. Of several, the highest epoch wins, since a
-   * paused or partitioned leader may not yet know that it was replaced. Runs on the driver.
-   */
-  static final class LeaderSearch {
-    private static final long ROUND_NANOS = 200_000_000;
-
-    /** Enough for an election that another fault delays; the nemesis deadline is longer. */
-    private static final long GIVE_UP_NANOS = 15_000_000_000L;
-
-    /** Short compared with the duration of a fault. */
-    private static final long ONCE_NANOS = 2 * ROUND_NANOS;
-
-    private final Cluster cluster;
-    private final Driver driver;
-    private final Consumer<String> found;
-    private final long deadline;
-
-    /** Each node's newest answer from any round, since a loaded machine answers slowly. */
-    private final Map<String, NodeStatus> answers = new TreeMap<>();
-
-    private boolean over;
-
-    private LeaderSearch(Cluster cluster, Driver driver, long limitNanos, Consumer<String> found) {
-      this.cluster = cluster;
-      this.driver = driver;
-      this.found = found;
-      this.deadline = driver.now() + limitNanos;
-    }
-
-    /**
-     * Calls {@code found} once, on the driver, with the leader or an empty string. The search is
-     * brief unless the caller cannot proceed without a leader ({@code needed}).
-     */
-    static void start(Cluster cluster, Driver driver, boolean needed, Consumer<String> found) {
-      new LeaderSearch(cluster, driver, needed ? GIVE_UP_NANOS : ONCE_NANOS, found).round();
-    }
-
-    private void round() {
-      if (over) {
-        return;
-      }
-      if (driver.now() >= deadline) {
-        finish("");
-        return;
-      }
-      List<String> nodes = cluster.nodes();
-      Set<String> waiting = new TreeSet<>(nodes);
-      for (String node : nodes) {
-        cluster.status(node, status -> driver.post(() -> answered(waiting, node, status)));
-      }
-      driver.at(driver.now() + ROUND_NANOS, this::conclude);
-    }
-
-    private void answered(Set<String> waiting, String node, NodeStatus status) {
-      answers.put(node, status);
-      waiting.remove(node);
-      if (waiting.isEmpty()) {
-        decide();
-      }
-    }
-
-    /** A node that is slow to answer does not hold up the rest. */
-    private void conclude() {
-      decide();
-      round();
-    }
-
-    private void decide() {
-      String leader = "";
-      long epoch = Long.MIN_VALUE;
-      for (String node : cluster.nodes()) {
-        NodeStatus status = answers.get(node);
-        if (status != null && status.leads() && status.epoch() > epoch) {
-          leader = node;
-          epoch = status.epoch();
-        }
-      }
-      if (!leader.isEmpty()) {
-        finish(leader);
-      }
-    }
-
-    private void finish(String leader) {
-      if (!over) {
-        over = true;
-        found.accept(leader);
       }
     }
   }

@@ -75,38 +75,9 @@ final class Rolling {
   }
 
   private void serves(String node) {
-    if (waiting.isEmpty()) {
-      next();
-    } else {
-      new Wait(node, driver.now() + SERVES_WITHIN_NANOS).round();
-    }
-  }
-
-  /** Polls a node until it serves; late answers are ignored. */
-  private final class Wait {
-    private final String node;
-    private final long deadline;
-    private boolean over;
-
-    private Wait(String node, long deadline) {
-      this.node = node;
-      this.deadline = deadline;
-    }
-
-    private void round() {
-      endIf(hurried || driver.now() >= deadline);
-      if (over) {
-        return;
-      }
-      cluster.status(node, status -> driver.post(() -> endIf(status.serves())));
-      driver.at(driver.now() + ROUND_NANOS, this::round);
-    }
-
-    private void endIf(boolean done) {
-      if (done && !over) {
-        over = true;
-        next();
-      }
-    }
+    StatusPoll poll = new StatusPoll(cluster, driver, List.of(node), ROUND_NANOS);
+    long deadline = driver.now() + SERVES_WITHIN_NANOS;
+    poll.until(
+        poll::allServe, () -> waiting.isEmpty() || hurried || driver.now() >= deadline, this::next);
   }
 }

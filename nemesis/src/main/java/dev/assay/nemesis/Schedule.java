@@ -2,7 +2,10 @@ package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
+import dev.assay.checker.fault.FaultKind.Trait;
 import dev.assay.checker.fault.Parameters;
+import dev.assay.checker.fault.QualifiedName;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
@@ -71,8 +74,8 @@ public final class Schedule {
   /** When turns are short, one in this many faults overlaps the next. */
   private static final int OVERLAPPING = 4;
 
-  private final List<FaultKind> kinds;
-  private final List<String> nodes;
+  private final List<Kind> kinds;
+  private final NodeGroups groups;
   private final List<String> moments;
   private final Seed seed;
   private final RandomGenerator random;
@@ -86,8 +89,27 @@ public final class Schedule {
 
   private final List<Draft> drafts = new ArrayList<>();
 
+  /** A kind of fault in one group of nodes. All groups share the tracks. */
+  private record Kind(FaultKind definition, QualifiedName name) {
+    static Kind named(String word) {
+      return new Kind(FaultKind.named(word), QualifiedName.parse(word));
+    }
+
+    Track track() {
+      return definition.track();
+    }
+
+    boolean has(Trait trait) {
+      return definition.has(trait);
+    }
+
+    boolean hitsMainLeader() {
+      return definition.hitsLeader() && name.group().isEmpty();
+    }
+  }
+
   /** A fault without parameters other than those of its trigger, which are empty if it has none. */
-  private record Draft(FaultKind kind, double at, double duration, Map<String, Object> trigger) {
+  private record Draft(Kind kind, double at, double duration, Map<String, Object> trigger) {
     double end() {
       return at + duration;
     }
@@ -99,14 +121,14 @@ public final class Schedule {
   }
 
   private Schedule(
-      List<FaultKind> kinds,
-      List<String> nodes,
+      List<Kind> kinds,
+      NodeGroups groups,
       List<String> moments,
       double limit,
       boolean inTurns,
       Seed seed) {
     this.kinds = kinds;
-    this.nodes = nodes;
+    this.groups = groups;
     this.moments = moments;
     this.seed = seed;
     this.triggers = seed.fork("triggers").random();
@@ -146,29 +168,29 @@ public final class Schedule {
    */
   public static List<PlannedFault> draw(
       List<String> kinds,
-      List<String> nodes,
+      NodeGroups groups,
       Duration timeLimit,
       Seed seed,
       List<String> moments,
       boolean inTurns,
       FaultPolicy policy) {
+    List<String> nodes = groups.main();
     if (timeLimit.isNegative() || timeLimit.isZero() || nodes.isEmpty()) {
       throw new IllegalArgumentException(
           "a fault plan needs a positive time limit (got %d ms) and at least one node (got %s)"
               .formatted(timeLimit.toMillis(), nodes));
     }
-    List<FaultKind> known =
-        new ArrayList<>(kinds.stream().map(FaultKind::named).distinct().toList());
-    Collections.sort(known);
-    boolean core = known.remove(FaultKind.CORE);
-    boolean ring = known.remove(FaultKind.RING_CHANGE);
+    List<Kind> known = new ArrayList<>(kinds.stream().map(Kind::named).distinct().toList());
+    known.sort(Comparator.comparing(Kind::definition).thenComparing(kind -> kind.name().group()));
+    boolean core = known.removeIf(kind -> kind.definition() == FaultKind.CORE);
+    boolean ring = known.removeIf(kind -> kind.definition() == FaultKind.RING_CHANGE);
     double limit = timeLimit.toNanos();
     double coreNanos = core ? Math.min(CORE_SPAN, limit / 2) : 0;
     List<PlannedFault> plan = new ArrayList<>();
     if (!known.isEmpty()) {
       double others = limit - coreNanos;
       plan.addAll(
-          new Schedule(known, nodes, List.copyOf(moments), others, inTurns, seed).plan(policy));
+          new Schedule(known, groups, List.copyOf(moments), others, inTurns, seed).plan(policy));
     }
     if (ring) {
       plan =
@@ -181,6 +203,18 @@ public final class Schedule {
       plan.add(core(plan.size(), nodes, List.of(), at, lasts, deadline, seed.fork("core")));
     }
     return List.copyOf(plan);
+  }
+
+  /** The plan for a cluster with one group of nodes. */
+  public static List<PlannedFault> draw(
+      List<String> kinds,
+      List<String> nodes,
+      Duration timeLimit,
+      Seed seed,
+      List<String> moments,
+      boolean inTurns,
+      FaultPolicy policy) {
+    return draw(kinds, NodeGroups.of(nodes), timeLimit, seed, moments, inTurns, policy);
   }
 
   /**
@@ -233,7 +267,7 @@ public final class Schedule {
       plan.add(
           new PlannedFault(
               id,
-              draft.kind().word(),
+              draft.kind().name().toString(),
               (long) draft.at(),
               (long) draft.duration(),
               parameters(draft, dice, policy, id < kinds.size())));
@@ -243,7 +277,8 @@ public final class Schedule {
 
   private Map<String, Object> parameters(
       Draft draft, RandomGenerator dice, FaultPolicy policy, boolean first) {
-    Map<String, Object> parameters = Parameters.draw(draft.kind(), nodes, dice);
+    List<String> nodes = groups.nodes(draft.kind().name().group());
+    Map<String, Object> parameters = Parameters.draw(draft.kind().definition(), nodes, dice);
     parameters.putAll(draft.trigger());
     if (policy.paced() && first) {
       // A flapping cut outlasts no timeout, so the first cut of each kind is steady.
@@ -251,7 +286,7 @@ public final class Schedule {
     }
     long minority = (nodes.size() - 1L) / 2;
     if (!policy.keepsData()
-        && draft.kind().has(FaultKind.Trait.RESTARTS)
+        && draft.kind().has(Trait.RESTARTS)
         && parameters.get(Parameters.SIZE) instanceof Long size
         && size > minority) {
       parameters.put(Parameters.SIZE, minority);
@@ -262,9 +297,9 @@ public final class Schedule {
 
   /** One fault at a time. The first of each kind leaves the others room for their shortest turn. */
   private void drawPaced(FaultPolicy policy) {
-    Deque<FaultKind> first = new ArrayDeque<>(firstOrder());
+    Deque<Kind> first = new ArrayDeque<>(firstOrder());
     double from = 0;
-    for (FaultKind kind = first.poll();
+    for (Kind kind = first.poll();
         kind != null;
         kind = first.isEmpty() ? nextKind(kind).orElse(null) : first.poll()) {
       double spare = end - from - (first.size() + 1) * leastTurnMillis(policy) * 1e6;
@@ -294,7 +329,7 @@ public final class Schedule {
   }
 
   private void drawFirstRound() {
-    List<FaultKind> order = firstOrder();
+    List<Kind> order = firstOrder();
     double share = firstRound / order.size();
     double[] begins = new double[order.size()];
     for (int i = 0; i < begins.length; i++) {
@@ -320,16 +355,16 @@ public final class Schedule {
   }
 
   /** A loss of the leader comes first; then the tracks alternate as far as possible. */
-  private List<FaultKind> firstOrder() {
-    List<FaultKind> shuffled = new ArrayList<>(kinds);
+  private List<Kind> firstOrder() {
+    List<Kind> shuffled = new ArrayList<>(kinds);
     Collections.shuffle(shuffled, Random.from(random));
-    Map<Track, List<FaultKind>> waiting = new EnumMap<>(Track.class);
+    Map<Track, List<Kind>> waiting = new EnumMap<>(Track.class);
     shuffled.forEach(
         kind -> waiting.computeIfAbsent(kind.track(), _ -> new ArrayList<>()).add(kind));
-    List<FaultKind> order = new ArrayList<>();
-    FaultKind first =
-        shuffled.stream().filter(FaultKind::hitsLeader).findFirst().orElse(shuffled.getFirst());
-    FaultKind last = first;
+    List<Kind> order = new ArrayList<>();
+    Kind first =
+        shuffled.stream().filter(Kind::hitsMainLeader).findFirst().orElse(shuffled.getFirst());
+    Kind last = first;
     waiting.values().forEach(list -> list.remove(first));
     order.add(first);
     while (order.size() < kinds.size()) {
@@ -340,10 +375,10 @@ public final class Schedule {
   }
 
   /** Takes from the fullest other track, unless the last track has at least two more waiting. */
-  private static FaultKind next(Map<Track, List<FaultKind>> waiting, Track last) {
-    List<FaultKind> own = waiting.getOrDefault(last, List.of());
-    List<FaultKind> others = List.of();
-    for (Map.Entry<Track, List<FaultKind>> each : waiting.entrySet()) {
+  private static Kind next(Map<Track, List<Kind>> waiting, Track last) {
+    List<Kind> own = waiting.getOrDefault(last, List.of());
+    List<Kind> others = List.of();
+    for (Map.Entry<Track, List<Kind>> each : waiting.entrySet()) {
       if (each.getKey() != last && each.getValue().size() > others.size()) {
         others = each.getValue();
       }
@@ -356,11 +391,11 @@ public final class Schedule {
     Draft before = Collections.max(drafts, Comparator.comparingDouble(Draft::end));
     double from = Math.max(firstRound, before.end());
     while (true) {
-      Optional<FaultKind> next = nextKind(before.kind());
+      Optional<Kind> next = nextKind(before.kind());
       if (next.isEmpty()) {
         return;
       }
-      FaultKind kind = next.get();
+      Kind kind = next.get();
       boolean mayOverlap = kind.track() != before.kind().track();
       double back = mayOverlap ? uniform(0, 0.3) * before.duration() : 0;
       double at = from - back + uniform(LEAST_DISTANCE, MOST_DISTANCE) * scale;
@@ -382,19 +417,17 @@ public final class Schedule {
   }
 
   /** Draws a trigger's parameters; empty if the fault has no trigger. */
-  private Map<String, Object> trigger(FaultKind kind) {
+  private Map<String, Object> trigger(Kind kind) {
     boolean triggered =
-        !moments.isEmpty()
-            && kind.has(FaultKind.Trait.TRIGGERED)
-            && triggers.nextInt(TRIGGERED) == 0;
+        !moments.isEmpty() && kind.has(Trait.TRIGGERED) && triggers.nextInt(TRIGGERED) == 0;
     return triggered ? Trigger.draw(moments, triggers) : Map.of();
   }
 
   /** Prefers a different kind. An upgrade is never repeated: there is no third version. */
-  private Optional<FaultKind> nextKind(FaultKind before) {
-    List<FaultKind> again = kinds.stream().filter(kind -> kind != FaultKind.UPGRADE).toList();
-    List<FaultKind> others = again.stream().filter(kind -> kind != before).toList();
-    List<FaultKind> choices = others.isEmpty() ? again : others;
+  private Optional<Kind> nextKind(Kind before) {
+    List<Kind> again = kinds.stream().filter(kind -> !kind.has(Trait.ONCE)).toList();
+    List<Kind> others = again.stream().filter(kind -> !kind.equals(before)).toList();
+    List<Kind> choices = others.isEmpty() ? again : others;
     return choices.isEmpty()
         ? Optional.empty()
         : Optional.of(choices.get(random.nextInt(choices.size())));
@@ -409,8 +442,8 @@ public final class Schedule {
   }
 
   /** A restart is over when the node is back, so the plan allots it little time. */
-  private double duration(FaultKind kind) {
-    double most = kind == FaultKind.RESTART ? 2 * LEAST_DURATION : MOST_DURATION;
+  private double duration(Kind kind) {
+    double most = kind.has(Trait.BRIEF) ? 2 * LEAST_DURATION : MOST_DURATION;
     return uniform(LEAST_DURATION, most) * scale;
   }
 

@@ -1,9 +1,11 @@
 package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.run.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -15,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * Selects the fault kinds of a real run that has no time for all of them. Explicitly named kinds
  * are always kept; the seed picks from groups, so that many seeds cover every kind. One selected
- * kind removes the leader if any can, or else a minority.
+ * kind removes the leader if any can, or else a minority. Each group of nodes gets a kind before
+ * any gets a second.
  */
 public final class Shortlist {
   private Shortlist() {}
@@ -31,8 +34,7 @@ public final class Shortlist {
 
   /** The same for a run that has time for {@code turns} kinds. */
   static List<String> of(List<String> words, List<String> possible, int turns, long seed) {
-    Set<String> chosen = new TreeSet<>(possible);
-    chosen.retainAll(words);
+    Set<String> chosen = new TreeSet<>(named(words, possible));
     List<String> others = new ArrayList<>(possible);
     others.removeAll(chosen);
     Collections.sort(others);
@@ -46,16 +48,44 @@ public final class Shortlist {
           .findFirst()
           .ifPresent(first -> Collections.swap(others, 0, others.indexOf(first)));
     }
-    long room = Math.max(0, turns - chosen.size());
-    others.stream().limit(room).forEach(chosen::add);
+    while (chosen.size() < turns && !others.isEmpty()) {
+      List<String> hit = groups(chosen);
+      boolean urgent = chosen.stream().noneMatch(needed) && needed.test(others.getFirst());
+      String next =
+          others.stream()
+              .filter(kind -> urgent || !hit.contains(QualifiedName.parse(kind).group()))
+              .findFirst()
+              .orElse(others.getFirst());
+      others.remove(next);
+      chosen.add(next);
+    }
     return List.copyOf(chosen);
   }
 
+  /** Those of the expanded {@code kinds} that the user named, and not only by a group of kinds. */
+  static List<String> named(List<String> words, List<String> kinds) {
+    List<String> groups = groups(kinds);
+    // Expansion drops only one qualifier: the name of the main group.
+    List<String> plain =
+        words.stream()
+            .map(QualifiedName::parse)
+            .map(name -> groups.contains(name.group()) ? name.toString() : name.word())
+            .toList();
+    return kinds.stream()
+        .filter(kind -> plain.contains(kind) || words.contains(QualifiedName.parse(kind).word()))
+        .toList();
+  }
+
+  private static List<String> groups(Collection<String> kinds) {
+    return kinds.stream().map(kind -> QualifiedName.parse(kind).group()).toList();
+  }
+
   private static boolean removesMinority(String kind) {
-    return FaultKind.of(kind).filter(MinorityFaults.REMOVING::contains).isPresent();
+    return FaultKind.words(MinorityFaults.REMOVING).contains(kind);
   }
 
   private static boolean hitsLeader(String kind) {
-    return FaultKind.of(kind).filter(FaultKind::hitsLeader).isPresent();
+    return QualifiedName.isUnqualified(kind)
+        && FaultKind.of(kind).filter(FaultKind::hitsLeader).isPresent();
   }
 }

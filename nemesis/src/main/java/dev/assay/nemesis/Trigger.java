@@ -19,6 +19,7 @@ record Trigger(String moment, long delayNanos, boolean hitsMomentNode) {
   static final String MOMENT = "trigger";
   static final String DELAY_MICROS = "triggerDelayMicros";
   static final String HITS = "hits";
+  static final List<String> NAMES = List.of(MOMENT, DELAY_MICROS, HITS);
   private static final String MOMENT_NODE = "moment-node";
   private static final String DRAWN = "drawn";
   private static final int MOST_MICROS = 5_000;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
@@ -127,7 +128,7 @@ class FaultFitTest {
         assertThat(kind.track()).isNotEqualTo(FaultKind.Track.DISK);
         if (kind.has(FaultKind.Trait.RESTARTS)) {
           restarts++;
-          FaultAction action = Targets.resolve(fault, kind, spec.nodeNames(), true, "n1");
+          FaultAction action = Targets.resolve(fault, NodeGroups.of(spec.nodeNames()), true, "n1");
           assertThat(2 * action.nodes().size()).as("seed %d: %s", seed, fault).isLessThan(nodes);
         }
       }

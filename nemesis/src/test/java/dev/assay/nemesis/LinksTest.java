@@ -2,10 +2,13 @@ package dev.assay.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.FaultAction.Link;
-import dev.assay.nemesis.Targets.Links;
+import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.fault.PlannedFault;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -13,6 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LinksTest {
+  private static List<Link> links(String kind, long size, List<String> nodes) {
+    PlannedFault fault = new PlannedFault(0, kind, 0, 1, Map.of(Parameters.SIZE, size));
+    return Targets.resolve(fault, NodeGroups.of(nodes), true, "").links();
+  }
+
   private static Set<String> seenBy(String node, List<String> all, List<Link> cut) {
     Set<String> seen = new HashSet<>(all);
     cut.stream().filter(link -> link.from().equals(node)).forEach(link -> seen.remove(link.to()));
@@ -23,7 +31,7 @@ class LinksTest {
   @ValueSource(ints = {4, 5, 6, 7, 8, 9})
   void onTheRingEveryNodeSeesAMajorityAndNoTwoTheSame(int count) {
     List<String> ring = IntStream.range(0, count).mapToObj(i -> "n" + i).toList();
-    List<Link> cut = Links.majorityRing(ring);
+    List<Link> cut = links("partition-ring", 1, ring);
     Set<Set<String>> views = new HashSet<>();
     for (String node : ring) {
       Set<String> seen = seenBy(node, ring, cut);
@@ -35,31 +43,31 @@ class LinksTest {
 
   @Test
   void onARingOfThreeOneNodeSeesBothOthersWhichDoNotSeeEachOther() {
-    List<Link> cut = Links.majorityRing(List.of("a", "b", "c"));
+    List<Link> cut = links("partition-ring", 1, List.of("a", "b", "c"));
     assertThat(cut).containsExactlyInAnyOrder(new Link("a", "c"), new Link("c", "a"));
   }
 
   @Test
   void overTheBridgeTwoHalvesSeeOneNodeAndNotEachOther() {
-    List<Link> cut = Links.bridge(List.of("a", "b", "c", "d", "e"));
+    List<Link> cut = links("partition-bridge", 1, List.of("a", "b", "c", "d", "e"));
     List<String> all = List.of("a", "b", "c", "d", "e");
     assertThat(seenBy("a", all, cut)).hasSize(5);
     assertThat(seenBy("b", all, cut)).containsExactlyInAnyOrder("a", "b", "c");
     assertThat(seenBy("e", all, cut)).containsExactlyInAnyOrder("a", "d", "e");
-    assertThat(Links.bridge(List.of("a", "b", "c")))
+    assertThat(links("partition-bridge", 1, List.of("a", "b", "c")))
         .containsExactlyInAnyOrder(new Link("b", "c"), new Link("c", "b"));
   }
 
   @Test
-  void linksBetweenGroupsCoverBothDirections() {
-    assertThat(Links.between(List.of("a"), List.of("b", "c")))
+  void linksBetweenSidesCoverBothDirections() {
+    assertThat(links("partition", 1, List.of("a", "b", "c")))
         .containsExactlyInAnyOrder(
             new Link("a", "b"), new Link("a", "c"), new Link("b", "a"), new Link("c", "a"));
   }
 
   @Test
   void linksAroundNodesIncludeEachPeerAndClientLinkOnce() {
-    List<Link> links = Links.around(List.of("a", "b"), List.of("a", "b", "c"));
+    List<Link> links = links("delay", 2, List.of("a", "b", "c"));
     assertThat(links).doesNotHaveDuplicates().hasSize(2 + 4 + 4);
     assertThat(links).contains(new Link("clients", "a")).doesNotContain(new Link("clients", "c"));
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
@@ -26,7 +27,7 @@ class PlanOfAllKindsTest {
   private static final List<String> MOMENTS = List.of("acked", "led", "renamed");
   private static final List<String> ALL =
       Arrays.stream(FaultKind.values())
-          .filter(kind -> kind.group().isPresent())
+          .filter(kind -> kind.groups().contains("all"))
           .map(FaultKind::word)
           .toList();
   private static final Duration HALF_A_MINUTE = Duration.ofSeconds(30);
@@ -128,7 +129,7 @@ class PlanOfAllKindsTest {
     for (long seed = 0; seed < SEEDS; seed++) {
       for (PlannedFault fault : draw(seed)) {
         FaultKind kind = kind(fault);
-        int hit = Targets.resolve(fault, kind, FIVE, true, "n1").nodes().size();
+        int hit = Targets.resolve(fault, NodeGroups.of(FIVE), true, "n1").nodes().size();
         if (kind == FaultKind.BIT_FLIP
             || kind == FaultKind.TRUNCATE
             || kind == FaultKind.DISK_ERROR) {
@@ -198,7 +199,7 @@ class PlanOfAllKindsTest {
         long lasts = (triggered(fault) ? 2 : 1) * fault.durationNanos();
         assertThat(fault.atNanos() + lasts).isLessThan(core.atNanos());
       }
-      assertThat(Targets.resolve(core, FaultKind.CORE, FIVE, true, "").nodes()).hasSize(2);
+      assertThat(Targets.resolve(core, NodeGroups.of(FIVE), true, "").nodes()).hasSize(2);
       long deadline = (long) core.parameters().getOrDefault("deadlineMillis", 0L);
       assertThat(core.durationNanos()).isGreaterThan(deadline * 1_000_000);
       assertThat(core.atNanos() + core.durationNanos()).isLessThan(45_000_000_000L);

@@ -28,7 +28,7 @@ class ReplayPlanTest {
   private final FakeCluster cluster = new FakeCluster(driver);
   private final List<Entry> history = new ArrayList<>();
   private final ClientLines lines = new ClientLines(history::add, driver);
-  private final PlannedNemesis nemesis = new PlannedNemesis(cluster, driver, lines);
+  private final PlannedNemesis nemesis = new PlannedNemesis(cluster, driver, List.of(), lines);
 
   private static Entry line(EntryType type, String f, String node) {
     return Entry.line(0, type, new Actor.Client(1), f, 1L).withNode(node);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
@@ -123,7 +124,7 @@ class ScheduleTest {
                 List.of(),
                 false,
                 FaultPolicy.DEFAULT)) {
-          int size = Targets.resolve(fault, kind, FIVE, true, "n1").nodes().size();
+          int size = Targets.resolve(fault, NodeGroups.of(FIVE), true, "n1").nodes().size();
           sizes.merge(size, 1, Integer::sum);
         }
       }

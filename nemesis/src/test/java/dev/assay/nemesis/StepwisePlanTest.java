@@ -49,7 +49,7 @@ class StepwisePlanTest {
             plan,
             driver,
             cluster,
-            new StepwiseNemesis(cluster, driver, plan),
+            new PlannedNemesis(cluster, driver, plan, null),
             new PlanInARunTest.Pings(),
             (_, _) -> new PlanInARunTest.Echo(driver),
             history::add);

@@ -4,7 +4,10 @@ import static dev.assay.core.run.Arguments.require;
 
 import dev.assay.checker.KnownNames;
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.FaultKind.Trait;
 import dev.assay.checker.fault.Parameters;
+import dev.assay.checker.fault.QualifiedName;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
@@ -19,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,7 +37,7 @@ public final class FaultSchedule {
   private static final long MOST_WAIT_MILLIS = 20_000;
   private static final long TAIL_MILLIS = 500;
   private static final String CALL = "(create|write|sync|rename|truncate|delete):[\\w.*?-]+";
-  private static final String ROLE = "leader|[fn][1-9]";
+  private static final String ROLE = "([a-z][a-z0-9]*:)?(leader|all|[fn][1-9])";
 
   /** The pattern for each key's value. */
   private static final Map<String, String> KEYS =
@@ -69,15 +71,6 @@ public final class FaultSchedule {
           Map.entry("restart", "true|false"),
           Map.entry("named", "[\\w.*-]+"),
           Map.entry(Parameters.FLAP_MILLIS, "[1-9]\\d{1,4}"));
-
-  /** Parameters that other runs draw at random, and that follow from the roles here. */
-  private static final Set<String> OF_TARGETS =
-      Set.of(
-          Parameters.ORDER,
-          Parameters.SIZE,
-          Parameters.EARLY,
-          Parameters.LEADER,
-          Parameters.FLAP_MILLIS);
 
   private final Map<String, String> keys = new TreeMap<>();
   private final List<Step> steps = new ArrayList<>();
@@ -140,16 +133,10 @@ public final class FaultSchedule {
         FaultKind.of(step.kind()).isPresent(),
         KnownNames.unknown("fault", step.kind(), FaultKind.words()));
     require(step.forMillis() > 0, "a fault must last at least 1 ms");
-    Map<String, Object> all = figures(FaultKind.named(step.kind()), new SplittableRandom(0));
+    FaultKind kind = FaultKind.named(step.kind());
+    Map<String, Object> all = figures(kind, new SplittableRandom(0));
     Map<String, String> forms = new TreeMap<>(PARAMETERS);
-    all.forEach((name, usual) ->
-        forms.put(
-            name,
-            switch (usual) {
-              case Long _ -> numberForm(name);
-              case Boolean _ -> "true|false";
-              default -> "write|sync";
-            }));
+    forms.putAll(Parameters.forms(kind));
     PlannedFault given = new PlannedFault(0, step.kind(), 0, 0, step.parameters());
     step.parameters()
         .forEach((name, value) -> {
@@ -160,7 +147,7 @@ public final class FaultSchedule {
     all.putAll(step.parameters());
     boolean atCall = all.containsKey(PlanStep.AT);
     require(
-        !atCall || step.kind().matches("disk-slow|disk-error"),
+        !atCall || kind.has(Trait.AT_DISK_CALL),
         "at= (a disk call) works only with the faults disk-slow and disk-error");
     require(atCall || !all.containsKey(PlanStep.AFTER), "after= needs at=");
     require(
@@ -171,20 +158,10 @@ public final class FaultSchedule {
     return new Step(step.kind(), step.atMillis(), step.forMillis(), all);
   }
 
-  private static String numberForm(String parameter) {
-    return switch (parameter) {
-      case "offsetMillis", "file" -> "-?\\d{1,9}";
-      case "lossPercent" -> "\\d{1,2}|100";
-      case "millionths" -> "\\d{1,6}|1000000";
-      case "bit" -> "[0-7]";
-      default -> "\\d{1,9}";
-    };
-  }
-
   /** Draws the kind-specific parameters of a fault, such as the length of a delay. */
   public static Map<String, Object> figures(FaultKind kind, RandomGenerator random) {
     Map<String, Object> drawn = Parameters.draw(kind, List.of("n1", "n2", "n3"), random);
-    drawn.keySet().removeAll(OF_TARGETS);
+    drawn.keySet().removeAll(Parameters.OF_TARGETS);
     return drawn;
   }
 
@@ -200,9 +177,23 @@ public final class FaultSchedule {
     }
   }
 
-  /** The kinds of its faults, sorted. */
+  /** The kinds that the cluster must support, sorted, for each group that their roles name. */
   public List<String> kinds() {
-    return steps.stream().map(Step::kind).distinct().sorted().toList();
+    return WrittenPlan.stepwise(steps).stream()
+        .flatMap(FaultSchedule::kinds)
+        .map(QualifiedName::toString)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static Stream<QualifiedName> kinds(PlannedFault fault) {
+    QualifiedName kind = QualifiedName.parse(fault.kind());
+    List<String> roles = fault.texts(PlanStep.ROLES);
+    return roles.isEmpty()
+        ? Stream.of(kind)
+        : roles.stream()
+            .map(role -> new QualifiedName(QualifiedName.parse(role).group(), kind.word()));
   }
 
   /** The value of a key; empty if the file does not set it. */
@@ -210,46 +201,79 @@ public final class FaultSchedule {
     return Optional.ofNullable(keys.get(key));
   }
 
+  /** This schedule as a run on a cluster with one group of nodes. */
+  public ChosenRun on(RunSpec spec) {
+    return on(spec, NodeGroups.of(spec.nodeNames()));
+  }
+
   /**
    * This schedule as a run with the cluster and clients of {@code spec}. Throws {@code
    * UsageException} if the cluster is simulated or lacks a node that a fault names.
    */
-  public ChosenRun on(RunSpec spec) {
+  public ChosenRun on(RunSpec spec, NodeGroups groups) {
     UsageException.refuse(
         Backends.of(spec).simulated(), "a schedule needs real nodes, not --cluster sim");
     List<PlannedFault> plan = new ArrayList<>();
     long end = 0;
     for (PlannedFault fault : WrittenPlan.stepwise(steps)) {
-      Stream.of(PlanStep.ROLES, PlanStep.SERVE, PlanStep.REJOIN)
-          .flatMap(name -> fault.texts(name).stream())
-          .forEach(role -> requireNode(role, spec.nodes()));
-      Map<String, Object> parameters = new TreeMap<>(fault.parameters());
-      Stream.of(PlanStep.DURING_START, PlanStep.WATCH_DISKS)
-          .filter(this::isSet)
-          .forEach(flag -> parameters.put(flag, true));
-      plan.add(fault.with(parameters));
+      plan.add(UsageException.unlessGiven(() -> placed(fault, groups)));
       end = Math.max(end, (fault.atNanos() + fault.durationNanos()) / 1_000_000);
     }
     long millis = get("millis").map(Long::parseLong).orElse(end + TAIL_MILLIS);
     FaultPolicy unpaced =
         new FaultPolicy(TimeRange.NONE, TimeRange.NONE, spec.faultPolicy().keepsData());
-    RunSpec run = spec.withFaults(kinds()).withFaultPolicy(unpaced).withTimeLimitMillis(millis);
-    return new ChosenRun(run, kinds().isEmpty() ? List.of("none") : kinds(), plan);
+    List<String> kinds = plan.stream().map(PlannedFault::kind).distinct().sorted().toList();
+    RunSpec run = spec.withFaults(kinds).withFaultPolicy(unpaced).withTimeLimitMillis(millis);
+    return new ChosenRun(run, kinds.isEmpty() ? List.of("none") : kinds, plan);
   }
 
   private boolean isSet(String flag) {
     return "true".equals(keys.get(flag));
   }
 
-  private void requireNode(String role, int nodes) {
-    boolean named = role.startsWith("n");
-    UsageException.refuse(
-        !named && isSet(PlanStep.DURING_START),
-        "a fault during startup cannot target "
-            + role
-            + ": no roles exist yet, so use n1, n2, ...");
-    UsageException.refuse(
-        !role.equals("leader") && role.charAt(1) - '0' > (named ? nodes : nodes - 1),
-        "the schedule names the node %s, but there are only %d nodes".formatted(role, nodes));
+  /** A fault in the terms of a plan. If its roles span groups, it counts for the first one. */
+  private PlannedFault placed(PlannedFault fault, NodeGroups groups) {
+    Map<String, Object> parameters = new TreeMap<>(fault.parameters());
+    Stream.of(PlanStep.DURING_START, PlanStep.WATCH_DISKS)
+        .filter(this::isSet)
+        .forEach(flag -> parameters.put(flag, true));
+    for (String name : PlanStep.NODE_LISTS) {
+      List<String> roles =
+          fault.texts(name).stream().flatMap(role -> resolved(role, groups)).toList();
+      if (!roles.equals(fault.texts(name))) {
+        parameters.put(name, roles);
+      }
+    }
+    QualifiedName first = kinds(fault).toList().getFirst();
+    String group = groups.canonical(first.group());
+    require(
+        fault.group().isEmpty() || groups.canonical(fault.group()).equals(group),
+        "the roles of %s must name its group too, as in roles=%s:leader"
+            .formatted(fault.kind(), fault.group()));
+    String kind = new QualifiedName(group, first.word()).toString();
+    return new PlannedFault(fault.id(), kind, fault.atNanos(), fault.durationNanos(), parameters);
+  }
+
+  /** The names of a role's nodes, or the role itself if they depend on the leader. */
+  private Stream<String> resolved(String text, NodeGroups groups) {
+    QualifiedName role = QualifiedName.parse(text);
+    List<String> nodes = groups.nodes(role.group());
+    if (role.word().equals("all")) {
+      return nodes.stream();
+    }
+    boolean named = role.word().startsWith("n");
+    require(
+        named || !isSet(PlanStep.DURING_START),
+        "a fault during startup cannot target %s: no roles exist yet, so use n1, n2, ..."
+            .formatted(role));
+    int number = role.word().equals("leader") ? 0 : role.word().charAt(1) - '0';
+    require(
+        number <= (named ? nodes.size() : nodes.size() - 1),
+        "the schedule names the node %s, but there are only %d nodes"
+            .formatted(role, nodes.size()));
+    return Stream.of(
+        named
+            ? nodes.get(number - 1)
+            : new QualifiedName(groups.canonical(role.group()), role.word()).toString());
   }
 }

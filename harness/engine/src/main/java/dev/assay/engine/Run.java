@@ -35,7 +35,6 @@ import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.MinorityFaults;
 import dev.assay.nemesis.PlannedNemesis;
-import dev.assay.nemesis.StepwiseNemesis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,10 +98,7 @@ public final class Run {
     Cluster cluster = parts.cluster();
     ClientLines lines = new ClientLines(stage.observing(sink), driver);
     boolean stepwise = PlanStep.isStepwise(plan);
-    Nemesis nemesis =
-        stepwise
-            ? new StepwiseNemesis(cluster, driver, plan)
-            : new PlannedNemesis(cluster, driver, lines);
+    Nemesis nemesis = new PlannedNemesis(cluster, driver, plan, lines);
     Duration limit = Duration.ofMillis(spec.timeLimitMillis());
     FailoverFaults failover =
         stepwise || !parts.steers()

@@ -213,13 +213,14 @@ public record RunRequest(
     boolean started = !where.simulated() && !outside;
     boolean loaded = brought == null && (started || !mine.faultCommands().isEmpty());
     FaultKinds.Means means = where.means(loaded ? Systems.named(name) : brought, all, mine);
+    List<String> exact = sameCluster() ? means.naming(words) : words;
     RunSpec spec =
         new RunSpec(
             name,
             where.name(),
             count,
             UsageException.unlessGiven(() -> Workloads.named(workload).name()),
-            UsageException.unlessGiven(() -> FaultKinds.expand(words, count, means)),
+            UsageException.unlessGiven(() -> FaultKinds.expand(exact, count, means)),
             UsageException.within("--concurrency", clients, 1, MOST_CLIENTS),
             checkedRate(rate == null ? base.rate() : rate),
             timeLimit == null ? base.timeLimitMillis() : timeLimit.toMillis(),

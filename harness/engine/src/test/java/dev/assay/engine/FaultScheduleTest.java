@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +21,38 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultScheduleTest {
+  private static ChosenRun onGroups(String text) {
+    Map<String, List<String>> others = Map.of("etcd", List.of("etcd-1", "etcd-2"));
+    return FaultSchedule.parse("s", text)
+        .on(RunRequest.DEFAULTS, new NodeGroups("db", List.of("n1", "n2", "n3"), others));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill, etcd:leader, etcd:kill, etcd:leader",
+    "etcd:kill, etcd:all, etcd:kill, etcd-1+etcd-2",
+    "kill, db:f2+etcd:n2, kill, f2+etcd-2",
+    "db:kill, all, kill, n1+n2+n3"
+  })
+  void aStepBelongsToTheGroupOfItsFirstRole(String word, String roles, String kind, String nodes) {
+    ChosenRun run = onGroups(word + " 1 1 roles=" + roles);
+    PlannedFault fault = Objects.requireNonNull(run.plan()).getFirst();
+    assertThat(run.spec().faults()).containsExactly(kind);
+    assertThat(String.join("+", fault.texts(PlanStep.ROLES))).isEqualTo(nodes);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "zk:kill 1 1",
+        "kill 1 1 serve=zk:f1",
+        "kill 1 1 roles=etcd:f2",
+        "etcd:kill 1 1 roles=leader"
+      })
+  void aGroupOrNodeThatDoesNotFitIsRefused(String text) {
+    assertThatThrownBy(() -> onGroups(text)).isInstanceOf(UsageException.class);
+  }
+
   @Test
   void aScheduleBecomesAStepwisePlanWithTheFiguresThatItsFaultsNeed() {
     String text =

@@ -2,6 +2,7 @@ package dev.assay.checker.exercise;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
@@ -128,14 +129,14 @@ public final class ExercisedChecker implements Checker {
         .forEach(each -> leaders.put(each.time(), "" + Events.fields(each).get("node")));
     List<RecordedFault> cuts =
         RecordedFault.all(history).stream()
-            .filter(fault -> fault.proven != null && fault.kind.startsWith("partition"))
+            .filter(fault -> fault.proven != null && fault.is(FaultKind::cutsPeers))
             .toList();
     return !cuts.isEmpty()
         && cuts.stream()
             .allMatch(cut -> {
               Map.Entry<Long, String> leader = leaders.floorEntry(cut.begunNanos());
               return leader != null
-                  && !cut.kind.endsWith("-leader")
+                  && !cut.is(FaultKind::hitsLeader)
                   && !cut.nodes.contains(leader.getValue());
             });
   }

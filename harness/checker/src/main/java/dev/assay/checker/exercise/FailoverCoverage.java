@@ -2,6 +2,7 @@ package dev.assay.checker.exercise;
 
 import dev.assay.checker.exercise.AnsweredOperations.AskedNode;
 import dev.assay.checker.exercise.MajorityWindows.FaultMoment;
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -41,6 +42,7 @@ public final class FailoverCoverage {
   private final Set<String> servingSinceHeal = new HashSet<>();
   private List<String> voters = List.of();
   private List<String> targets = List.of();
+  private Set<String> otherNodes = Set.of();
   private boolean registers;
   private boolean leaderTested;
   private boolean crashed;
@@ -94,6 +96,7 @@ public final class FailoverCoverage {
     switch (entry.f()) {
       case Events.RUN -> {
         voters = MajorityWindows.voters(fields);
+        otherNodes = RecordedFault.otherNodes(fields);
         targets = Events.texts(fields, Events.FAILOVER_TEST);
         registers = AnsweredOperations.ofRegisters(fields);
       }
@@ -123,7 +126,7 @@ public final class FailoverCoverage {
     if (begins && entry.type() == EntryType.INVOKE) {
       active.put(id, entry);
     } else if (begins && invoked != null && !ending.contains(id)) {
-      removal(RecordedFault.all(List.of(invoked, entry)).getFirst(), entry)
+      removal(RecordedFault.all(List.of(invoked, entry), otherNodes).getFirst(), entry)
           .ifPresent(removal -> removals.put(id, removal));
     } else if (!begins && entry.type() == EntryType.INVOKE) {
       ending.add(id);
@@ -147,7 +150,7 @@ public final class FailoverCoverage {
     }
     Map.Entry<Long, String> leader = leaders.floorEntry(fault.begunNanos());
     boolean ofLeader =
-        fault.kind.endsWith("-leader")
+        fault.is(FaultKind::hitsLeader)
             || (leader != null && fault.nodes.contains(leader.getValue()));
     Removal removal = new Removal(fault.nodes, ofLeader, proof.index());
     rest.retainAll(withClients);

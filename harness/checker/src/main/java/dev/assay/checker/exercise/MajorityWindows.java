@@ -1,6 +1,7 @@
 package dev.assay.checker.exercise;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.Links;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -8,7 +9,9 @@ import dev.assay.checker.history.Events;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * have become leader; a fault is unproven, or leaves a node that may lead without serving; or the
  * runner stalled, so the nodes may have too. A harmed majority counts again once each of its nodes
  * has answered a client. Nothing is examined after a node dies unprovoked.
+ *
+ * <p>Majorities consist of the main group's nodes, but each needs all nodes of the other groups,
+ * and its links to them.
  */
 final class MajorityWindows {
   /** Larger clusters are skipped; nine nodes already have 126 majorities of five. */
@@ -72,12 +78,15 @@ final class MajorityWindows {
   private final Set<FaultMoment> active = new LinkedHashSet<>();
   private final List<Window> windows = new ArrayList<>();
   private final List<String> nodes;
+  private final Set<String> otherNodes;
+  private final Set<String> down = new HashSet<>();
   private final AnsweredOperations answers;
   private boolean working;
   private boolean late;
   private long unrecoveredNanos;
 
-  private MajorityWindows(List<String> nodes, AnsweredOperations answers) {
+  private MajorityWindows(List<String> nodes, Set<String> otherNodes, AnsweredOperations answers) {
+    this.otherNodes = otherNodes;
     this.nodes = nodes;
     this.answers = answers;
   }
@@ -88,7 +97,7 @@ final class MajorityWindows {
     if (nodes.size() > MOST_NODES || faults.isEmpty()) {
       return new Found(List.of(), 0);
     }
-    MajorityWindows found = new MajorityWindows(nodes, answers);
+    MajorityWindows found = new MajorityWindows(nodes, faults.getFirst().otherNodes, answers);
     faults.stream().filter(fault -> !fault.isNothing()).forEach(found::add);
     history.forEach(found::add);
     found.changes.sort(
@@ -129,6 +138,10 @@ final class MajorityWindows {
     if (entry.type() != EntryType.EVENT || entry.actor() instanceof Actor.Client) {
       return;
     }
+    String node = entry.actor().toString();
+    if (otherNodes.contains(node)) {
+      at(entry, () -> trackDown(entry, down));
+    }
     switch (entry.f()) {
       case Events.PHASE -> at(entry, () -> working = "main".equals(entry.value()));
       case Events.HEALED, "interrupted" -> at(entry, () -> working = false);
@@ -143,6 +156,28 @@ final class MajorityWindows {
         at(entry, () -> late = false);
       }
       default -> {}
+    }
+  }
+
+  /** Whether one of these nodes was down at any time between an entry and a time. */
+  static boolean anyDown(List<Entry> history, Set<String> nodes, Entry from, long untilNanos) {
+    Set<String> down = new HashSet<>();
+    for (Entry entry : Events.besideOperations(history).toList()) {
+      if (entry.time() <= untilNanos) {
+        trackDown(entry, down);
+      }
+      if (entry.index() >= from.index() && !Collections.disjoint(down, nodes)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static void trackDown(Entry entry, Set<String> down) {
+    if (entry.f().equals(Events.DIED)) {
+      down.add(entry.actor().toString());
+    } else if (entry.f().equals(Events.STARTED)) {
+      down.remove(entry.actor().toString());
     }
   }
 
@@ -162,7 +197,7 @@ final class MajorityWindows {
   }
 
   private void look(Majority majority, Change change) {
-    boolean harmed = active.stream().anyMatch(now -> now.harms(majority.nodes));
+    boolean harmed = !down.isEmpty() || active.stream().anyMatch(now -> now.harms(majority.nodes));
     if (majority.harmed && !harmed) {
       majority.better = change.entry();
     }
@@ -224,8 +259,6 @@ final class MajorityWindows {
       ENDING
     }
 
-    private static final String CLIENTS = "clients";
-
     private final RecordedFault fault;
     private final FaultKind.Effect effect;
     Stage stage = Stage.BEGINNING;
@@ -245,8 +278,10 @@ final class MajorityWindows {
           : fault.links.stream().anyMatch(link -> isWithin(link, nodes));
     }
 
-    private static boolean isWithin(List<String> link, Collection<String> nodes) {
-      return link.stream().allMatch(end -> end.equals(CLIENTS) || nodes.contains(end));
+    private boolean isWithin(List<String> link, Collection<String> nodes) {
+      return link.stream()
+          .allMatch(end ->
+              end.equals(Links.CLIENTS) || fault.otherNodes.contains(end) || nodes.contains(end));
     }
 
     /** Whether the fault now definitely stops a node from leading or disturbing these. */
@@ -282,8 +317,9 @@ final class MajorityWindows {
       return fault.links.isEmpty()
           ? fault.nodes
           : fault.links.stream()
-              .filter(link -> !link.contains(CLIENTS))
+              .filter(link -> !link.contains(Links.CLIENTS))
               .flatMap(List::stream)
+              .filter(node -> !fault.otherNodes.contains(node))
               .collect(Collectors.toSet());
     }
   }

@@ -130,7 +130,7 @@ public final class ProgressChecker implements Checker {
                 .filter(each -> whereabouts.node(each.invoke()) != null)
                 .filter(each -> !core.nodes.contains(whereabouts.node(each.invoke())))
                 .toList();
-        switch (say(core, faults, onCore, history.getLast())) {
+        switch (say(core, faults, onCore, history)) {
           case Said.Stuck(Guarantee guarantee) -> {
             return guarantee;
           }
@@ -155,7 +155,10 @@ public final class ProgressChecker implements Checker {
     }
 
     private static Said say(
-        RecordedFault core, List<RecordedFault> all, List<OperationRecord> operations, Entry last) {
+        RecordedFault core,
+        List<RecordedFault> all,
+        List<OperationRecord> operations,
+        List<Entry> history) {
       Entry proven = core.proven;
       if (proven == null || core.deadlineMillis < 0 || proven.time() < 0) {
         return new Said.Nothing(
@@ -177,7 +180,7 @@ public final class ProgressChecker implements Checker {
       if (first.isPresent()) {
         return new Said.Served((first.get().time() - proven.time()) / NANOS_PER_MILLI);
       }
-      String excuse = excuse(core, all, asked, last, proven, deadline);
+      String excuse = excuse(core, all, asked, history, proven, deadline);
       return excuse.isEmpty()
           ? new Said.Stuck(stuck(core, proven, asked))
           : new Said.Nothing(excuse);
@@ -187,7 +190,7 @@ public final class ProgressChecker implements Checker {
         RecordedFault core,
         List<RecordedFault> all,
         List<OperationRecord> asked,
-        Entry last,
+        List<Entry> history,
         Entry proven,
         long deadline) {
       Entry ending = core.ending;
@@ -195,13 +198,16 @@ public final class ProgressChecker implements Checker {
         return "the fault lasted only %d ms, less than the %d ms allowed for a failover"
             .formatted((ending.time() - proven.time()) / NANOS_PER_MILLI, core.deadlineMillis);
       }
-      if (last.time() < deadline) {
+      if (history.getLast().time() < deadline) {
         return "the history ends before the deadline";
       }
       for (RecordedFault other : all) {
         if (!other.equals(core) && other.activeBetween(proven, deadline)) {
           return "the fault %s was active at the same time".formatted(other.kind);
         }
+      }
+      if (MajorityWindows.anyDown(history, core.otherNodes, proven, deadline)) {
+        return "a node of another group was down";
       }
       long half = (proven.time() + deadline) / 2;
       return asked.stream().anyMatch(operation -> operation.invoke().time() <= half)

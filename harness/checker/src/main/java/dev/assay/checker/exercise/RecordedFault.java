@@ -3,17 +3,20 @@ package dev.assay.checker.exercise;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Effect;
 import dev.assay.checker.fault.Parameters;
+import dev.assay.checker.fault.QualifiedName;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One fault of any kind, reconstructed from the nemesis entries. */
@@ -42,13 +45,21 @@ final class RecordedFault {
   /** The affected links, as [from, to] pairs. */
   final Set<List<String>> links = new HashSet<>();
 
-  private RecordedFault(String kind, Entry asked) {
-    this.kind = kind;
+  /** The run's nodes outside the main group. */
+  final Set<String> otherNodes;
+
+  private RecordedFault(Entry asked, Set<String> otherNodes) {
+    this.kind = asked.f();
+    this.otherNodes = otherNodes;
     this.asked = asked;
   }
 
   /** All faults, in the order in which they were begun. */
   static List<RecordedFault> all(List<Entry> history) {
+    return all(history, otherNodes(Events.run(history)));
+  }
+
+  static List<RecordedFault> all(List<Entry> history, Set<String> otherNodes) {
     Map<Object, RecordedFault> faults = new LinkedHashMap<>();
     for (Entry entry : Events.besideOperations(history).toList()) {
       if (!(entry.actor() instanceof Actor.Nemesis) || entry.type() == EntryType.EVENT) {
@@ -58,7 +69,7 @@ final class RecordedFault {
       if (id != null) {
         boolean begins = "begin".equals(Events.fields(entry).get("phase"));
         if (begins) {
-          faults.computeIfAbsent(id, _ -> new RecordedFault(entry.f(), entry));
+          faults.computeIfAbsent(id, _ -> new RecordedFault(entry, otherNodes));
         }
         RecordedFault fault = faults.get(id);
         if (fault != null) {
@@ -67,6 +78,15 @@ final class RecordedFault {
       }
     }
     return new ArrayList<>(faults.values());
+  }
+
+  /** The nodes outside the main group, from the fields of a {@code run} event. */
+  static Set<String> otherNodes(Map<?, ?> run) {
+    Set<String> nodes = new HashSet<>();
+    if (run.get(Events.GROUPS) instanceof Map<?, ?> groups) {
+      groups.values().forEach(group -> nodes.addAll(texts(group)));
+    }
+    return nodes;
   }
 
   private void accept(Entry entry, boolean begins) {
@@ -93,13 +113,21 @@ final class RecordedFault {
     return pair instanceof List<?> ends ? ends.stream().map(String::valueOf).toList() : List.of();
   }
 
+  /** Whether this is a fault of the main group, and of a known kind with this property. */
+  boolean is(Predicate<FaultKind> property) {
+    return QualifiedName.isUnqualified(kind) && FaultKind.of(kind).filter(property).isPresent();
+  }
+
   boolean isCore() {
     return kind.equals(FaultKind.CORE.word());
   }
 
-  /** The guaranteed effect. A flapping cut, or a fault whose nodes return early, only weakens. */
+  /**
+   * The guaranteed effect. A flapping cut, or a fault whose nodes return early, only weakens. It is
+   * unknown how the main group depends on others, so a fault there may impair any node.
+   */
   Effect effect() {
-    if (proven == null) {
+    if (proven == null || !Collections.disjoint(nodes, otherNodes)) {
       return Effect.UNSETTLES;
     }
     Effect effect = FaultKind.of(kind).map(FaultKind::effect).orElse(Effect.UNSETTLES);

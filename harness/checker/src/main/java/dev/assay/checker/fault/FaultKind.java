@@ -4,26 +4,35 @@ import static dev.assay.checker.fault.FaultKind.Effect.CUTS;
 import static dev.assay.checker.fault.FaultKind.Effect.STOPS;
 import static dev.assay.checker.fault.FaultKind.Effect.UNSETTLES;
 import static dev.assay.checker.fault.FaultKind.Effect.WEAKENS;
-import static dev.assay.checker.fault.FaultKind.Target.ALL;
-import static dev.assay.checker.fault.FaultKind.Target.BRIDGE;
-import static dev.assay.checker.fault.FaultKind.Target.CLIENT_LINKS;
-import static dev.assay.checker.fault.FaultKind.Target.EACH;
-import static dev.assay.checker.fault.FaultKind.Target.LEADER;
-import static dev.assay.checker.fault.FaultKind.Target.LINKS;
-import static dev.assay.checker.fault.FaultKind.Target.MAJORITY_RING;
-import static dev.assay.checker.fault.FaultKind.Target.NODES;
-import static dev.assay.checker.fault.FaultKind.Target.ONE_WAY;
-import static dev.assay.checker.fault.FaultKind.Target.SPLIT;
-import static dev.assay.checker.fault.FaultKind.Target.SPLIT_LEADER;
 import static dev.assay.checker.fault.FaultKind.Track.CLOCK;
 import static dev.assay.checker.fault.FaultKind.Track.DISK;
 import static dev.assay.checker.fault.FaultKind.Track.NETWORK;
 import static dev.assay.checker.fault.FaultKind.Track.PROCESS;
 import static dev.assay.checker.fault.FaultKind.Track.RESOURCES;
 import static dev.assay.checker.fault.FaultKind.Track.RING;
+import static dev.assay.checker.fault.FaultKind.Trait.ALL_ONLY;
+import static dev.assay.checker.fault.FaultKind.Trait.AT_DISK_CALL;
+import static dev.assay.checker.fault.FaultKind.Trait.BRIEF;
+import static dev.assay.checker.fault.FaultKind.Trait.IN_DISK;
+import static dev.assay.checker.fault.FaultKind.Trait.MAY_CRASH;
+import static dev.assay.checker.fault.FaultKind.Trait.MOMENTARY;
+import static dev.assay.checker.fault.FaultKind.Trait.NAMED_ONLY;
+import static dev.assay.checker.fault.FaultKind.Trait.NEEDS_CLIENTS;
+import static dev.assay.checker.fault.FaultKind.Trait.ONCE;
 import static dev.assay.checker.fault.FaultKind.Trait.RESTARTS;
 import static dev.assay.checker.fault.FaultKind.Trait.RETRIED;
 import static dev.assay.checker.fault.FaultKind.Trait.TRIGGERED;
+import static dev.assay.checker.fault.Target.ALL;
+import static dev.assay.checker.fault.Target.BRIDGE;
+import static dev.assay.checker.fault.Target.CLIENT_LINKS;
+import static dev.assay.checker.fault.Target.EACH;
+import static dev.assay.checker.fault.Target.LEADER;
+import static dev.assay.checker.fault.Target.LINKS;
+import static dev.assay.checker.fault.Target.MAJORITY_RING;
+import static dev.assay.checker.fault.Target.NODES;
+import static dev.assay.checker.fault.Target.ONE_WAY;
+import static dev.assay.checker.fault.Target.SPLIT;
+import static dev.assay.checker.fault.Target.SPLIT_LEADER;
 
 import java.util.Arrays;
 import java.util.List;
@@ -33,7 +42,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** The definition of each kind of fault. Seeded plans depend on the order of the constants. */
-@SuppressWarnings("ImmutableEnumChecker") // The set is unmodifiable, and the draws have no state.
+@SuppressWarnings("ImmutableEnumChecker") // The set is unmodifiable; functions have no state.
 public enum FaultKind {
   PARTITION(NETWORK, "cut", CUTS, 2, SPLIT, Parameters::half),
   PARTITION_ONE(NETWORK, "cut", CUTS, 2, SPLIT, Parameters::none, TRIGGERED),
@@ -41,15 +50,15 @@ public enum FaultKind {
   PARTITION_RING(NETWORK, "cut", CUTS, 3, MAJORITY_RING, Parameters::none),
   PARTITION_ONEWAY(NETWORK, "cut", CUTS, 2, ONE_WAY, Parameters::direction, TRIGGERED),
   PARTITION_BRIDGE(NETWORK, "cut", CUTS, 3, BRIDGE, Parameters::none),
-  ISOLATE_CLIENTS(NETWORK, "cut", CUTS, 1, CLIENT_LINKS, Parameters::minority),
+  ISOLATE_CLIENTS(NETWORK, "cut", CUTS, 1, CLIENT_LINKS, Parameters::minority, NEEDS_CLIENTS),
   DELAY(NETWORK, "delay", WEAKENS, 1, LINKS, Parameters::delay),
   LOSS(NETWORK, "loss", WEAKENS, 1, LINKS, Parameters::loss),
   BANDWIDTH(NETWORK, "bandwidth", WEAKENS, 1, LINKS, Parameters::bandwidth),
-  RESET(NETWORK, "reset", WEAKENS, 1, LINKS, Parameters::any, RETRIED),
+  RESET(NETWORK, "reset", WEAKENS, 1, LINKS, Parameters::any, RETRIED, MOMENTARY, NEEDS_CLIENTS),
   KILL(PROCESS, "kill", STOPS, 1, NODES, Parameters::processes, RESTARTS, TRIGGERED),
   KILL_LEADER(PROCESS, "kill", STOPS, 1, LEADER, Parameters::none, RESTARTS),
   KILL_ALL(PROCESS, "kill", STOPS, 1, ALL, Parameters::none, RESTARTS),
-  RESTART(PROCESS, "kill", WEAKENS, 1, NODES, Parameters::processesOrLeader, RESTARTS),
+  RESTART(PROCESS, "kill", WEAKENS, 1, NODES, Parameters::processesOrLeader, RESTARTS, BRIEF),
 
   /** Graceful shutdown by SIGTERM; the node restarts when the fault ends. */
   STOP(PROCESS, "stop", STOPS, 1, NODES, Parameters::processesOrLeader, RESTARTS),
@@ -58,30 +67,31 @@ public enum FaultKind {
   ROLLING_RESTART(PROCESS, "kill", UNSETTLES, 2, EACH, Parameters::none, RESTARTS),
   PAUSE(PROCESS, "pause", STOPS, 1, NODES, Parameters::processes, TRIGGERED),
   PAUSE_LEADER(PROCESS, "pause", STOPS, 1, LEADER, Parameters::none),
-  POWER_LOSS(PROCESS, "power-loss", STOPS, 1, NODES, Parameters::powerLoss, RESTARTS, TRIGGERED),
+  POWER_LOSS(
+      PROCESS, "power-loss", STOPS, 1, NODES, Parameters::powerLoss, RESTARTS, TRIGGERED, IN_DISK),
 
   /** Each node in turn is replaced by the next version of the server. */
-  UPGRADE(PROCESS, "upgrade", UNSETTLES, 3, EACH, Parameters::none, RESTARTS),
+  UPGRADE(PROCESS, "upgrade", UNSETTLES, 3, EACH, Parameters::none, RESTARTS, ONCE, ALL_ONLY),
 
   /** A member leaves the cluster, and joins it again. */
-  MEMBERSHIP(PROCESS, "membership", UNSETTLES, 3, NODES, Parameters::none),
+  MEMBERSHIP(PROCESS, "membership", UNSETTLES, 3, NODES, Parameters::none, ALL_ONLY),
 
   /** Kills all but a quorum, which must make progress; no other fault runs meanwhile. */
-  CORE(PROCESS, "kill", STOPS, 3, NODES, Parameters::core, RESTARTS),
+  CORE(PROCESS, "kill", STOPS, 3, NODES, Parameters::core, RESTARTS, NAMED_ONLY),
 
   CPU(RESOURCES, "cpu", WEAKENS, 1, NODES, Parameters::cpu),
-  MEMORY(RESOURCES, "memory", WEAKENS, 1, NODES, Parameters::memory),
-  DISK_SLOW(DISK, "disk-slow", WEAKENS, 1, NODES, Parameters::slowDisk),
+  MEMORY(RESOURCES, "memory", WEAKENS, 1, NODES, Parameters::memory, MAY_CRASH),
+  DISK_SLOW(DISK, "disk-slow", WEAKENS, 1, NODES, Parameters::slowDisk, AT_DISK_CALL),
   DISK_FULL(DISK, "disk-full", WEAKENS, 1, NODES, Parameters::minority),
   DISK_READONLY(DISK, "disk-readonly", WEAKENS, 1, NODES, Parameters::minority),
-  DISK_ERROR(DISK, "disk-error", WEAKENS, 1, NODES, Parameters::diskError),
+  DISK_ERROR(DISK, "disk-error", WEAKENS, 1, NODES, Parameters::diskError, AT_DISK_CALL),
   BIT_FLIP(DISK, "bit-flip", WEAKENS, 1, NODES, Parameters::bitFlip, RESTARTS, RETRIED),
   TRUNCATE(DISK, "truncate", WEAKENS, 1, NODES, Parameters::position, RESTARTS, RETRIED),
   CLOCK_JUMP(CLOCK, "clock-jump", WEAKENS, 1, NODES, Parameters::clockJump),
   CLOCK_SKEW(CLOCK, "clock-skew", WEAKENS, 1, NODES, Parameters::clockSkew),
   CLOCK_DRIFT(CLOCK, "clock-drift", WEAKENS, 1, NODES, Parameters::drift),
   /** An ensemble leaves a ring and joins it again, while other faults strike. */
-  RING_CHANGE(RING, "ring-change", UNSETTLES, 1, EACH, Parameters::none);
+  RING_CHANGE(RING, "ring-change", UNSETTLES, 1, EACH, Parameters::none, NAMED_ONLY);
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final Track track;
@@ -135,39 +145,36 @@ public enum FaultKind {
     UNSETTLES
   }
 
-  /** What a fault hits. The chosen nodes are the first {@code size} of its drawn order. */
-  public enum Target {
-    NODES,
-    LEADER,
-    ALL,
-    /** Every node in the drawn order, or the chosen ones if the fault has a size. */
-    EACH,
-    /** The links between the chosen nodes and the others. */
-    SPLIT,
-    SPLIT_LEADER,
-    /** Links such that every node sees a different majority. */
-    MAJORITY_RING,
-    /** The links between two halves, which both still see one node. */
-    BRIDGE,
-    /** One direction of {@link #SPLIT}. */
-    ONE_WAY,
-    /** The links between clients and the chosen nodes. */
-    CLIENT_LINKS,
-    /** All links of the chosen nodes. */
-    LINKS
-  }
-
   public enum Trait {
     /** The fault ends a process, and is over when the node answers again. */
     RESTARTS,
     /** The fault may wait for a protocol event. */
     TRIGGERED,
     /** The fault needs connections or files that may not exist yet. */
-    RETRIED
+    RETRIED,
+    /** The fault is healed as soon as it is proven. */
+    BRIEF,
+    /** The fault leaves nothing behind that a retry would have to heal first. */
+    MOMENTARY,
+    /** The fault cannot be repeated within a run. */
+    ONCE,
+    /** The fault may end a process as a side effect. */
+    MAY_CRASH,
+    /** In the main group, the proof needs clients that use the links that faults affect. */
+    NEEDS_CLIENTS,
+    /** A schedule may aim the fault at a single disk call. */
+    AT_DISK_CALL,
+    /** The name {@code disk} selects the kind, instead of the name of its track. */
+    IN_DISK,
+    /** Apart from its own name, only {@code all} selects the kind. */
+    ALL_ONLY,
+    /** Only its own name selects the kind, and only for the main group. */
+    NAMED_ONLY
   }
 
-  /** Empty for a kind that only another version knows. */
-  public static Optional<FaultKind> of(String word) {
+  /** Ignores a {@linkplain QualifiedName group}. Empty for a kind of another version. */
+  public static Optional<FaultKind> of(String name) {
+    String word = QualifiedName.parse(name).word();
     return Arrays.stream(values()).filter(kind -> kind.word.equals(word)).findFirst();
   }
 
@@ -187,7 +194,7 @@ public enum FaultKind {
 
   /** Whether the kind with this name acts on the links between nodes. */
   public static boolean hitsPeerLinks(String word) {
-    return of(word).filter(kind -> kind.cutsPeers() || kind.target == LINKS).isPresent();
+    return of(word).filter(kind -> kind.track == NETWORK && !kind.isOfClients()).isPresent();
   }
 
   /** The name in histories, in plans and on the command line. */
@@ -223,28 +230,37 @@ public enum FaultKind {
 
   /** Whether the leader should lose its leadership. */
   public boolean hitsLeader() {
-    return target == LEADER || target == SPLIT_LEADER;
+    return target.nodes() == Target.Nodes.LEADER;
   }
 
   /** Whether it hits the nodes one after another, and is over after the last. */
   public boolean rolls() {
-    return target == EACH && track == PROCESS;
+    return target.equals(EACH) && track == PROCESS;
   }
 
   /** Whether it works on stored data, or may restart a majority of this many nodes. */
   public boolean needsKeptData(int nodes) {
-    boolean restarts = has(RESTARTS) || this == MEMORY;
-    return track == DISK || (restarts && (nodes < 3 || target == ALL || target == EACH));
+    boolean restarts = has(RESTARTS) || has(MAY_CRASH);
+    return track == DISK || (restarts && (nodes < 3 || target.equals(ALL) || target.equals(EACH)));
   }
 
   /** Whether it cuts links between nodes. Other faults of links affect clients too. */
   public boolean cutsPeers() {
-    return effect == CUTS && target != CLIENT_LINKS;
+    return effect == CUTS && !isOfClients();
+  }
+
+  private boolean isOfClients() {
+    return target.equals(CLIENT_LINKS);
+  }
+
+  /** Whether it exists only for the group of nodes that clients use. */
+  public boolean needsMainGroup() {
+    return isOfClients() || has(NAMED_ONLY);
   }
 
   /** Whether links are degraded until it is healed. */
   public boolean worsensLinks() {
-    return track == NETWORK && this != RESET;
+    return track == NETWORK && !has(MOMENTARY);
   }
 
   /** The most attempts at a proof. A link's proof fails if another fault stops a node meanwhile. */
@@ -252,16 +268,14 @@ public enum FaultKind {
     return has(RETRIED) ? 20 : worsensLinks() ? 3 : 1;
   }
 
-  /**
-   * The kind's group; empty if only its own name selects it. Operator changes to the cluster form a
-   * group that only {@code all} selects.
-   */
-  public Optional<String> group() {
-    return switch (this) {
-      case CORE, RING_CHANGE -> Optional.empty();
-      case UPGRADE, MEMBERSHIP -> Optional.of("changes");
-      case POWER_LOSS -> Optional.of(DISK.word());
-      default -> Optional.of(track.word());
-    };
+  /** The groups of kinds, such as {@code mixed}, that include this one. */
+  public List<String> groups() {
+    if (has(NAMED_ONLY) || has(ALL_ONLY)) {
+      return has(ALL_ONLY) ? List.of("all") : List.of();
+    }
+    Track own = has(IN_DISK) ? DISK : track;
+    return own == NETWORK || own == PROCESS
+        ? List.of(own.word(), "mixed", "all")
+        : List.of(own.word(), "all");
   }
 }

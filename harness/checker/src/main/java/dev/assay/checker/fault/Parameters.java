@@ -31,6 +31,11 @@ public final class Parameters {
   /** Whether the leader, if there is one, is hit first. */
   public static final String LEADER = "leader";
 
+  /** The drawn parameters that a schedule replaces with its roles, or leaves out. */
+  public static final List<String> OF_TARGETS = List.of(ORDER, SIZE, EARLY, LEADER, FLAP_MILLIS);
+
+  private static final String SIGNED = "-?\\d{1,9}";
+
   /** One in N process faults hits a majority, and one in N hits all nodes. */
   private static final int RARELY = 8;
 
@@ -39,8 +44,9 @@ public final class Parameters {
   private static final long CORE_DEADLINE_MILLIS = 10_000;
 
   private final Map<String, Object> drawn = new TreeMap<>();
-  private final int nodes;
-  private final RandomGenerator random;
+  private final Map<String, String> forms = new TreeMap<>();
+  final int nodes;
+  final RandomGenerator random;
 
   private Parameters(int nodes, RandomGenerator random) {
     this.nodes = nodes;
@@ -61,6 +67,14 @@ public final class Parameters {
     return parameters.drawn;
   }
 
+  /** The pattern of the valid values of each parameter that is specific to a kind. */
+  public static Map<String, String> forms(FaultKind kind) {
+    Parameters parameters = new Parameters(3, new Random(0));
+    kind.draw.accept(parameters);
+    parameters.forms.keySet().removeAll(OF_TARGETS);
+    return parameters.forms;
+  }
+
   void none() {}
 
   void half() {
@@ -76,7 +90,7 @@ public final class Parameters {
   }
 
   void direction() {
-    drawn.put(INBOUND, random.nextBoolean());
+    put(INBOUND, random.nextBoolean(), "true|false");
   }
 
   /** Mostly a minority; sometimes a majority, or all. */
@@ -111,7 +125,7 @@ public final class Parameters {
   /** How many datagrams are lost, and how long a connection lives on average. */
   void loss() {
     any();
-    put("lossPercent", 5L + random.nextInt(46));
+    put("lossPercent", 5L + random.nextInt(46), "\\d{1,2}|100");
     put("lifeMillis", 200L + random.nextInt(1_800));
   }
 
@@ -155,18 +169,18 @@ public final class Parameters {
 
   /** Whether the next write or the next sync fails. */
   void diskError() {
-    drawn.put("failing", random.nextBoolean() ? "write" : "sync");
+    put("failing", random.nextBoolean() ? "write" : "sync", "write|sync");
   }
 
   /** Which of the existing files is damaged, and where. */
   void position() {
-    put("file", random.nextInt(1_000));
-    put("millionths", random.nextInt(1_000_000));
+    put("file", (long) random.nextInt(1_000), SIGNED);
+    put("millionths", (long) random.nextInt(1_000_000), "\\d{1,6}|1000000");
   }
 
   void bitFlip() {
     position();
-    put("bit", random.nextInt(8));
+    put("bit", (long) random.nextInt(8), "[0-7]");
   }
 
   void clockJump() {
@@ -188,10 +202,16 @@ public final class Parameters {
   private void offset(long most) {
     any();
     long millis = (long) (50 * Math.pow(most / 50.0, random.nextDouble()));
-    put("offsetMillis", random.nextBoolean() ? millis : -millis);
+    put("offsetMillis", random.nextBoolean() ? millis : -millis, SIGNED);
   }
 
-  private void put(String name, long value) {
+  void put(String name, long value) {
+    put(name, value, "\\d{1,9}");
+  }
+
+  /** Sets a parameter; a schedule may give it any value that matches {@code form}. */
+  void put(String name, Object value, String form) {
     drawn.put(name, value);
+    forms.put(name, form);
   }
 }

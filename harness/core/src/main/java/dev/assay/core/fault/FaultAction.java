@@ -1,5 +1,6 @@
 package dev.assay.core.fault;
 
+import dev.assay.checker.fault.Links;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,5 +46,5 @@ public record FaultAction(
   }
 
   /** The name that represents all clients in a {@link Link}. */
-  public static final String CLIENTS = "clients";
+  public static final String CLIENTS = Links.CLIENTS;
 }

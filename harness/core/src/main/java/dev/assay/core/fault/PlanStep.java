@@ -31,6 +31,9 @@ public record PlanStep(PlannedFault fault, boolean begins, long atNanos) {
   /** The nodes that must serve before a fault's end step completes. */
   public static final String REJOIN = "rejoin";
 
+  /** The parameters that name nodes. */
+  public static final List<String> NODE_LISTS = List.of(ROLES, SERVE, REJOIN);
+
   /** The disk call that a fault holds or fails, and the calls that must pass before it. */
   public static final String AT = "at";
 

@@ -1,5 +1,6 @@
 package dev.assay.core.fault;
 
+import dev.assay.checker.fault.QualifiedName;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,7 +9,7 @@ import java.util.TreeMap;
  * One entry of the fault plan, which is drawn from the seed before the run.
  *
  * @param id counts from 0, in time order
- * @param kind the command-line name: {@code partition}, {@code kill-leader}, ...
+ * @param kind the command-line name: {@code partition}, {@code etcd:kill-leader}, ...
  * @param atNanos the start time, relative to the start of the main phase
  * @param parameters other random choices: the selector, a permutation of the nodes, milliseconds
  */
@@ -16,6 +17,11 @@ public record PlannedFault(
     int id, String kind, long atNanos, long durationNanos, Map<String, Object> parameters) {
   public PlannedFault {
     parameters = new TreeMap<>(parameters);
+  }
+
+  /** The group of nodes that the fault targets; empty for the main group. */
+  public String group() {
+    return QualifiedName.parse(kind).group();
   }
 
   /** The same fault with another id and start time. */

@@ -7,6 +7,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.FailoverFaults;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
@@ -228,6 +229,9 @@ public final class Runner {
     if (!parts.cluster().voters().equals(parts.cluster().nodes())) {
       value.put(Events.VOTERS, parts.cluster().voters());
     }
+    if (!parts.cluster().otherGroups().isEmpty()) {
+      value.put(Events.GROUPS, parts.cluster().otherGroups());
+    }
     value.put("concurrency", spec.concurrency());
     value.put("timeLimitMillis", spec.timeLimitMillis());
     value.put("seed", spec.seed());
@@ -438,7 +442,7 @@ public final class Runner {
   private void giveUpIfDead() {
     if (scripted
         && stage == Stage.RECOVERING
-        && !nodes().stream().allMatch(parts.cluster()::runs)) {
+        && !NodeGroups.of(parts.cluster()).all().stream().allMatch(parts.cluster()::runs)) {
       // Leaves time to record the exit.
       turns.after(LOOK_NANOS, this::giveUpRecovery);
     }

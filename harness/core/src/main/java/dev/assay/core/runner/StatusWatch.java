@@ -2,10 +2,12 @@ package dev.assay.core.runner;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Events;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -13,8 +15,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls every node's status, and records each leader when it is first seen. An unanswered query is
- * repeated after a timeout, and its late answer ignored. Late polls are recorded too.
+ * Polls every node's status, and records each leader of the main group when it is first seen. An
+ * unanswered query is repeated after a timeout, and its late answer ignored. Late polls are
+ * recorded too.
  */
 final class StatusWatch {
   private static final long CALM_NANOS = 250_000_000;
@@ -32,6 +35,7 @@ final class StatusWatch {
 
   private final RunnerTasks turns;
   private final Cluster cluster;
+  private final List<String> nodes;
   private final Journal journal;
   private final Map<String, Asked> asked = new LinkedHashMap<>();
 
@@ -53,6 +57,7 @@ final class StatusWatch {
   StatusWatch(RunnerTasks turns, Cluster cluster, Journal journal) {
     this.turns = turns;
     this.cluster = cluster;
+    this.nodes = NodeGroups.of(cluster).all();
     this.journal = journal;
   }
 
@@ -67,8 +72,9 @@ final class StatusWatch {
 
   /**
    * Polls faster until new queries show that all nodes serve in the same epoch and exactly one
-   * leads (or none reports a role), then runs {@code healthy} once. For an external cluster it runs
-   * at once: the nodes' own status proves nothing there, so clients must find out.
+   * leads (or none reports a role), then runs {@code healthy} once. Nodes of other groups need only
+   * serve. For an external cluster it runs at once: the nodes' own status proves nothing there, so
+   * clients must find out.
    */
   void awaitHealth(Runnable healthy) {
     if (!cluster.ours()) {
@@ -86,7 +92,7 @@ final class StatusWatch {
   String summary(@Nullable ClientStage clients) {
     StringBuilder text = new StringBuilder();
     Map<String, String> troubles = troubles(clients);
-    for (String node : cluster.nodes()) {
+    for (String node : nodes) {
       Asked last = answers.get(node);
       String why = troubles.getOrDefault(node, state(last == null ? null : last.answer()));
       text.append("; ").append(node).append(": ").append(why);
@@ -131,7 +137,7 @@ final class StatusWatch {
         keen != null
             && healthy(answers, keen.sinceNanos())
             && asked.values().stream().anyMatch(each -> each.answer() == null);
-    for (String node : cluster.nodes()) {
+    for (String node : nodes) {
       @Nullable Asked before = asked.get(node);
       if (before == null
           || (before.answer() != null && !aligning)
@@ -158,7 +164,7 @@ final class StatusWatch {
     Asked complete = new Asked(question.atNanos(), status);
     asked.put(node, complete);
     answers.put(node, complete);
-    if (status.leads()) {
+    if (status.leads() && cluster.nodes().contains(node)) {
       noteLeader(new Leader(node, status.epoch()));
     } else {
       // Without epochs, only this distinguishes a node's second term from its first.
@@ -196,7 +202,7 @@ final class StatusWatch {
   private Map<String, String> unhealthy() {
     Map<String, String> all = new TreeMap<>();
     Map<String, String> idle = new TreeMap<>();
-    for (String node : cluster.nodes()) {
+    for (String node : nodes) {
       Asked last = answers.get(node);
       NodeStatus answer =
           last == null || turns.now() - last.atNanos() > 2 * GIVE_UP_NANOS ? null : last.answer();
@@ -214,7 +220,7 @@ final class StatusWatch {
     int leading = 0;
     int unled = 0;
     Set<Long> epochs = new TreeSet<>();
-    for (String node : cluster.nodes()) {
+    for (String node : nodes) {
       @Nullable Asked question = known.get(node);
       if (question == null || question.atNanos() < sinceNanos) {
         return false;
@@ -223,9 +229,11 @@ final class StatusWatch {
       if (answer == null || !answer.serves()) {
         return false;
       }
-      leading += answer.leads() ? 1 : 0;
-      unled += answer.servesUnled() ? 1 : 0;
-      epochs.add(answer.epoch());
+      if (cluster.nodes().contains(node)) {
+        leading += answer.leads() ? 1 : 0;
+        unled += answer.servesUnled() ? 1 : 0;
+        epochs.add(answer.epoch());
+      }
     }
     boolean oneLeads = unled == 0 ? leading == 1 : unled == cluster.nodes().size();
     return oneLeads && epochs.size() == 1;

@@ -1,9 +1,11 @@
 package dev.assay.core.spi;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A violated guarantee and the circumstances of its run, for {@link SystemUnderTest#knownCause}.
@@ -23,18 +25,10 @@ public record Violation(
     boolean leaderChanged) {
   /** The kinds of fault that only stop a process and restart it. */
   private static final Set<String> RESTARTS =
-      Set.of(
-          "kill",
-          "kill-leader",
-          "kill-all",
-          "restart",
-          "stop",
-          "rolling-restart",
-          "core",
-          "power-loss",
-          "upgrade",
-          "bit-flip",
-          "truncate");
+      Arrays.stream(FaultKind.values())
+          .filter(kind -> kind.has(FaultKind.Trait.RESTARTS))
+          .map(FaultKind::word)
+          .collect(Collectors.toSet());
 
   public Violation {
     settings = Map.copyOf(settings);

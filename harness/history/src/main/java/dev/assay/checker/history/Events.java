@@ -26,6 +26,9 @@ public final class Events {
    */
   public static final String FOLLOWS_LEADER = "followsLeader";
 
+  /** A field of {@link #RUN}: the nodes of each group that clients do not use, if there are any. */
+  public static final String GROUPS = "groups";
+
   /** A field of {@link #RUN}: the voting nodes, if not all nodes vote. */
   public static final String VOTERS = "voters";
 
