@@ -26,10 +26,10 @@ public final class KnownNames {
 
   /** {@code (did you mean register?)} after a space; empty if no known name is similar. */
   public static String guess(String name, Collection<String> known) {
-    return likest(name, known).map(" (did you mean %s?)"::formatted).orElse("");
+    return closest(name, known).map(" (did you mean %s?)"::formatted).orElse("");
   }
 
-  private static Optional<String> likest(String name, Collection<String> known) {
+  private static Optional<String> closest(String name, Collection<String> known) {
     String wrong = plain(name);
     int most = Math.max(1, wrong.length() / LETTERS_FOR_MISTAKE);
     return known.stream()

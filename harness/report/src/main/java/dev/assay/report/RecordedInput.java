@@ -34,13 +34,13 @@ public final class RecordedInput {
    * Builds the input. Without times, each line stands for a millisecond; wall-clock times are made
    * relative to the first.
    *
-   * @param judgedAs the model or the workload
+   * @param checkedAs the model or the workload
    * @param command the command line that repeats the check
    * @param remarks notes on the history and how it was interpreted, by heading
    */
   public static ReportInput of(
       String name,
-      String judgedAs,
+      String checkedAs,
       List<Entry> history,
       Judgement judgement,
       String command,
@@ -54,15 +54,15 @@ public final class RecordedInput {
             : entry -> entry.withTime(entry.index() * LINE_NANOS);
     List<Entry> shown = history.stream().map(moved).toList();
     List<Guarantee> guarantees =
-        judgement.guarantees().stream().map(told -> moved(told, moved)).toList();
-    Map<String, String> said = new TreeMap<>(remarks);
+        judgement.guarantees().stream().map(guarantee -> moved(guarantee, moved)).toList();
+    Map<String, String> notes = new TreeMap<>(remarks);
     if (!timed) {
-      said.put(TIMES, "not recorded; the lines of the history are shown 1 ms apart");
+      notes.put(TIMES, "not recorded; the lines of the history are shown 1 ms apart");
     } else if (first > 0) {
-      said.put(TIMES, "counted from the history's first timestamp, " + Wording.at(first));
+      notes.put(TIMES, "counted from the history's first timestamp, " + Wording.at(first));
     }
     RunSpec spec =
-        new RunSpec(name, CLUSTER, 0, judgedAs, List.of(), rows(history), 0, 0, 0, "", said);
+        new RunSpec(name, CLUSTER, 0, checkedAs, List.of(), rows(history), 0, 0, 0, "", notes);
     return new ReportInput(
         spec,
         shown,
@@ -100,17 +100,17 @@ public final class RecordedInput {
     return first > LONGEST_RUN_NANOS ? first : 0;
   }
 
-  private static Guarantee moved(Guarantee told, UnaryOperator<Entry> moved) {
+  private static Guarantee moved(Guarantee guarantee, UnaryOperator<Entry> moved) {
     return new Guarantee(
-        told.name(),
-        told.verdict(),
-        told.anomaly(),
-        told.reason(),
-        told.story(),
-        told.evidence().stream().map(moved).toList(),
-        told.details(),
-        told.graph(),
-        told.known());
+        guarantee.name(),
+        guarantee.verdict(),
+        guarantee.anomaly(),
+        guarantee.reason(),
+        guarantee.story(),
+        guarantee.evidence().stream().map(moved).toList(),
+        guarantee.details(),
+        guarantee.graph(),
+        guarantee.known());
   }
 
   /**

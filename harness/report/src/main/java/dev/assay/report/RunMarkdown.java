@@ -41,7 +41,7 @@ public record RunMarkdown(ReportInput input, Markdown out) {
     out.line("|---|---|---|");
     input.guarantees().forEach(this::row);
     out.line("");
-    ReportOrder.withoutRepeats(input.broken()).forEach(this::story);
+    ReportOrder.withoutRepeats(input.broken()).forEach(this::explanation);
     out.line(Markdown.text(exercised()));
     unavailable();
     return out.written();
@@ -63,10 +63,10 @@ public record RunMarkdown(ReportInput input, Markdown out) {
     out.row(verdict, Markdown.text(guarantee.name()), Markdown.text(reason));
   }
 
-  private void story(Guarantee guarantee) {
+  private void explanation(Guarantee guarantee) {
     String anomaly = guarantee.anomaly().isEmpty() ? "" : ": " + guarantee.anomaly();
     out.paragraph("### " + Markdown.text(guarantee.name() + anomaly));
-    out.story(guarantee);
+    out.explanation(guarantee);
     out.line("");
     if (!guarantee.known().isEmpty()) {
       known(guarantee);

@@ -8,9 +8,9 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import java.util.Collection;
 import java.util.HashMap;
@@ -59,10 +59,10 @@ public final class AccessChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> judge(history));
+    return Checks.of(NAME, () -> evaluate(history));
   }
 
-  private static Guarantee judge(List<Entry> history) {
+  private static Guarantee evaluate(List<Entry> history) {
     Tally tally = new Tally(NAME, TRESPASS, OVERHEARD, LOCKED_OUT, VANISHED, MISSED, TWICE);
     AccessAudit audit = new AccessAudit(tally, new HashMap<>());
     for (Entry entry : history) {
@@ -188,17 +188,17 @@ public final class AccessChecker implements Checker {
       });
     }
 
-    private static Story notified(Entry event, String flaw) {
+    private static Explanation notified(Entry event, String flaw) {
       String sentence =
           "Process %s was notified of a change to znode %s, %s"
               .formatted(event.actor(), event.key(), flaw);
-      return Story.of("%s", sentence).then("%s.", sentence).showing(event);
+      return Explanation.of("%s", sentence).then("%s.", sentence).showing(event);
     }
 
     private void note(String anomaly, String what, OperationRecord... operations) {
       OperationRecord last = operations[operations.length - 1];
-      Story story = Story.of("%s %s", last, what).then("%s %s.", last, what);
-      tally.violation(anomaly, () -> story.showing(operations));
+      Explanation explanation = Explanation.of("%s %s", last, what).then("%s %s.", last, what);
+      tally.violation(anomaly, () -> explanation.showing(operations));
     }
   }
 }

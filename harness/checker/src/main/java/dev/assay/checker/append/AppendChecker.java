@@ -9,9 +9,9 @@ import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
@@ -59,10 +59,10 @@ public final class AppendChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> judge(history));
+    return Checks.of(NAME, () -> evaluate(history));
   }
 
-  private static Guarantee judge(List<Entry> history) {
+  private static Guarantee evaluate(List<Entry> history) {
     Tally tally =
         new Tally(NAME, LOST, INCOMPATIBLE_ORDER, DUPLICATED, PHANTOM, OUT_OF_ORDER, STALE);
     long acknowledged = 0;
@@ -119,16 +119,17 @@ public final class AppendChecker implements Checker {
       return fine;
     }
 
-    private Story duplicated(Object element, Read read) {
+    private Explanation duplicated(Object element, Read read) {
       String name = Appended.name(element);
-      return Story.of("%s%s appears twice in %s", name, Words.of(list.key()), read.operation())
+      return Explanation.of(
+              "%s%s appears twice in %s", name, Words.of(list.key()), read.operation())
           .then("%s was appended at most once.", name)
           .then("However, %s showed %s twice.", read.operation(), name)
           .known(list.appends().get(element), "%s is in the list once", name)
           .broken(read.operation(), "this read shows %s twice", name);
     }
 
-    private Story phantom(Object element, @Nullable OperationRecord append, Read read) {
+    private Explanation phantom(Object element, @Nullable OperationRecord append, Read read) {
       String name = Appended.name(element);
       String what =
           append == null
@@ -136,7 +137,7 @@ public final class AppendChecker implements Checker {
               : append.failed()
                   ? "the append of %s, %s, failed".formatted(name, Words.when(append))
                   : "the append of %s did not begin until %s".formatted(name, Words.begin(append));
-      return Story.of(
+      return Explanation.of(
               "%s%s appears in %s, but no client can have appended the element by then",
               name, Words.of(list.key()), read.operation())
           .then("%s.", what)
@@ -145,14 +146,14 @@ public final class AppendChecker implements Checker {
           .broken(read.operation(), "%s cannot be in the list", name);
     }
 
-    private Story incompatible(Read longest, Read read) {
+    private Explanation incompatible(Read longest, Read read) {
       int place = 0;
       while (longest.shown().get(place).equals(read.shown().get(place))) {
         place++;
       }
       String one = Appended.name(longest.shown().get(place));
       String other = Appended.name(read.shown().get(place));
-      return Story.of(
+      return Explanation.of(
               "two reads%s show different orders: at position %d, one has %s and the other has %s",
               Words.of(list.key()), place + 1, one, other)
           .then("%s showed %s at position %d.", longest.operation(), one, place + 1)
@@ -246,7 +247,7 @@ public final class AppendChecker implements Checker {
       return before.ofRead() ? PHANTOM : OUT_OF_ORDER;
     }
 
-    private Story counterexample(Bound after, Bound before, boolean shown) {
+    private Explanation counterexample(Bound after, Bound before, boolean shown) {
       String name = Appended.name(before.element());
       String other = Appended.name(after.element());
       String element = name + Words.of(list.key());
@@ -256,7 +257,7 @@ public final class AppendChecker implements Checker {
               ? Words.operation(after.operation()) + ", does not show it"
               : later.formatted(other, "whose append began later", name);
       String end = Words.end(before.operation());
-      return Story.of(
+      return Explanation.of(
               "%s, %s at %s, %s %s",
               element,
               before.ofRead() ? "seen" : "acknowledged",

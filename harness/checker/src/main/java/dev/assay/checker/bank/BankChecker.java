@@ -8,8 +8,8 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.List;
@@ -156,43 +156,44 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
     }
   }
 
-  private static Story impossible(Bank bank, OperationRecord read, String what) {
-    return Story.of("a read%s shows %s", Words.of(bank.key), what)
+  private static Explanation impossible(Bank bank, OperationRecord read, String what) {
+    return Explanation.of("a read%s shows %s", Words.of(bank.key), what)
         .then("Every account must have a name and a numeric balance.")
         .then("However, %s, showed %s.", read, what)
         .broken(read, "this read shows %s", what);
   }
 
-  private static Story overdrawn(Bank bank, OperationRecord read, String account, long amount) {
-    return Story.of(
+  private static Explanation overdrawn(
+      Bank bank, OperationRecord read, String account, long amount) {
+    return Explanation.of(
             "the account %s%s has a negative balance: %d", account, Words.of(bank.key), amount)
         .then("Balances must not be negative, unless you pass --negative-balances to assay check.")
         .then("However, %s, showed a balance of %d in the account %s.", read, amount, account)
         .broken(read, "the account %s holds %d", account, amount);
   }
 
-  private static Story vanished(Bank bank, OperationRecord proof, OperationRecord read) {
-    return Story.of("a read%s shows no account, although accounts exist", Words.of(bank.key))
+  private static Explanation vanished(Bank bank, OperationRecord proof, OperationRecord read) {
+    return Explanation.of("a read%s shows no account, although accounts exist", Words.of(bank.key))
         .then("The accounts existed by the end of %s.", proof)
         .then("However, %s, began later and showed no account.", read)
         .known(proof, "the accounts exist")
         .broken(read, "this read shows no account");
   }
 
-  private static Story torn(Bank bank, Bank.Terms terms, OperationRecord read, String what) {
-    return Story.of("a read%s shows %s", Words.of(bank.key), what)
+  private static Explanation torn(Bank bank, Bank.Terms terms, OperationRecord read, String what) {
+    return Explanation.of("a read%s shows %s", Words.of(bank.key), what)
         .then("%s", premise(bank, terms))
         .then("However, %s, showed %s.", read, what)
         .known(terms.since(), "all %d accounts exist", terms.accounts().size())
         .broken(read, "this read shows %s", what);
   }
 
-  private static Story wrongTotal(
+  private static Explanation wrongTotal(
       Bank bank, Bank.Terms terms, OperationRecord read, Balances balances) {
     String shown = EntryJson.valueText(balances.amounts());
     long total = balances.sum();
     long right = terms.total();
-    return Story.of("the accounts%s total %d instead of %d", Words.of(bank.key), total, right)
+    return Explanation.of("the accounts%s total %d instead of %d", Words.of(bank.key), total, right)
         .then("%s", premise(bank, terms))
         .then("A transfer either moves money between accounts or has no effect.")
         .then("However, %s, showed %s: the total was %d instead of %d.", read, shown, total, right)
@@ -214,8 +215,8 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
             .formatted(Words.operation(since), accounts, terms.total());
   }
 
-  private static Story notRefused(Bank bank, OperationRecord transfer) {
-    return Story.of(
+  private static Explanation notRefused(Bank bank, OperationRecord transfer) {
+    return Explanation.of(
             "a transfer%s succeeded, although its precondition was false", Words.on(bank.key))
         .then(
             "At %s, %s requested a transfer with a precondition that can never be true.",

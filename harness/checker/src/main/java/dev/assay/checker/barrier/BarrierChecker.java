@@ -7,9 +7,9 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class BarrierChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> new Audit(Operations.ofClients(history)).judge());
+    return Checks.of(NAME, () -> new Audit(Operations.ofClients(history)).evaluate());
   }
 
   private static final class Audit {
@@ -71,7 +71,7 @@ public final class BarrierChecker implements Checker {
       }
     }
 
-    private Guarantee judge() {
+    private Guarantee evaluate() {
       for (Map.Entry<String, List<OperationRecord>> key : Operations.byKey(operations).entrySet()) {
         Round round = Round.of(key.getKey(), key.getValue());
         for (OperationRecord pass : round.passes()) {
@@ -101,8 +101,8 @@ public final class BarrierChecker implements Checker {
       }
     }
 
-    private static Story enteredEarly(Round round, OperationRecord pass, Set<Long> begun) {
-      return Story.of(
+    private static Explanation enteredEarly(Round round, OperationRecord pass, Set<Long> begun) {
+      return Explanation.of(
               "%s passed the barrier%s too early: only %d of %d parties had begun to enter",
               Words.who(pass), Words.of(round.key()), begun.size(), round.size())
           .then("By %s, only the parties numbered %s had begun to enter.", Words.end(pass), begun)
@@ -141,13 +141,13 @@ public final class BarrierChecker implements Checker {
       return sign != null && sign.invokeIndex() > exited ? sign : null;
     }
 
-    private static Story leftEarly(
+    private static Explanation leftEarly(
         Round round,
         long party,
         OperationRecord enter,
         OperationRecord exit,
         OperationRecord proof) {
-      return Story.of(
+      return Explanation.of(
               "%s exited the barrier%s too early: no party may exit until every party has asked to"
                   + " leave, and party %d had not asked",
               Words.who(exit), Words.of(round.key()), party)

@@ -11,9 +11,9 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
@@ -58,10 +58,10 @@ public final class ConfigChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> judge(history));
+    return Checks.of(NAME, () -> evaluate(history));
   }
 
-  private static Guarantee judge(List<Entry> history) {
+  private static Guarantee evaluate(List<Entry> history) {
     Tally tally = new Tally(NAME, PHANTOM, FORKED, OUT_OF_ORDER, WENT_BACK, STALE);
     List<OperationRecord> operations = Operations.ofClients(history);
     long changes = 0;
@@ -147,7 +147,7 @@ public final class ConfigChecker implements Checker {
           });
     }
 
-    private Story phantom(@Nullable OperationRecord write, Sight look) {
+    private Explanation phantom(@Nullable OperationRecord write, Sight look) {
       String value = EntryJson.valueText(look.value());
       String what =
           write == null
@@ -155,7 +155,7 @@ public final class ConfigChecker implements Checker {
               : write.failed()
                   ? "the write of %s, %s, failed".formatted(value, Words.when(write))
                   : "the write of %s did not begin until %s".formatted(value, Words.begin(write));
-      return Story.of(
+      return Explanation.of(
               "value %s%s appears in %s, but no client can have written that value by then",
               value, Words.of(key.key()), look.operation())
           .then("%s.", what)
@@ -168,12 +168,12 @@ public final class ConfigChecker implements Checker {
       tally.violation(anomaly, () -> counterexample(before, sight, why));
     }
 
-    private Story counterexample(Sight before, Sight sight, String why) {
+    private Explanation counterexample(Sight before, Sight sight, String why) {
       OperationRecord first = before.operation();
       OperationRecord then = sight.operation();
       String firstDid = before.isLook() ? "showed" : "stored";
       String thenDid = sight.isLook() ? "showed" : "stored";
-      return Story.of(
+      return Explanation.of(
               "one operation%s %s %s, and then another %s %s, although %s",
               Words.on(key.key()), firstDid, state(before), thenDid, state(sight), why)
           .then("%s %s %s.", first, firstDid, state(before))

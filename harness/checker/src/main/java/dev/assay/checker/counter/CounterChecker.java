@@ -9,9 +9,9 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.linear.UniqueCounter;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.List;
@@ -45,10 +45,10 @@ public final class CounterChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> judge(history));
+    return Checks.of(NAME, () -> evaluate(history));
   }
 
-  private static Guarantee judge(List<Entry> history) {
+  private static Guarantee evaluate(List<Entry> history) {
     Tally tally = new Tally(NAME, LOST_INCREMENT, PHANTOM_INCREMENT, WENT_BACK);
     long acknowledged = 0;
     long reads = 0;
@@ -110,37 +110,37 @@ public final class CounterChecker implements Checker {
         () -> counterexample(of, conflict, before, between));
   }
 
-  private static Story counterexample(
+  private static Explanation counterexample(
       String of, UniqueCounter.Conflict conflict, long before, List<OperationRecord> between) {
     OperationRecord from = conflict.from();
     OperationRecord read = conflict.to();
     boolean few = conflict.tooFew();
     long count = count(read);
     String bound = (few ? "at least " : "at most ") + (before + between.size());
-    Story story =
-        Story.of(
+    Explanation explanation =
+        Explanation.of(
             "%s shows %d, but the counter%s %s be %s by then",
             read, count, of, few ? "must" : "can", bound);
     if (from == null) {
-      story.then("The counter%s started at 0.", of);
+      explanation.then("The counter%s started at 0.", of);
     } else {
-      story.then("%s showed %d.", from, before);
+      explanation.then("%s showed %d.", from, before);
     }
     String increments = between.size() + (between.size() == 1 ? " increment" : " increments");
     if (!few) {
-      story.then(
+      explanation.then(
           "Between the start of %s and %s, at most %s can have taken effect.",
           from == null ? "the history" : "that read", Words.end(read), increments);
     } else if (!between.isEmpty()) {
-      story.then(
+      explanation.then(
           between.size() == 1
               ? "Then %s began and was acknowledged, %s."
               : "Then %s began and were acknowledged; the last one ran %s.",
           increments,
           Words.when(between.getLast()));
     }
-    between.stream().skip(Math.max(0, between.size() - MOST_SHOWN)).forEach(story::showing);
-    return story
+    between.stream().skip(Math.max(0, between.size() - MOST_SHOWN)).forEach(explanation::showing);
+    return explanation
         .then(
             "However, %s%s showed %d instead of %s.",
             read, few ? ", which began later," : "", count, bound)

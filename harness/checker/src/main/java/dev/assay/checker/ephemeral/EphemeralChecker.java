@@ -10,8 +10,8 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Tally;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -63,7 +63,7 @@ public final class EphemeralChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(terms.guarantee(), () -> new Walk(history, terms, limits).judge());
+    return Checks.of(terms.guarantee(), () -> new Walk(history, terms, limits).evaluate());
   }
 
   private static final class Walk {
@@ -94,7 +94,7 @@ public final class EphemeralChecker implements Checker {
       return entry.type() == EntryType.OK && entry.f().equals(terms.list());
     }
 
-    private Guarantee judge() {
+    private Guarantee evaluate() {
       boolean decided =
           tally.within(() -> {
             List<OperationRecord> operations = Operations.ofClients(history);

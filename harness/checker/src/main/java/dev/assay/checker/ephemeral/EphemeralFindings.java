@@ -3,7 +3,7 @@ package dev.assay.checker.ephemeral;
 import dev.assay.checker.ephemeral.SessionLives.SessionLife;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Words;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 record EphemeralFindings(Terms terms) {
   private static final String AFTER = ", which began later,";
 
-  Story vanished(Node node, OperationRecord list, OperationRecord sign) {
+  Explanation vanished(Node node, OperationRecord list, OperationRecord sign) {
     return owned(
             node,
             "%s %s is missing from %s, although the owning session %s was still alive afterwards",
@@ -36,38 +36,38 @@ record EphemeralFindings(Terms terms) {
         : "remove a %s".formatted(terms.noun());
   }
 
-  Story survivesDropping(Node node, OperationRecord drop, OperationRecord list) {
-    Story story =
+  Explanation survivesDropping(Node node, OperationRecord drop, OperationRecord list) {
+    Explanation explanation =
         survivor(node, list, "although the %s had been removed".formatted(terms.noun()))
             .then(
                 "Then %s %s was removed; the removal was confirmed at %s.",
                 terms.noun(), node.id(), Words.end(drop))
             .known(drop, "removed: %s is gone", node.id());
-    return stillShown(node, list, AFTER, story);
+    return stillShown(node, list, AFTER, explanation);
   }
 
-  Story survivesLeaving(Node node, OperationRecord leave, OperationRecord list) {
-    Story story =
+  Explanation survivesLeaving(Node node, OperationRecord leave, OperationRecord list) {
+    Explanation explanation =
         survivor(node, list, "although the owning session had been closed")
             .then("Then the session was closed; the close was confirmed at %s.", Words.end(leave))
             .known(leave, "the session has ended: %s is gone", node.id());
-    return stillShown(node, list, AFTER, story);
+    return stillShown(node, list, AFTER, explanation);
   }
 
-  Story survivesExpiry(Node node, Entry expired, OperationRecord list) {
-    Story story =
+  Explanation survivesExpiry(Node node, Entry expired, OperationRecord list) {
+    Explanation explanation =
         survivor(node, list, "although a server had reported the owning session as expired")
             .then(
                 "Then a server notified the client at %s that the session had expired.",
                 expired.moment())
             .known(expired, "the session has ended: %s is gone", node.id());
-    return stillShown(node, list, AFTER, story);
+    return stillShown(node, list, AFTER, explanation);
   }
 
   /** A node outlived its client's exit ({@code gone}) and the recovery ({@code serving}). */
-  Story survivesTheEnd(
+  Explanation survivesTheEnd(
       Node node, Entry gone, Entry serving, long allowedMillis, OperationRecord list) {
-    Story story =
+    Explanation explanation =
         survivor(node, list, "long after the client of the owning session had stopped")
             .then(
                 "The session's client had stopped by %s, and the cluster was serving from %s on.",
@@ -78,25 +78,26 @@ record EphemeralFindings(Terms terms) {
                 allowedMillis)
             .known(gone, "the session's client has stopped")
             .known(serving, "%s must be gone within %d ms", node.id(), allowedMillis);
-    return stillShown(node, list, "", story);
+    return stillShown(node, list, "", explanation);
   }
 
   /** Begins the explanation of a node that a list shows after its end. */
-  private Story survivor(Node node, OperationRecord list, String though) {
+  private Explanation survivor(Node node, OperationRecord list, String though) {
     return owned(node, "%s %s still appears in %s, %s", name(list), though);
   }
 
   /** Ends the explanation of a surviving node. */
-  private Story stillShown(Node node, OperationRecord list, String when, Story story) {
-    return story
+  private Explanation stillShown(
+      Node node, OperationRecord list, String when, Explanation explanation) {
+    return explanation
         .then("However, %s%s still showed %s %s.", name(list), when, terms.noun(), node.id())
         .broken(list, "%s is still listed", node.id());
   }
 
-  Story expiredEarly(SessionLife life, OperationRecord own, Entry expired) {
+  Explanation expiredEarly(SessionLife life, OperationRecord own, Entry expired) {
     long millis = (expired.time() - own.invoke().time()) / 1_000_000;
     long timeout = life.timeoutMillis;
-    return Story.of(
+    return Explanation.of(
             "session %s expired only %d ms after it sent a successful request, but its timeout is"
                 + " %d ms",
             life.name, millis, timeout)
@@ -112,7 +113,7 @@ record EphemeralFindings(Terms terms) {
   }
 
   /** Begins an explanation with a node and its owner. */
-  private Story owned(Node node, String sentence, String list, @Nullable String more) {
+  private Explanation owned(Node node, String sentence, String list, @Nullable String more) {
     OperationRecord own = node.own();
     String session = node.session();
     String end =
@@ -122,7 +123,7 @@ record EphemeralFindings(Terms terms) {
           case INFO, INVOKE, EVENT ->
               "began at %s, and its outcome is unknown".formatted(Words.begin(own));
         };
-    return Story.of(sentence, terms.noun(), node.id(), list, more)
+    return Explanation.of(sentence, terms.noun(), node.id(), list, more)
         .then(
             "Session %s (process %s) asked to %s %s; the request %s.",
             session == null ? "of process " + own.invoke().actor() : session,

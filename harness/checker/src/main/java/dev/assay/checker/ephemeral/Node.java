@@ -1,7 +1,7 @@
 package dev.assay.checker.ephemeral;
 
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.verdict.Judging;
+import dev.assay.checker.verdict.Checks;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +32,6 @@ record Node(String id, OperationRecord own, @Nullable OperationRecord drop) {
 
   /** The owning session; null if it is uncertain. */
   @Nullable String session() {
-    return Judging.certainSession(own);
+    return Checks.certainSession(own);
   }
 }

@@ -10,8 +10,8 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -146,10 +146,10 @@ public final class PnCounterChecker implements Checker {
     }
   }
 
-  private static Story wrongTotal(
+  private static Explanation wrongTotal(
       String of, OperationRecord read, long value, PossibleSums sums, List<OperationRecord> adds) {
-    Story story =
-        Story.of("a final read%s returned %d (expected: %s)", of, value, sums)
+    Explanation explanation =
+        Explanation.of("a final read%s returned %d (expected: %s)", of, value, sums)
             .then("Possible sums of the acknowledged adds and any indeterminate adds: %s.", sums)
             .then("However, %s, was a final read and returned %d.", read, value)
             .broken(read, "the counter must be %s", sums);
@@ -158,11 +158,11 @@ public final class PnCounterChecker implements Checker {
       boolean lost = add.ok() && sums.contains(value + delta);
       if (lost || (add.failed() && sums.contains(value - delta))) {
         String fate = lost ? "was lost" : "took effect despite its reported failure";
-        return story
+        return explanation
             .then("One explanation is that %s, which adds %d, %s.", add, delta, fate)
             .showing(add);
       }
     }
-    return story;
+    return explanation;
   }
 }

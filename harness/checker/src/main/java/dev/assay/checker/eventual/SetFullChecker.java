@@ -11,8 +11,8 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.model.SetModel;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -195,7 +195,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       tally.violation(
           anomaly,
           () ->
-              Story.of("a read%s returned the element %s %s", of, name, how)
+              Explanation.of("a read%s returned the element %s %s", of, name, how)
                   .then("%s returned the element %s %s.", read, name, how)
                   .broken(read, "returns %s %s", name, how));
     }
@@ -292,14 +292,14 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       }
     }
 
-    private Story missing(Element element, OperationRecord read, boolean lost) {
+    private Explanation missing(Element element, OperationRecord read, boolean lost) {
       String name = EntryJson.valueText(element.value);
       OperationRecord present = element.lastPresent;
       String last =
           ofRun
               ? "the last on its node, and began after the time allowed for convergence had passed"
               : "the last read of the set";
-      return Story.of(
+      return Explanation.of(
               "the element %s%s %s", name, of, lost ? "is lost" : "was missed by a stale read")
           .then("The element %s was in the set after %s.", name, element.proof)
           .then("However, %s, began later and did not return %s.", read, name)

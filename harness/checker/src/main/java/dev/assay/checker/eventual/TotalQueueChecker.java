@@ -11,8 +11,8 @@ import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.model.Dequeues;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -195,7 +195,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
         tally.violation(
             "unexpected",
             () ->
-                Story.of("the element %s%s was dequeued, but %s", name, of, why)
+                Explanation.of("the element %s%s was dequeued, but %s", name, of, why)
                     .then("The element %s was returned by %s.", name, element.dequeue)
                     .then("However, %s.", why)
                     .broken(element.dequeue, "%s cannot be in the queue", name));
@@ -244,9 +244,10 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
           .formatted(of, missing, why);
     }
 
-    private Story lost(Object value, Element element, int missing) {
+    private Explanation lost(Object value, Element element, int missing) {
       String name = EntryJson.valueText(value);
-      return Story.of("the element %s%s is lost, although its enqueue was acknowledged", name, of)
+      return Explanation.of(
+              "the element %s%s is lost, although its enqueue was acknowledged", name, of)
           .then("The element %s was in the queue after %s.", name, element.enqueue)
           .thenIf(element.taken == 0, "No dequeue returned the element.")
           .thenIf(

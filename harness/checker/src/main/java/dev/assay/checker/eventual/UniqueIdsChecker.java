@@ -9,8 +9,8 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import java.util.HashMap;
 import java.util.List;
@@ -60,8 +60,8 @@ public final class UniqueIdsChecker implements Checker {
     meter.hold(-ID_BYTES * first.size());
   }
 
-  private static Story twice(String id, OperationRecord first, OperationRecord second) {
-    return Story.of("the id %s was issued twice", id)
+  private static Explanation twice(String id, OperationRecord first, OperationRecord second) {
+    return Explanation.of("the id %s was issued twice", id)
         .then("The id %s was returned by %s.", id, first)
         .then("However, %s, returned the same id.", second)
         .known(first, "%s is in use", id)

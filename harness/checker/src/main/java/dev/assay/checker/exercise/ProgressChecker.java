@@ -10,11 +10,11 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.KnownThen;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class ProgressChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> requireTested(history, judge(history)));
+    return Checks.of(NAME, () -> requireTested(history, judge(history)));
   }
 
   /** A run that had to test failover and did not is unknown rather than valid. */
@@ -218,7 +218,7 @@ public final class ProgressChecker implements Checker {
     private static Guarantee stuck(RecordedFault core, Entry proven, List<OperationRecord> asked) {
       String dead = String.join(", ", core.nodes.stream().sorted().toList());
       OperationRecord first = asked.getFirst();
-      return Story.of(
+      return Explanation.of(
               "With %s dead and all other faults healed, none of %d operations on the other nodes"
                   + " succeeded within %d ms",
               dead, asked.size(), core.deadlineMillis)

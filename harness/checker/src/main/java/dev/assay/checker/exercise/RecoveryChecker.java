@@ -7,9 +7,9 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.KnownThen;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -196,7 +196,7 @@ public final class RecoveryChecker implements Checker {
     Entry start = clockStart(history, healed);
     long took = millis(serving);
     long declared = deadlineMillis(healed);
-    return Story.of(
+    return Explanation.of(
             "The system took %d ms to serve again after everything was healed; the declared limit"
                 + " is %d ms",
             took, declared)

@@ -7,8 +7,8 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.model.Dequeues;
+import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ record NonVacuous(Checker checker, Function<List<OperationRecord>, Optional<Stri
     return new NonVacuous(
         checker,
         operations ->
-            Judging.doubt(
+            Checks.doubt(
                 operations.stream()
                     .filter(OperationRecord::ok)
                     .map(Values::completion)

@@ -7,8 +7,8 @@ import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Tally;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ public final class KafkaChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> decide(Operations.ofClients(history), limits));
+    return Checks.of(NAME, () -> decide(Operations.ofClients(history), limits));
   }
 
   private static Guarantee decide(List<OperationRecord> operations, Limits limits) {

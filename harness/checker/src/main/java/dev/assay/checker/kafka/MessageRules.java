@@ -2,7 +2,7 @@ package dev.assay.checker.kafka;
 
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Tally;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,10 +49,10 @@ record MessageRules(LogHistory history, Tally tally) {
   }
 
   /** Two messages at one offset, or one message at two. */
-  private static Story conflict(Message first, long at, Message second, long also) {
+  private static Explanation conflict(Message first, long at, Message second, long also) {
     OperationRecord one = Objects.requireNonNull(first.offsets.get(at)).operation();
     OperationRecord two = Objects.requireNonNull(second.offsets.get(also)).operation();
-    return Story.of(
+    return Explanation.of(
             at == also
                 ? "offset %2$d holds two messages: %1$s and %3$s"
                 : "%1$s is at two offsets: %2$d and %4$d",
@@ -78,9 +78,9 @@ record MessageRules(LogHistory history, Tally tally) {
     }
   }
 
-  private static Story badRead(Transaction poller, Message message, String flaw) {
+  private static Explanation badRead(Transaction poller, Message message, String flaw) {
     OperationRecord send = message.sender == null ? null : message.sender.operation();
-    return Story.of("a poll returned %s, although %s", message, flaw)
+    return Explanation.of("a poll returned %s, although %s", message, flaw)
         .thenIf(send != null, "In %s, the producer sends %s.", send, message)
         .then("In %s, the consumer receives %s.", poller.operation(), message)
         .then("However, %s.", flaw)
@@ -116,8 +116,9 @@ record MessageRules(LogHistory history, Tally tally) {
     }
   }
 
-  private static Story missing(Transaction sender, Message message, Transaction by, String proof) {
-    return Story.of("%s was committed, but no successful poll returned it", message)
+  private static Explanation missing(
+      Transaction sender, Message message, Transaction by, String proof) {
+    return Explanation.of("%s was committed, but no successful poll returned it", message)
         .then("In %s, the producer sends %s.", sender.operation(), message)
         .thenIf(
             !sender.ok(),

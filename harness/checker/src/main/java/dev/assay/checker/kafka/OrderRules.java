@@ -4,7 +4,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Tally;
 import java.util.HashMap;
 import java.util.Map;
@@ -78,7 +78,7 @@ record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> a
     }
   }
 
-  private Story explain(Position from, Position to, long expected) {
+  private Explanation explain(Position from, Position to, long expected) {
     OperationRecord first = from.by.operation();
     OperationRecord second = to.by.operation();
     String flaw =
@@ -86,7 +86,7 @@ record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> a
             ? "does not advance past offset " + from.offset()
             : "skips offset " + expected;
     Message next = history.log(to.message.key).getOrDefault(expected, to.message);
-    return Story.of("a %s of %s at offset %d %s", f, to.message, to.offset(), flaw)
+    return Explanation.of("a %s of %s at offset %d %s", f, to.message, to.offset(), flaw)
         .then("In %s, the process %ss %s at offset %d.", first, f, from.message, from.offset())
         .then("Next, in %s, the process %ss %s at offset %d.", second, f, to.message, to.offset())
         .then(

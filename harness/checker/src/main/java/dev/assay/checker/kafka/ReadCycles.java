@@ -1,7 +1,7 @@
 package dev.assay.checker.kafka;
 
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Tally;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -76,19 +76,20 @@ record ReadCycles(LogHistory history, Tally tally) {
   }
 
   /** Follows the search's open path if it returns to its start, else the edges to the latest. */
-  private static Story explain(Transaction start, Transaction end, Visit[] visits) {
+  private static Explanation explain(Transaction start, Transaction end, Visit[] visits) {
     boolean closed = start.id == end.id;
     String flaw = closed ? "its own commit" : "a send from the future";
-    Story story = Story.of("a transaction depends on %s, through a message it polled", flaw);
+    Explanation explanation =
+        Explanation.of("a transaction depends on %s, through a message it polled", flaw);
     Transaction at = start;
     for (int shown = 0; shown < MOST_EDGES_SHOWN && (shown == 0 || at.id != end.id); shown++) {
       Message message = at.polled.get(closed ? visits[at.id].edge : visits[at.id].edgeToLatest);
       OperationRecord poll = at.operation();
       at = Objects.requireNonNull(message.sender);
-      story.then("In %s, the consumer receives %s from %s.", poll, message, at.operation());
-      story.showing(at.operation());
+      explanation.then("In %s, the consumer receives %s from %s.", poll, message, at.operation());
+      explanation.showing(at.operation());
     }
-    return story
+    return explanation
         .thenIf(at.id != end.id, "This chain of polls and sends continues to %s.", end.operation())
         .thenIf(closed, "So the first of these transactions depends on its own commit.")
         .thenIf(!closed, "However, the last sender began only after the first poller had ended.")

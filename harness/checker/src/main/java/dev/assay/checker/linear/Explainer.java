@@ -5,8 +5,8 @@ import dev.assay.checker.linear.Prelude.ModelFromState;
 import dev.assay.checker.model.Effect;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.model.RegisterLike;
+import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String preface) {
   /** A longer counterexample lists only its first and last operations. */
-  private static final int LONGEST_STORY = 40;
+  private static final int MOST_LISTED = 40;
 
   /** For a longer counterexample, the explainer tries to summarize the prefix. */
   private static final int SHORT = 10;
@@ -42,16 +42,16 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
   Guarantee explain(
       OrderChecker.KeyHistory key, List<OperationRecord> shown, int invalidKeys, Budget budget) {
     if (model instanceof RegisterLike<S, C> register) {
-      SmallStory<S, C> small =
-          SmallStory.of(register, order, key.operations(), inOrder(shown), budget);
+      ShrunkRegister<S, C> small =
+          ShrunkRegister.of(register, order, key.operations(), inOrder(shown), budget);
       return new Explainer<>(guarantee, small.model(), order)
-          .tell(key, small.operations(), small.model().loose(), invalidKeys);
+          .explain(key, small.operations(), small.model().loose(), invalidKeys);
     }
     Shrinker<S, C> shrinker = new Shrinker<>(model, order, budget);
     List<OperationRecord> small =
         shrinker.shrink(shrinker.possible(shown) ? key.operations() : inOrder(shown));
     Guarantee later = small.size() > SHORT ? later(key, small, invalidKeys, budget) : null;
-    return later != null ? later : tell(key, small, Set.of(), invalidKeys);
+    return later != null ? later : explain(key, small, Set.of(), invalidKeys);
   }
 
   /** Explains from the last moment with only one possible state; null if there is none. */
@@ -73,10 +73,10 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
         "After %d earlier operations, the state could only be %s."
             .formatted(prelude.before(), model.describeState(prelude.state()));
     return new Explainer<>(guarantee, begun, order, premise)
-        .tell(key, shrinker.shrink(prelude.after()), Set.of(), invalidKeys);
+        .explain(key, shrinker.shrink(prelude.after()), Set.of(), invalidKeys);
   }
 
-  private Guarantee tell(
+  private Guarantee explain(
       OrderChecker.KeyHistory key,
       List<OperationRecord> small,
       Set<OperationRecord> loose,
@@ -96,8 +96,8 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
         Verdict.INVALID,
         anomaly,
         reason(key, shown, anomaly, invalidKeys),
-        story(key, shown, loose, shape, ends),
-        Judging.entries(small),
+        sentences(key, shown, loose, shape, ends),
+        Checks.entries(small),
         details,
         ends.graph("Not " + guarantee + (key.key() == null ? "" : ": key " + key.key())),
         ends.known());
@@ -147,25 +147,25 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
             invalidKeys == 1 ? "" : "; %d keys are affected".formatted(invalidKeys));
   }
 
-  private List<String> story(
+  private List<String> sentences(
       OrderChecker.KeyHistory key,
       List<NamedOperation<C>> shown,
       Set<OperationRecord> loose,
       RegisterAnomalies.@Nullable Shape shape,
       DeadEnds<S, C> ends) {
-    List<String> story = new ArrayList<>();
+    List<String> sentences = new ArrayList<>();
     if (!preface.isEmpty()) {
-      story.add(preface);
+      sentences.add(preface);
     }
-    int left = Math.max(0, shown.size() - LONGEST_STORY);
+    int left = Math.max(0, shown.size() - MOST_LISTED);
     for (int at = 0; at < shown.size(); at++) {
-      if (left > 0 && at == LONGEST_STORY / 2) {
-        story.add("(%d more operations are omitted here.)".formatted(left));
+      if (left > 0 && at == MOST_LISTED / 2) {
+        sentences.add("(%d more operations are omitted here.)".formatted(left));
         at += left;
       }
       NamedOperation<C> each = shown.get(at);
       String on = at == 0 && key.key() != null ? ". All operations are on key " + key.key() : "";
-      story.add(
+      sentences.add(
           "%s %s be %s%s."
               .formatted(at == 0 ? "Let" : "Then let", each.name(), each.sentence(), on));
     }
@@ -175,14 +175,14 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
             .map(NamedOperation::name)
             .toList();
     if (!given.isEmpty()) {
-      story.add(
+      sentences.add(
           "The earlier operations that wrote the value expected by %s are not shown."
               .formatted(String.join(" and ", given)));
     }
-    story.add(
+    sentences.add(
         shape != null ? shape.however() : "However, no valid order of these operations exists.");
-    story.addAll(ends.sentences());
-    return story;
+    sentences.addAll(ends.sentences());
+    return sentences;
   }
 
   /** An operation in a counterexample, with a short name such as {@code w1} or {@code r2}. */

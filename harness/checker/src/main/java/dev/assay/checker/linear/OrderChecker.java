@@ -8,9 +8,9 @@ import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.linear.Decider.Decision;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.model.RegisterLike;
+import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayDeque;
@@ -108,7 +108,7 @@ public final class OrderChecker<S, C> implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(name, () -> judge(history, limits));
+    return Checks.of(name, () -> evaluate(history, limits));
   }
 
   /**
@@ -124,7 +124,7 @@ public final class OrderChecker<S, C> implements Checker {
     return tally.placed == 0 || !tally.gaveUp.isEmpty() ? Verdict.UNKNOWN : Verdict.VALID;
   }
 
-  private Guarantee judge(List<Entry> history, Limits limits) {
+  private Guarantee evaluate(List<Entry> history, Limits limits) {
     List<List<OperationRecord>> keys = ReadHistory.of(history).byKey();
     return keys.isEmpty()
         ? Guarantee.unknown(name, "The history has no client operations.")
@@ -290,14 +290,14 @@ public final class OrderChecker<S, C> implements Checker {
       case Decision.Impossible(Model<?, ?> part, List<OperationRecord> shown) ->
           new Explainer<>(name, part, order).explain(first.key(), shown, invalidKeys, budget);
       case Decision.Contradicted(Finding reason) ->
-          Judging.invalid(name, "non-" + name, "Not " + name, reason);
+          Checks.invalid(name, "non-" + name, "Not " + name, reason);
     };
   }
 
   /** Looks for a view without a legal order; null if none was found in time. */
   private static <S, C> @Nullable Decision brokenView(Subhistory<S, C> history) {
     for (Model.View<?, ?> view : history.model.views(history.operations())) {
-      Decision broken = history.budget.timeIsUp() ? null : judge(view, history);
+      Decision broken = history.budget.timeIsUp() ? null : evaluate(view, history);
       if (broken != null) {
         return broken;
       }
@@ -305,7 +305,7 @@ public final class OrderChecker<S, C> implements Checker {
     return null;
   }
 
-  private static <S, C> @Nullable Decision judge(Model.View<S, C> view, Subhistory<?, ?> whole) {
+  private static <S, C> @Nullable Decision evaluate(Model.View<S, C> view, Subhistory<?, ?> whole) {
     Subhistory<S, C> seen =
         new Subhistory<>(
             new KeyHistory(whole.name(), view.operations()),

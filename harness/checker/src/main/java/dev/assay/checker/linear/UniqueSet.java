@@ -3,8 +3,8 @@ package dev.assay.checker.linear;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Decider.Decision;
 import dev.assay.checker.model.SetModel;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Finding;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * earlier step began. Within a step, operations are ordered by invocation.
  */
 record UniqueSet(
-    List<SetStory.Seen> reads,
+    List<SetExplainer.Seen> reads,
     Map<Object, OperationRecord> adds,
     Set<Object> failed,
     Map<OperationRecord, Object> twice,
@@ -61,7 +61,7 @@ record UniqueSet(
           }
         }
         case SetModel.Call.Read(Set<Object> elements) ->
-            set.reads.add(new SetStory.Seen(operation, elements));
+            set.reads.add(new SetExplainer.Seen(operation, elements));
         case SetModel.Call.Twice(Object element, List<Object> _) ->
             set.twice.put(operation, element);
         case null -> {
@@ -73,7 +73,7 @@ record UniqueSet(
       }
     }
     set.reads.sort(
-        Comparator.comparingInt((SetStory.Seen seen) -> seen.elements().size())
+        Comparator.comparingInt((SetExplainer.Seen seen) -> seen.elements().size())
             .thenComparingLong(seen -> seen.operation().invokeIndex()));
     return set;
   }
@@ -86,17 +86,17 @@ record UniqueSet(
 
   /** Returns the violation, or null if there is none and {@code steps} holds an order. */
   @Nullable Finding fault(String of) {
-    SetStory story = new SetStory(of, reads);
+    SetExplainer explainer = new SetExplainer(of, reads);
     if (!twice.isEmpty()) {
       Map.Entry<OperationRecord, Object> first = twice.entrySet().iterator().next();
       return twice(of, first.getKey(), first.getValue());
     }
     Set<Object> before = Set.of();
-    SetStory.Seen last = null;
+    SetExplainer.Seen last = null;
     Set<Object> unseen = new HashSet<>(adds.keySet());
-    for (SetStory.Seen read : reads) {
+    for (SetExplainer.Seen read : reads) {
       if (!read.elements().containsAll(before)) {
-        return story.apart(Objects.requireNonNull(last), read);
+        return explainer.apart(Objects.requireNonNull(last), read);
       }
       List<OperationRecord> added = new ArrayList<>();
       for (Object element : read.elements()) {
@@ -114,18 +114,18 @@ record UniqueSet(
       last = read;
     }
     steps.add(unseen.stream().map(adds::get).filter(add -> add != null && add.ok()).toList());
-    return against(story);
+    return against(explainer);
   }
 
   private static Finding twice(String of, OperationRecord read, Object element) {
-    return Story.of("a read%s shows the element %s twice", of, element)
+    return Explanation.of("a read%s shows the element %s twice", of, element)
         .then("%s showed the element %s twice.", read, element)
         .broken(read, "it shows %s twice", element)
         .finding();
   }
 
-  private Finding phantom(String of, SetStory.Seen read, Object element) {
-    return Story.of(
+  private Finding phantom(String of, SetExplainer.Seen read, Object element) {
+    return Explanation.of(
             "the element %s%s was read, but %s",
             element, of, failed.contains(element) ? "its add had failed" : "no client added it")
         .then(
@@ -136,12 +136,12 @@ record UniqueSet(
   }
 
   /** Looks for an operation that completed before one in an earlier step began. */
-  private @Nullable Finding against(SetStory story) {
+  private @Nullable Finding against(SetExplainer explainer) {
     OperationRecord latest = null;
     for (List<OperationRecord> step : steps) {
       for (OperationRecord operation : step) {
         if (latest != null && operation.returnIndex() < latest.invokeIndex()) {
-          return story.turned(operation, latest);
+          return explainer.turned(operation, latest);
         }
       }
       for (OperationRecord operation : step) {
@@ -157,7 +157,7 @@ record UniqueSet(
    * Explains a violation with a few operations that are impossible by themselves. {@code of} names
    * the set (empty if there is only one); {@code reads} holds all reads, smallest first.
    */
-  record SetStory(String of, List<Seen> reads) {
+  record SetExplainer(String of, List<Seen> reads) {
     private static final String MISSING = "%s is missing";
 
     /** A read and its result. */
@@ -167,7 +167,7 @@ record UniqueSet(
     Finding apart(Seen one, Seen other) {
       Object only = missing(one, other);
       Object instead = missing(other, one);
-      return Story.of("two reads%s disagree: each shows an element that the other lacks", of)
+      return Explanation.of("two reads%s disagree: each shows an element that the other lacks", of)
           .then("%s showed %s but not %s.", one.operation(), only, instead)
           .then(
               "However, %s showed %s but not %s, although elements are never removed.",
@@ -183,7 +183,7 @@ record UniqueSet(
         return isRead(early) ? tooSoon(early, late) : between(early, late);
       }
       Object lost = isRead(early) ? missing(seen(early), seen(late)) : element(early);
-      return Story.of(
+      return Explanation.of(
               isRead(early)
                   ? "the element %2$s%1$s was read, but a later read does not show it"
                   : "a read%s does not show the element %s, which was added before the read began",
@@ -197,7 +197,7 @@ record UniqueSet(
     }
 
     private Finding tooSoon(OperationRecord read, OperationRecord add) {
-      return Story.of("the element %s%s was read before its add began", element(add), of)
+      return Explanation.of("the element %s%s was read before its add began", element(add), of)
           .then("%s added %s.", add, element(add))
           .then("However, %s completed before that add began, and showed the element.", read)
           .showing(add)
@@ -215,7 +215,7 @@ record UniqueSet(
               .findFirst()
               .orElseThrow()
               .operation();
-      return Story.of(
+      return Explanation.of(
               "a read%s shows the element %s but not %s, which was added before the add of %s"
                   + " began",
               of, second, first, second)

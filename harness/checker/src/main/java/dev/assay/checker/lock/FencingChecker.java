@@ -7,9 +7,9 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
@@ -42,10 +42,10 @@ public final class FencingChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> judge(history));
+    return Checks.of(NAME, () -> evaluate(history));
   }
 
-  private Guarantee judge(List<Entry> history) {
+  private Guarantee evaluate(List<Entry> history) {
     Tally tally = new Tally(NAME, terms.staleHolder());
     long done = 0;
     boolean compared = false;
@@ -79,13 +79,13 @@ public final class FencingChecker implements Checker {
     return work;
   }
 
-  private Story stale(String key, Numbered before, Numbered later) {
+  private Explanation stale(String key, Numbered before, Numbered later) {
     OperationRecord early = before.operation();
     OperationRecord late = later.operation();
     String first = "with %s %d".formatted(terms.number(), before.number());
     String second = "with %s %d".formatted(terms.number(), later.number());
     String of = Words.on(key);
-    return Story.of(
+    return Explanation.of(
             "the resource%2$s accepted a request %1$s after it had accepted one %3$s",
             second, of, first)
         .then(

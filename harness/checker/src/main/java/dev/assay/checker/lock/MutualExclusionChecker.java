@@ -9,9 +9,9 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
@@ -77,10 +77,10 @@ public final class MutualExclusionChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(terms.guarantee(), () -> judge(history));
+    return Checks.of(terms.guarantee(), () -> evaluate(history));
   }
 
-  private Guarantee judge(List<Entry> history) {
+  private Guarantee evaluate(List<Entry> history) {
     List<OperationRecord> operations = terms.operations(history);
     Holds holds = new Holds(operations, terms);
     Tally tally = new Tally(terms.guarantee(), terms.twoHolders(), terms.numberOrder());
@@ -134,13 +134,13 @@ public final class MutualExclusionChecker implements Checker {
     tally.requireOrder(tokens, terms.numberOrder(), (one, next) -> numberOrder(key, one, next));
   }
 
-  private Story twoHolders(String key, Hold first, Hold second) {
+  private Explanation twoHolders(String key, Hold first, Hold second) {
     OperationRecord sign = first.signAfter(second.from());
     OperationRecord late = second.acquire();
     boolean within = first.from() < late.invokeIndex();
     OperationRecord other =
         within ? null : second.signAfter(second.certain() ? second.from() : first.from());
-    return Story.of(
+    return Explanation.of(
             "%s%s at %s: %s (since %s) and %s",
             terms.two(),
             Words.on(key),
@@ -204,7 +204,7 @@ public final class MutualExclusionChecker implements Checker {
             hold.acquire().session());
   }
 
-  private Story numberOrder(String key, Numbered before, Numbered later) {
+  private Explanation numberOrder(String key, Numbered before, Numbered later) {
     OperationRecord early = before.operation();
     OperationRecord late = later.operation();
     String number = terms.number();
@@ -212,7 +212,7 @@ public final class MutualExclusionChecker implements Checker {
         later.number() == before.number()
             ? "twice"
             : "after the higher %s %d".formatted(number, before.number());
-    return Story.of("%s %d%s was issued %s", number, later.number(), Words.on(key), flaw)
+    return Explanation.of("%s %d%s was issued %s", number, later.number(), Words.on(key), flaw)
         .then(
             "%s %s%s, %s, with %s %d.",
             Words.who(early),

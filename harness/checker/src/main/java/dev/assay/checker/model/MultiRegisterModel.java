@@ -46,8 +46,8 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
     List<Part> parts = new ArrayList<>();
     for (Object thing : things) {
       Part part = part(source, thing);
-      boolean says = known && (part.value() != Nil.NIL || nilReads == NilReads.ABSENT);
-      if (!part.read() || says) {
+      boolean observed = known && (part.value() != Nil.NIL || nilReads == NilReads.ABSENT);
+      if (!part.read() || observed) {
         parts.add(part);
       }
     }

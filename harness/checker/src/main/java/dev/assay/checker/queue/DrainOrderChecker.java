@@ -6,10 +6,10 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Words;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +37,7 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
     List<OperationRecord> operations = Operations.ofClients(history);
     if (operations.stream().anyMatch(operation -> operation.f().equals(DRAIN))) {
       for (List<OperationRecord> queue : Operations.byKey(operations).values()) {
-        Guarantee broken = judge(queue);
+        Guarantee broken = evaluate(queue);
         if (broken != null) {
           return List.of(broken);
         }
@@ -46,13 +46,13 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
     return rest.check(history, limits);
   }
 
-  private @Nullable Guarantee judge(List<OperationRecord> queue) {
+  private @Nullable Guarantee evaluate(List<OperationRecord> queue) {
     Map<Object, OperationRecord> enqueues = enqueues(queue);
     for (OperationRecord drain : queue) {
       if (drain.f().equals(DRAIN)
           && drain.ok()
           && drain.lastEntry().value() instanceof List<?> taken) {
-        Guarantee broken = judge(drain, taken, enqueues);
+        Guarantee broken = evaluate(drain, taken, enqueues);
         if (broken != null) {
           return broken;
         }
@@ -78,7 +78,7 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
     return enqueues;
   }
 
-  private @Nullable Guarantee judge(
+  private @Nullable Guarantee evaluate(
       OperationRecord drain, List<?> taken, Map<Object, OperationRecord> enqueues) {
     @Nullable OperationRecord earliest = null;
     for (Object element : taken.reversed()) {
@@ -100,7 +100,8 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
     String before = text(first);
     String after = text(second);
     Finding finding =
-        Story.of("a drain returned element %s before %s, which was enqueued first", after, before)
+        Explanation.of(
+                "a drain returned element %s before %s, which was enqueued first", after, before)
             .then("%s enqueued %s, %s.", Words.who(first), before, Words.when(first))
             .then("Then %s asked to enqueue %s, %s.", Words.who(second), after, Words.when(second))
             .then("However, %s, returned %s before %s.", drain, after, before)
@@ -108,7 +109,7 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
             .showing(second)
             .broken(drain, "%s is dequeued after %s", before, after)
             .finding();
-    return Judging.invalid(name, "out-of-order", "Not %s (out-of-order)".formatted(name), finding);
+    return Checks.invalid(name, "out-of-order", "Not %s (out-of-order)".formatted(name), finding);
   }
 
   private static String text(OperationRecord enqueue) {

@@ -15,9 +15,9 @@ import dev.assay.checker.linear.UniqueQueue.Conflict;
 import dev.assay.checker.linear.UniqueQueue.Stay;
 import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.model.QueueModel.Call;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.Arrays;
@@ -55,10 +55,10 @@ public final class QueueChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> judge(history));
+    return Checks.of(NAME, () -> evaluate(history));
   }
 
-  private static Guarantee judge(List<Entry> history) {
+  private static Guarantee evaluate(List<Entry> history) {
     Tally tally =
         new Tally(
             NAME, Arrays.stream(Anomaly.values()).map(QueueChecker::word).toArray(String[]::new));
@@ -67,12 +67,12 @@ public final class QueueChecker implements Checker {
     List<OperationRecord> operations = Operations.ofClients(history);
     for (Map.Entry<String, List<OperationRecord>> key : Operations.byKey(operations).entrySet()) {
       List<OperationRecord> own = Dequeues.of(key.getValue());
-      Stories stories = new Stories(Words.of(key.getKey()), enqueues(own));
+      QueueExplainer stories = new QueueExplainer(Words.of(key.getKey()), enqueues(own));
       UniqueQueue.audit(
           own,
           QueueChecker::meaning,
           (anomaly, conflict) ->
-              tally.violation(word(anomaly), () -> stories.tell(anomaly, conflict.get())));
+              tally.violation(word(anomaly), () -> stories.explain(anomaly, conflict.get())));
       for (OperationRecord operation : own) {
         if (operation.ok()) {
           acknowledged += meaning(operation) instanceof Call.Enqueue ? 1 : 0;
@@ -133,8 +133,8 @@ public final class QueueChecker implements Checker {
   }
 
   /** Explains the anomalies of one queue; {@code of} names it after an element. */
-  private record Stories(String of, Map<Object, OperationRecord> enqueues) {
-    Story tell(Anomaly anomaly, Conflict conflict) {
+  private record QueueExplainer(String of, Map<Object, OperationRecord> enqueues) {
+    Explanation explain(Anomaly anomaly, Conflict conflict) {
       Stay first = conflict.elements().getFirst();
       OperationRecord dequeue = conflict.dequeue();
       return switch (anomaly) {
@@ -175,16 +175,16 @@ public final class QueueChecker implements Checker {
               end);
     }
 
-    private Story phantom(Stay item, OperationRecord take) {
-      return Story.of("the element %s%s was dequeued but never enqueued", name(item), of)
+    private Explanation phantom(Stay item, OperationRecord take) {
+      return Explanation.of("the element %s%s was dequeued but never enqueued", name(item), of)
           .then("%s.", enqueued(item))
           .then("However, %s returned the element %s.", take, name(item))
           .showing(put(item))
           .broken(take, "%s cannot be in the queue", name(item));
     }
 
-    private Story duplicated(Stay item, OperationRecord again) {
-      return Story.of("the element %s%s was dequeued twice", name(item), of)
+    private Explanation duplicated(Stay item, OperationRecord again) {
+      return Explanation.of("the element %s%s was dequeued twice", name(item), of)
           .then("%s.", enqueued(item))
           .then("Then %s returned the element.", item.take())
           .then("However, %s returned the same element again.", again)
@@ -193,9 +193,9 @@ public final class QueueChecker implements Checker {
           .broken(again, "%s was already dequeued", name(item));
     }
 
-    private Story outOfOrder(Stay item, Stay overtook, OperationRecord early) {
+    private Explanation outOfOrder(Stay item, Stay overtook, OperationRecord early) {
       OperationRecord late = item.take();
-      return Story.of(
+      return Explanation.of(
               "the element %s%s was dequeued before %s, which had been enqueued earlier",
               name(overtook), of, name(item))
           .then("%s.", enqueued(item))
@@ -209,25 +209,25 @@ public final class QueueChecker implements Checker {
           .known(late, "%s is dequeued too late", name(item));
     }
 
-    private Story missed(OperationRecord empty, List<Stay> there) {
-      Story story =
-          Story.of(
+    private Explanation missed(OperationRecord empty, List<Stay> there) {
+      Explanation explanation =
+          Explanation.of(
               "%2$s found no element%1$s, although the queue was non-empty the whole time",
               of, empty);
       for (Stay item : there.subList(0, Math.min(MOST_SHOWN, there.size()))) {
-        story
+        explanation
             .then("%s.", enqueued(item))
             .thenIf(item.take() != null, "%s returned the element %s.", item.take(), name(item))
             .known(put(item), "%s is in the queue", name(item))
             .known(item.take(), "%s is out of the queue", name(item));
       }
-      return story
+      return explanation
           .then("However, %s found the queue empty while an element must have been in it.", empty)
           .broken(empty, "the queue cannot be empty");
     }
 
-    private Story lost(Stay item, OperationRecord empty, int others) {
-      return Story.of(
+    private Explanation lost(Stay item, OperationRecord empty, int others) {
+      return Explanation.of(
               "the element %s%s is lost, although its enqueue was acknowledged", name(item), of)
           .then("%s.", enqueued(item))
           .thenIf(others == 0, "No dequeue returned the element.")

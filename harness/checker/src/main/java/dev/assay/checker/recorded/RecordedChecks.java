@@ -4,7 +4,7 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.judge.ModelSettings;
-import dev.assay.checker.recorded.UnknownBeginning.FirstValue;
+import dev.assay.checker.recorded.UnknownInitialValue.FirstValue;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -23,15 +23,15 @@ public final class RecordedChecks {
         .map(checker ->
             settings.initial().isPresent()
                 ? checker
-                : beginningAnywhere(model, settings, meaning, checker))
+                : withUnknownInitialValue(model, settings, meaning, checker))
         .map(ClockDoubt::new);
   }
 
-  private static Checker beginningAnywhere(
+  private static Checker withUnknownInitialValue(
       String model, ModelSettings settings, Meaning meaning, Checker usual) {
     BiFunction<FirstValue.Reader, String, Checker> doubtful =
         (reader, nothing) ->
-            new UnknownBeginning(
+            new UnknownInitialValue(
                 usual,
                 value -> ModelCheckers.of(model, settings.beginningWith(value)).orElseThrow(),
                 reader,

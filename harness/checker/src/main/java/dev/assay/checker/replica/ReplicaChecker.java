@@ -11,9 +11,9 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -65,10 +65,10 @@ public final class ReplicaChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> judge(history));
+    return Checks.of(NAME, () -> evaluate(history));
   }
 
-  private static Guarantee judge(List<Entry> history) {
+  private static Guarantee evaluate(List<Entry> history) {
     Tally tally = new Tally(NAME, DIVERGED, MISSING);
     Comparison comparison = new Comparison(tally);
     Deletions deletions = new Deletions();
@@ -159,9 +159,9 @@ public final class ReplicaChecker implements Checker {
     }
   }
 
-  private static Story missing(ShownNode before, OperationRecord inspection) {
+  private static Explanation missing(ShownNode before, OperationRecord inspection) {
     long created = before.number("czxid");
-    return Story.of(
+    return Explanation.of(
             "znode %s, created at zxid %d, is missing from %s, although no client deleted it",
             before.path(), created, inspection)
         .then(
@@ -289,12 +289,13 @@ public final class ReplicaChecker implements Checker {
       }
     }
 
-    private static Story diverged(Rule rule, String field, ShownNode before, ShownNode shown) {
+    private static Explanation diverged(
+        Rule rule, String field, ShownNode before, ShownNode shown) {
       String position = rule.positions.getFirst();
       String state = rule.words + POSITION + before.number(position);
       String one = EntryJson.valueText(value(before, field));
       String other = EntryJson.valueText(value(shown, field));
-      return Story.of(
+      return Explanation.of(
               "two servers disagree on znode %2$s (%3$s): one shows %1$s %4$s, the other %1$s %5$s",
               field, before.path(), state, one, other)
           .then("%s, showed %s (%s) with %s %s.", before.by(), before.path(), state, field, one)
@@ -306,9 +307,10 @@ public final class ReplicaChecker implements Checker {
           .broken(shown.by(), "%s is %s, not %s", field, other, one);
     }
 
-    private static Story older(String path, String position, Numbered before, Numbered later) {
+    private static Explanation older(
+        String path, String position, Numbered before, Numbered later) {
       long first = before.number();
-      return Story.of(
+      return Explanation.of(
               "znode %s went back to an older state: its %s fell from %d to %d between two reads",
               path, position, first, later.number())
           .then("%s, showed %s with %s %d.", before.operation(), path, position, first)

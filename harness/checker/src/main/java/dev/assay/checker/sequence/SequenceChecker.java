@@ -8,9 +8,9 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
-import dev.assay.checker.verdict.Story;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
@@ -41,10 +41,10 @@ public final class SequenceChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> judge(history));
+    return Checks.of(NAME, () -> evaluate(history));
   }
 
-  private static Guarantee judge(List<Entry> history) {
+  private static Guarantee evaluate(List<Entry> history) {
     Tally tally = new Tally(NAME, DUPLICATED, OUT_OF_ORDER);
     long names = 0;
     for (Map.Entry<String, List<OperationRecord>> key :
@@ -85,13 +85,13 @@ public final class SequenceChecker implements Checker {
       return new Sequence(key, given, drops);
     }
 
-    private Story duplicated(Numbered before, Numbered again) {
+    private Explanation duplicated(Numbered before, Numbered again) {
       OperationRecord first = before.operation();
       OperationRecord second = again.operation();
       long number = before.number();
       OperationRecord drop = drops.get(number);
-      Story story =
-          Story.of(
+      Explanation explanation =
+          Explanation.of(
                   "the number %d%s was issued twice: to %s, %s, and to %s, %s",
                   number,
                   Words.of(key),
@@ -102,20 +102,20 @@ public final class SequenceChecker implements Checker {
               .then("%s.", given(before))
               .known(first, "%d must never be issued again", number);
       if (drop != null && drop.invokeIndex() < second.returnIndex()) {
-        story
+        explanation
             .then(
                 "Then %s asked to drop the number %d, %s.",
                 Words.who(drop), number, Words.when(drop))
             .known(drop, "%d is dropped and must not be reused", number);
       }
-      return story
+      return explanation
           .then("However, %s, although numbers must be unique.", given(again))
           .broken(second, "%d was already issued", number);
     }
 
-    private Story outOfOrder(Numbered before, Numbered next) {
+    private Explanation outOfOrder(Numbered before, Numbered next) {
       OperationRecord late = next.operation();
-      return Story.of(
+      return Explanation.of(
               "the number %d%s was issued after the higher number %d",
               next.number(), Words.of(key), before.number())
           .then("%s.", given(before))

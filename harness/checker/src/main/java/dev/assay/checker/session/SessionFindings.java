@@ -5,7 +5,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.session.SessionOrderChecker.SessionTrack.Known;
 import dev.assay.checker.session.SessionOrderChecker.Step;
-import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Words;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +18,8 @@ final class SessionFindings {
 
   private SessionFindings() {}
 
-  static Story diverged(Step one, Step other) {
-    return Story.of(
+  static Explanation diverged(Step one, Step other) {
+    return Explanation.of(
             "version %d of key %s was seen with two values, %s and %s",
             one.version(), one.key(), text(one), text(other))
         .then("%s.", did(one))
@@ -30,8 +30,8 @@ final class SessionFindings {
             other.operation(), "%sversion %d is %s", which(other), other.version(), text(other));
   }
 
-  static Story repeated(Step one, Step other, @Nullable Step write) {
-    return Story.of(
+  static Explanation repeated(Step one, Step other, @Nullable Step write) {
+    return Explanation.of(
             "the value %s was written to key %s once, but appears as version %d and as version %d",
             text(one), one.key(), one.version(), other.version())
         .then("%s.", did(one))
@@ -47,10 +47,10 @@ final class SessionFindings {
     return "version " + step.version();
   }
 
-  static Story reordered(Known earlier, Known later) {
+  static Explanation reordered(Known earlier, Known later) {
     Step first = earlier.write();
     Step second = later.write();
-    return Story.of(
+    return Explanation.of(
             "two writes to key %s took effect in reverse order: a session sent the values %s and"
                 + " then %s, but they became versions %d and %d",
             second.key(), text(first), text(second), earlier.version(), later.version())
@@ -71,8 +71,8 @@ final class SessionFindings {
         .showing(earlier.sighting().operation(), later.sighting().operation());
   }
 
-  static Story readAhead(Step read, Step write) {
-    return Story.of(
+  static Explanation readAhead(Step read, Step write) {
+    return Explanation.of(
             "a read of key %s shows %s, but the same session sent the write of that value only"
                 + " after the read",
             read.key(), text(read))
@@ -83,8 +83,8 @@ final class SessionFindings {
         .known(write.operation(), "%s%s is written", which(write), text(write));
   }
 
-  static Story wentBack(Step newer, Step older) {
-    return Story.of(
+  static Explanation wentBack(Step newer, Step older) {
+    return Explanation.of(
             "session %s saw version %d of key %s, and then an older state: %s",
             session(older), newer.version(), newer.key(), state(older))
         .then("%s.", did(newer))
@@ -94,9 +94,9 @@ final class SessionFindings {
         .broken(older.operation(), "%sshows %s", which(older), state(older));
   }
 
-  static Story tookEffectInThePast(Step read, Known late) {
+  static Explanation tookEffectInThePast(Step read, Known late) {
     Step write = late.write();
-    return Story.of(
+    return Explanation.of(
             "session %s saw version %d of key %s, but its later write became version %d,"
                 + " which is not newer",
             session(write), read.version(), read.key(), late.version())
@@ -110,9 +110,9 @@ final class SessionFindings {
         .showing(late.sighting().operation());
   }
 
-  static Story lostOwnWrite(Known known, Step read) {
+  static Explanation lostOwnWrite(Known known, Step read) {
     Step write = known.write();
-    return Story.of(
+    return Explanation.of(
             "session %s wrote %s to key %s, acknowledged as version %d, and then read an"
                 + " older state: %s",
             session(read), text(write), read.key(), known.version(), state(read))
@@ -123,14 +123,14 @@ final class SessionFindings {
         .broken(read.operation(), "%sshows %s", which(read), state(read));
   }
 
-  static Story phantom(Step read, @Nullable Step write) {
+  static Explanation phantom(Step read, @Nullable Step write) {
     String why =
         write == null
             ? "no client wrote it"
             : write.outcome() == EntryType.FAIL
                 ? "its write had failed"
                 : "no client had begun to write it";
-    return Story.of("a read of key %s shows %s, but %s", read.key(), text(read), why)
+    return Explanation.of("a read of key %s shows %s, but %s", read.key(), text(read), why)
         .then("%s.", did(read))
         .thenIf(write != null, "%s.", write == null ? "" : did(write))
         .then("However, the value %s cannot have been read: %s.", text(read), why)

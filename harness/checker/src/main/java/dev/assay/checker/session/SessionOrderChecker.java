@@ -9,8 +9,8 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ public final class SessionOrderChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> new Walk(Operations.ofClients(history), limits).judge());
+    return Checks.of(NAME, () -> new Walk(Operations.ofClients(history), limits).evaluate());
   }
 
   private static final class Walk {
@@ -59,7 +59,7 @@ public final class SessionOrderChecker implements Checker {
       this.meter = Meter.start(limits, operations.size(), "bursts");
     }
 
-    private Guarantee judge() {
+    private Guarantee evaluate() {
       tally.within(() -> {
         operations.forEach(this::collect);
         steps.stream().filter(Step::write).forEach(step -> ledger(step).wrote(step));
@@ -108,7 +108,7 @@ public final class SessionOrderChecker implements Checker {
       if (!step.write() && step.sighting()) {
         key.looksForPhantom(step, tally);
       }
-      String session = Judging.certainSession(step.operation());
+      String session = Checks.certainSession(step.operation());
       if (session == null) {
         return;
       }
@@ -239,8 +239,8 @@ public final class SessionOrderChecker implements Checker {
     }
 
     private static boolean sameSession(Step read, Step write) {
-      String session = Judging.certainSession(read.operation());
-      return session != null && session.equals(Judging.certainSession(write.operation()));
+      String session = Checks.certainSession(read.operation());
+      return session != null && session.equals(Checks.certainSession(write.operation()));
     }
 
     /** Checks the next write, of any outcome; true if there was something to compare it with. */

@@ -12,8 +12,8 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.model.SetModel;
+import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,10 +40,10 @@ public final class SetChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> judge(history, limits));
+    return Checks.of(NAME, () -> evaluate(history, limits));
   }
 
-  private static Guarantee judge(List<Entry> history, Limits limits) {
+  private static Guarantee evaluate(List<Entry> history, Limits limits) {
     List<OperationRecord> operations = Operations.ofClients(history);
     Map<String, ElementLedger> ledgers = new LinkedHashMap<>();
     long finalPhase = Events.finalPhase(history);
@@ -67,12 +67,12 @@ public final class SetChecker implements Checker {
     List<String> gaps = new ArrayList<>();
     try {
       for (Map.Entry<String, ElementLedger> ledger : ledgers.entrySet()) {
-        gaps.addAll(Judging.unread(nodes, ledger.getValue().audit(ledger.getKey(), tally, meter)));
+        gaps.addAll(Checks.unread(nodes, ledger.getValue().audit(ledger.getKey(), tally, meter)));
       }
     } catch (LimitReached e) {
       gaps.add("not all reads were compared: " + e.getMessage());
     }
-    tally.doubt(Judging.missing(gaps));
+    tally.doubt(Checks.missing(gaps));
     return tally.conclude(
         Map.of(),
         "All %d acknowledged elements are in the final reads%s."

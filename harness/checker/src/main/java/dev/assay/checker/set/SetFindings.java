@@ -3,7 +3,7 @@ package dev.assay.checker.set;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.set.SetChecker.Element;
-import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ final class SetFindings {
 
   private SetFindings() {}
 
-  static Story lost(String key, Element element, OperationRecord read) {
+  static Explanation lost(String key, Element element, OperationRecord read) {
     OperationRecord last = element.lastWith;
     boolean shown = last != null && last.returnIndex() < read.returnIndex();
     return added(
@@ -28,7 +28,8 @@ final class SetFindings {
         .broken(read, "%s is missing", text(element.value));
   }
 
-  static Story stale(String key, Element element, OperationRecord missed, OperationRecord again) {
+  static Explanation stale(
+      String key, Element element, OperationRecord missed, OperationRecord again) {
     return added(key, element, "%s was in the set, is missing from %s, and then reappears", missed)
         .then("However, %s, which began later, did not show the element.", missed)
         .then("Then %s showed the element again: the read in between was stale.", again)
@@ -36,23 +37,24 @@ final class SetFindings {
         .known(again, "%s is present again", text(element.value));
   }
 
-  static Story duplicated(String key, Object value, OperationRecord read) {
+  static Explanation duplicated(String key, Object value, OperationRecord read) {
     String element = name(key, value);
-    return Story.of("%s appears twice in %s", element, read)
+    return Explanation.of("%s appears twice in %s", element, read)
         .then("The %s appeared twice in %s.", element, read)
         .broken(read, "this read shows %s twice", text(value));
   }
 
-  static Story phantom(String key, Object value, OperationRecord read) {
+  static Explanation phantom(String key, Object value, OperationRecord read) {
     String element = name(key, value);
-    return Story.of("%s appears in %s, but no client had added it", element, read)
+    return Explanation.of("%s appears in %s, but no client had added it", element, read)
         .then("%s showed %s, which no client had added.", read, element)
         .broken(read, "this read shows %s, which no client added", text(value));
   }
 
-  static Story resurrected(String key, Object value, OperationRecord add, OperationRecord read) {
+  static Explanation resurrected(
+      String key, Object value, OperationRecord add, OperationRecord read) {
     String element = name(key, value);
-    return Story.of("%s, whose add had failed, appears in %s", element, read)
+    return Explanation.of("%s, whose add had failed, appears in %s", element, read)
         .then(
             "%s learned at %s that its add of %s failed.", Words.who(add), Words.end(add), element)
         .then("However, %s showed the element.", read)
@@ -61,14 +63,14 @@ final class SetFindings {
   }
 
   /** Begins an explanation with the add, which took effect or may have. */
-  private static Story added(String key, Element element, String sentence, Object... parts) {
+  private static Explanation added(String key, Element element, String sentence, Object... parts) {
     OperationRecord add = element.add;
     boolean sure = element.acknowledged();
     List<Object> all = new ArrayList<>(List.of(name(key, element.value)));
     all.addAll(List.of(parts));
-    Story story = Story.of(sentence, all.toArray());
+    Explanation explanation = Explanation.of(sentence, all.toArray());
     if (add != null) {
-      story.then(
+      explanation.then(
           "%s %s %s at %s; %s.",
           Words.who(add),
           sure ? "added" : "tried to add",
@@ -76,7 +78,7 @@ final class SetFindings {
           Words.begin(add),
           sure ? "the add was acknowledged at " + Words.end(add) : "the outcome is unknown");
     }
-    return story.known(
+    return explanation.known(
         add, sure ? "%s is in the set from now on" : "%s may be in the set", text(element.value));
   }
 

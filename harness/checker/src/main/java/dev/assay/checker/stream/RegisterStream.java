@@ -6,8 +6,8 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.stream.RegisterValue.Block;
 import dev.assay.checker.stream.RegisterValue.Possible;
 import dev.assay.checker.stream.RegisterValue.Stage;
-import dev.assay.checker.verdict.Story;
-import dev.assay.checker.verdict.Story.Violation;
+import dev.assay.checker.verdict.Explanation;
+import dev.assay.checker.verdict.Explanation.Violation;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,7 +29,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
   private static final long OPEN_BYTES = 60;
   private static final long OWN_BYTES = 1000;
 
-  private final RegisterStory story;
+  private final RegisterExplainer explainer;
   private final Map<Object, RegisterValue> values = new HashMap<>();
   private final Blocks blocks = new Blocks();
   private final Refusals refusals = new Refusals();
@@ -39,7 +39,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
   private long possible;
 
   RegisterStream(String key) {
-    this.story = new RegisterStory(Words.on(key));
+    this.explainer = new RegisterExplainer(Words.on(key));
     Block beginning = new Block(-1, null, -1);
     Stage absent = new Stage(Nil.NIL, -1, beginning);
     absent.firstEnd = -1;
@@ -110,7 +110,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
             refusals.undo();
           }
         } else {
-          violation = story.failed(operation, value);
+          violation = explainer.failed(operation, value);
         }
       }
       case INFO, INVOKE, EVENT -> {}
@@ -177,7 +177,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     if (stage != null) {
       touch(stage, operation);
     } else if (violation == null) {
-      violation = story.unknown(operation, value);
+      violation = explainer.unknown(operation, value);
     }
   }
 
@@ -190,7 +190,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     while (stage == null) {
       switch (known) {
         case null -> {
-          violation = story.without(operation, chain.getFirst());
+          violation = explainer.without(operation, chain.getFirst());
           return null;
         }
         case Stage there -> stage = there;
@@ -200,7 +200,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
           if (expected == null) {
             stage = beginning(chain.removeFirst(), operation);
           } else if (!met.add(expected)) {
-            violation = story.without(operation, tried);
+            violation = explainer.without(operation, tried);
             return null;
           } else {
             known = values.get(expected);
@@ -210,7 +210,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     }
     for (Possible next : chain) {
       if (stage.block.stages.getLast() != stage) {
-        violation = story.twice(operation, stage, next);
+        violation = explainer.twice(operation, stage, next);
         return null;
       }
       stage = follow(stage.block, next, operation);
@@ -253,13 +253,13 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     Block other = blocks.contradicting(block);
     OperationRecord forgotten = blocks.contradictingForgotten(block);
     if (later != null) {
-      violation = story.replaced(operation, stage, later);
+      violation = explainer.replaced(operation, stage, later);
     } else if (other != null) {
-      violation = story.contradiction(operation, stage, other);
+      violation = explainer.contradiction(operation, stage, other);
     } else if (forgotten != null) {
-      violation = story.contradiction(operation, stage, forgotten);
+      violation = explainer.contradiction(operation, stage, forgotten);
     } else if (stage.heldUntil < stage.lastBegin) {
-      violation = story.refused(operation, stage);
+      violation = explainer.refused(operation, stage);
     }
   }
 
@@ -295,11 +295,11 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
   }
 
   /** Explains the violations of a register; {@code on} names it, as {@link Words#on} does. */
-  record RegisterStory(String on) {
+  record RegisterExplainer(String on) {
 
     /** A value was seen that was never written or is already forgotten. */
     Violation unknown(OperationRecord operation, Object value) {
-      return Story.of(
+      return Explanation.of(
               "%s saw %s%s, but that value was already overwritten or not yet written",
               operation, text(value), on)
           .then("%s saw the value %s.", operation, text(value))
@@ -313,7 +313,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     /** A compare-and-set took effect although its expected value was not there. */
     Violation without(OperationRecord operation, Possible change) {
       String expected = change.expected == null ? "nothing" : text(change.expected);
-      return Story.of(
+      return Explanation.of(
               "%s saw %s%s, a value that only an impossible compare-and-set from %s could write",
               operation, text(change.value), on, expected)
           .then("%s showed that the register held %s.", operation, text(change.value))
@@ -328,7 +328,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     /** Two compare-and-sets replaced a value that was written only once. */
     Violation twice(OperationRecord operation, Stage stage, Possible second) {
       String value = text(stage.value);
-      return Story.of(
+      return Explanation.of(
               "two compare-and-sets replaced the value %s%s, although it was written only once",
               value, on)
           .then("A client saw that one compare-and-set had replaced %s.", value)
@@ -343,7 +343,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     /** A value was seen after another one had replaced it. */
     Violation replaced(OperationRecord operation, Stage stage, Stage later) {
       String value = text(stage.value);
-      return Story.of("%s saw %s%s, but that value had been replaced", operation, value, on)
+      return Explanation.of("%s saw %s%s, but that value had been replaced", operation, value, on)
           .then(
               "Compare-and-sets changed the value from %s to %s, and a client had seen the"
                   + " new value by line %d.",
@@ -359,19 +359,20 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       OperationRecord last = other.last;
       OperationRecord own = stage.block.first;
       String value = text(stage.value);
-      Story story = contradicted(operation, stage);
+      Explanation explanation = contradicted(operation, stage);
       if (first != null) {
-        story.then("Earlier, %s showed that the register held another value.", first);
+        explanation.then("Earlier, %s showed that the register held another value.", first);
       }
       if (last != null && own != null) {
-        story.then(
+        explanation.then(
             "However, %1$s is the older value: %2$s established %1$s (or a value that"
                 + " compare-and-sets turned into %1$s) before %3$s showed the other value.",
             value, own, last);
       } else {
-        story.then("However, that other value replaced %s, which no client wrote again.", value);
+        explanation.then(
+            "However, that other value replaced %s, which no client wrote again.", value);
       }
-      return story.showing(first, last, own).violation(anomaly(operation));
+      return explanation.showing(first, last, own).violation(anomaly(operation));
     }
 
     /** The same, where the other value is already forgotten. */
@@ -384,9 +385,10 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
           .violation(anomaly(operation));
     }
 
-    private Story contradicted(OperationRecord operation, Stage stage) {
+    private Explanation contradicted(OperationRecord operation, Stage stage) {
       String value = text(stage.value);
-      return Story.of("%s saw %s%s, but that value had already been replaced", operation, value, on)
+      return Explanation.of(
+              "%s saw %s%s, but that value had already been replaced", operation, value, on)
           .then("%s showed that the register held %s.", operation, value)
           .showing(operation);
     }
@@ -394,7 +396,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     /** A compare-and-set was refused while the register held its expected value. */
     Violation refused(OperationRecord operation, Stage stage) {
       String value = text(stage.value);
-      return Story.of(
+      return Explanation.of(
               "a compare-and-set from %s%s was refused although the register held that value",
               value, on)
           .then(
@@ -409,7 +411,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
 
     /** The value of a failed write was seen. */
     Violation failed(OperationRecord operation, Object value) {
-      return Story.of("%s failed, but its value %s was seen%s", operation, text(value), on)
+      return Explanation.of("%s failed, but its value %s was seen%s", operation, text(value), on)
           .then("A client saw the value %s.", text(value))
           .then("However, %s, the only operation that could write that value, failed.", operation)
           .showing(operation)

@@ -6,8 +6,8 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.model.SetModel;
-import dev.assay.checker.verdict.Story;
-import dev.assay.checker.verdict.Story.Violation;
+import dev.assay.checker.verdict.Explanation;
+import dev.assay.checker.verdict.Explanation.Violation;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -274,7 +274,7 @@ final class SetStream extends StreamingObjects.ObjectStream {
   }
 
   private Violation missing(OperationRecord read, Object element) {
-    return Story.of("%s, which was in the set, is missing from %s", name(element), read)
+    return Explanation.of("%s, which was in the set, is missing from %s", name(element), read)
         .then("The add of %s was acknowledged, or a read showed the element.", name(element))
         .then("However, %s, which began later, did not show the element.", read)
         .showing(read)
@@ -282,7 +282,7 @@ final class SetStream extends StreamingObjects.ObjectStream {
   }
 
   private Violation turned(OperationRecord read, Object late, Object early) {
-    return Story.of(
+    return Explanation.of(
             "%s shows %s but not %s, which was in the set before the add of %s began",
             read, name(late), text(early), text(late))
         .then("The add of %s was acknowledged, or a read showed the element.", name(early))
@@ -295,7 +295,7 @@ final class SetStream extends StreamingObjects.ObjectStream {
   private Violation apart(OperationRecord read, ReadChain.Apart apart) {
     String one = text(apart.one());
     String other = text(apart.other());
-    return Story.of(
+    return Explanation.of(
             "two reads%s disagree: each shows an element that the other lacks", Words.of(key))
         .then("The read that ended at line %d showed %s but not %s.", apart.line() + 1, other, one)
         .then(
@@ -306,7 +306,7 @@ final class SetStream extends StreamingObjects.ObjectStream {
   }
 
   private Violation of(String anomaly, String sentence, OperationRecord operation, Object element) {
-    return Story.of(sentence, operation, name(element))
+    return Explanation.of(sentence, operation, name(element))
         .then("A read showed %s, which no add can have put in the set.", name(element))
         .showing(operation)
         .violation(anomaly);

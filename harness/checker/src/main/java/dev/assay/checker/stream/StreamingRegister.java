@@ -31,7 +31,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
   private final RegisterModel model;
 
   /** Whether some operation is known to have taken effect or observed a value. */
-  private boolean said;
+  private boolean informative;
 
   /** Keeps about {@code mostBytes} at most; beyond that the verdict is unknown. */
   public StreamingRegister(FailedOps failedOps, NilReads nilReads, long mostBytes) {
@@ -72,7 +72,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
   @Override
   void end(RegisterStream register, OperationRecord done) {
     RegisterCall call = model.interpret(done);
-    said |= call != null && !done.indeterminate();
+    informative |= call != null && !done.indeterminate();
     if (call instanceof RegisterCall.Differs(Object expected)) {
       register.refused(done, expected);
     }
@@ -89,7 +89,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     if (invoked() == 0) {
       return Optional.of("The history has no client operations.");
     }
-    if (!said) {
+    if (!informative) {
       return Optional.of(OrderChecker.NOTHING_SAID);
     }
     long undecided = objects().stream().mapToLong(RegisterStream::undecided).sum();

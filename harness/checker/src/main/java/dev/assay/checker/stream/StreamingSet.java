@@ -3,7 +3,7 @@ package dev.assay.checker.stream;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.verdict.Judging;
+import dev.assay.checker.verdict.Checks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,8 +61,8 @@ public final class StreamingSet extends StreamingObjects<SetStream> {
 
   @Override
   Optional<String> gap() {
-    return Judging.missing(
-        objects().stream().flatMap(set -> Judging.unread(nodes, set.finalNodes).stream()).toList());
+    return Checks.missing(
+        objects().stream().flatMap(set -> Checks.unread(nodes, set.finalNodes).stream()).toList());
   }
 
   @Override

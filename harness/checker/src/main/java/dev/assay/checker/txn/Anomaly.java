@@ -7,18 +7,18 @@ import java.util.List;
  * An anomaly and the transactions that show it.
  *
  * @param sentence a summary, without a final period
- * @param story the explanation, one sentence per element; T1 is the first of the transactions
+ * @param sentences the explanation, one sentence per element; T1 is the first of the transactions
  * @param graph the explanation as a graph, if it is a cycle
  */
 record Anomaly(
     AnomalyKind kind,
     String sentence,
-    List<String> story,
+    List<String> sentences,
     List<Integer> transactions,
     FailureGraph graph) {
 
   /** An anomaly without a graph. */
-  Anomaly(AnomalyKind kind, String sentence, List<String> story, List<Integer> transactions) {
-    this(kind, sentence, story, transactions, FailureGraph.NONE);
+  Anomaly(AnomalyKind kind, String sentence, List<String> sentences, List<Integer> transactions) {
+    this(kind, sentence, sentences, transactions, FailureGraph.NONE);
   }
 }

@@ -79,7 +79,7 @@ final class Cycles {
         throw limit;
       }
     }
-    return cycles.told().stream()
+    return cycles.reported().stream()
         .sorted(Comparator.comparingInt(cycle -> cycle.transactions().length))
         .map(cycle -> cycle.of(part))
         .toList();
@@ -123,7 +123,7 @@ final class Cycles {
   }
 
   /** One cycle per class, plus a stronger-level one if it is the shortest prohibited cycle. */
-  private List<Cycle> told() {
+  private List<Cycle> reported() {
     Cycle first = fewest(found);
     Cycle shortest = fewest(strongest);
     if (shortest != null

@@ -89,11 +89,11 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         new FracturedReads(history, lists, data, anomalies).find();
       }
       if (components.cyclic) {
-        CycleStory story = new CycleStory(history, lists);
+        CycleExplainer explainer = new CycleExplainer(history, lists);
         Cycles.find(pairs(data, components, part).build(), consistency, meter).stream()
             .map(each -> each.certain(history))
             .filter(each -> !anomalies.kinds().contains(each.kind()))
-            .forEach(each -> anomalies.add(each.kind(), () -> story.tell(each)));
+            .forEach(each -> anomalies.add(each.kind(), () -> explainer.explain(each)));
       }
       boolean clean = !consistency.ordered() && graph.complete && lists && !components.cyclic;
       if (clean || anomalies.kinds().stream().anyMatch(consistency::forbids)) {
@@ -209,8 +209,10 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
         case FOUND -> explained(trial, part);
         case GAVE_UP -> unknown(MANY_ORDERS);
         case NONE -> {
-          CycleStory story = new CycleStory(history, lists);
-          trial.violation(story).ifPresent(each -> anomalies.addOneOfMany(each, trial.broken()));
+          CycleExplainer explainer = new CycleExplainer(history, lists);
+          trial
+              .violation(explainer)
+              .ifPresent(each -> anomalies.addOneOfMany(each, trial.broken()));
           yield unknown("Assay found a dependency cycle that it cannot classify.");
         }
       };
@@ -358,7 +360,7 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
     private void add(int writer, int reader) {
       int[] types = {DependencyGraph.WR, DependencyGraph.RW};
       var cycle = new Cycles.Cycle(AnomalyKind.FRACTURED_READ, new int[] {writer, reader}, types);
-      anomalies.add(cycle.kind(), () -> new CycleStory(history, lists).tell(cycle));
+      anomalies.add(cycle.kind(), () -> new CycleExplainer(history, lists).explain(cycle));
     }
   }
 

@@ -12,9 +12,9 @@ import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.txn.TxnHistory.TxnHistoryBuilder;
+import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,13 +55,13 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
 
   @Override
   public List<Guarantee> check(List<Entry> entries, Limits limits) {
-    return Judging.of(consistency.word(), () -> judge(entries, limits));
+    return Checks.of(consistency.word(), () -> evaluate(entries, limits));
   }
 
-  private Guarantee judge(List<Entry> entries, Limits limits) {
+  private Guarantee evaluate(List<Entry> entries, Limits limits) {
     List<OperationRecord> operations = transactions(entries);
     TxnHistory history = new TxnReader().read(operations);
-    return conclude(history, judge(history, limits), operations);
+    return conclude(history, evaluate(history, limits), operations);
   }
 
   private static List<OperationRecord> transactions(List<Entry> entries) {
@@ -83,7 +83,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
 
   /** Returns "valid", the counts of the anomalies found, or "unknown: " and the reason. */
   public String verdict(TxnHistory history, Limits limits) {
-    Guarantee guarantee = conclude(history, judge(history, limits), List.of());
+    Guarantee guarantee = conclude(history, evaluate(history, limits), List.of());
     return switch (guarantee.verdict()) {
       case VALID -> "valid";
       case INVALID -> String.valueOf(guarantee.details().get("anomalies"));
@@ -91,7 +91,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     };
   }
 
-  private TxnAnalysis judge(TxnHistory history, Limits limits) {
+  private TxnAnalysis evaluate(TxnHistory history, Limits limits) {
     Meter meter = Meter.start(limits, 3L * history.size(), "analysis steps");
     return TxnAnalysis.of(history, lists, consistency, meter);
   }
@@ -172,13 +172,13 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     List<String> notEven = words(Consistency.weakest(broken));
     String not = String.join(" or ", notEven);
     String weaker = notEven.contains(consistency.word()) ? "" : "; not even " + not + " holds";
-    List<String> story = new ArrayList<>();
+    List<String> sentences = new ArrayList<>();
     if (first.graph().isEmpty()) {
-      story.addAll(new CycleStory(history, lists).introduce(first.transactions()));
+      sentences.addAll(new CycleExplainer(history, lists).introduce(first.transactions()));
     }
-    story.addAll(first.story());
-    story.addAll(others(analysis.anomalies(), first, against));
-    story.add(
+    sentences.addAll(first.sentences());
+    sentences.addAll(others(analysis.anomalies(), first, against));
+    sentences.add(
         "The weakest violated %s %s. All violated models: %s."
             .formatted(
                 notEven.size() == 1 ? "model is" : "models are",
@@ -193,7 +193,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
         first.kind().word(),
         "Not %s (%s): %s%s."
             .formatted(consistency.word(), first.kind().word(), first.sentence(), weaker),
-        story,
+        sentences,
         evidence(first, operations),
         details,
         graph(analysis, first, against),
@@ -233,8 +233,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     if (operations.isEmpty()) {
       return List.of();
     }
-    return Judging.entries(
-        anomaly.transactions().stream().distinct().map(operations::get).toList());
+    return Checks.entries(anomaly.transactions().stream().distinct().map(operations::get).toList());
   }
 
   /**
@@ -257,7 +256,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
       Entry invoke = operation.invoke();
       int number = invoke.actor() instanceof Actor.Client(int process) ? process : -1;
       builder.begin(number, Math.toIntExact(invoke.index()));
-      boolean known = operation.ok() && says(operation.lastEntry().value());
+      boolean known = operation.ok() && hasResults(operation.lastEntry().value());
       Entry source = known ? operation.lastEntry() : invoke;
       if (!(source.value() instanceof List<?> parts)) {
         throw HistoryException.at(
@@ -274,7 +273,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     }
 
     /** A completion without a value confirms the commit but gives no read results. */
-    private static boolean says(@Nullable Object value) {
+    private static boolean hasResults(@Nullable Object value) {
       return value != null && value != Nil.NIL;
     }
 

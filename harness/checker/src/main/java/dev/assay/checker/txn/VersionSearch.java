@@ -195,10 +195,10 @@ final class VersionSearch {
     }
 
     /** The first rejected order's cycle; empty unless every rejection had a prohibited one. */
-    Optional<Anomaly> violation(CycleStory story) {
+    Optional<Anomaly> violation(CycleExplainer explainer) {
       return first == null || unclassed
           ? Optional.empty()
-          : Optional.of(story.tellOneOfMany(first));
+          : Optional.of(explainer.explainOneOfMany(first));
     }
 
     /** The models that every rejected order violates. */

@@ -45,7 +45,7 @@ public final class Tally {
       List<Entry> history,
       BiConsumer<String, List<OperationRecord>> checkKey,
       Supplier<String> valid) {
-    return Judging.of(
+    return Checks.of(
         guarantee,
         () -> {
           var keys = Operations.byKey(Operations.ofClients(history));
@@ -76,13 +76,13 @@ public final class Tally {
     return findings.conclude(all, doubt, valid);
   }
 
-  public void violation(String anomaly, Supplier<Story> story) {
+  public void violation(String anomaly, Supplier<Explanation> story) {
     findings.note(anomaly, () -> story.get().finding());
   }
 
   /** Reports each repeated number; {@code explain} gets the earlier one first. */
   public void requireUnique(
-      List<Numbered> numbers, String anomaly, BiFunction<Numbered, Numbered, Story> explain) {
+      List<Numbered> numbers, String anomaly, BiFunction<Numbered, Numbered, Explanation> explain) {
     Map<Long, Numbered> first = new HashMap<>();
     for (Numbered later : numbers) {
       Numbered before = first.putIfAbsent(later.number(), later);
@@ -94,7 +94,7 @@ public final class Tally {
 
   /** Reports each number below one that was acknowledged before its invocation. */
   public void requireOrder(
-      List<Numbered> numbers, String anomaly, BiFunction<Numbered, Numbered, Story> explain) {
+      List<Numbered> numbers, String anomaly, BiFunction<Numbered, Numbered, Explanation> explain) {
     Numbered.inRealTime(
         numbers,
         (before, later) -> {
@@ -132,7 +132,7 @@ public final class Tally {
   }
 
   public void doubtIf(boolean so, String why) {
-    doubt(Judging.doubt(so, why));
+    doubt(Checks.doubt(so, why));
   }
 
   /** Makes the verdict unknown unless there is a violation. The first reason is reported. */

@@ -66,9 +66,9 @@ final class Changes {
     String key = Registration.key(operation.invoke());
     switch (operation.f()) {
       case "write" -> {
-        if (completion.value() instanceof List<?> said
-            && said.size() == 2
-            && said.get(1) instanceof Long version) {
+        if (completion.value() instanceof List<?> result
+            && result.size() == 2
+            && result.get(1) instanceof Long version) {
           of(writes, key).merge(version, operation, Changes::begunFirst);
         }
       }

@@ -10,8 +10,8 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.watch.Registration.Kind;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ public final class WatchChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Judging.of(NAME, () -> new Walk(history, limits).judge());
+    return Checks.of(NAME, () -> new Walk(history, limits).evaluate());
   }
 
   private static final class Walk {
@@ -50,7 +50,7 @@ public final class WatchChecker implements Checker {
     private final Map<Long, OperationRecord> lines = new HashMap<>();
     private final Map<Place, Watcher> watchers = new HashMap<>();
     private final Map<Place, Integer> uncertain = new HashMap<>();
-    private final Map<String, List<Watcher>> toldLast = new HashMap<>();
+    private final Map<String, List<Watcher>> notifiedLast = new HashMap<>();
     private final Map<String, SessionView> sessions = new HashMap<>();
     private final Set<String> mortal = new HashSet<>();
     private Changes changes = new Changes(List.of(), mortal);
@@ -67,7 +67,7 @@ public final class WatchChecker implements Checker {
       this.meter = Meter.start(limits, history.size(), "lines");
     }
 
-    private Guarantee judge() {
+    private Guarantee evaluate() {
       tally.within(this::walk);
       String summary =
           anyLate
@@ -170,12 +170,12 @@ public final class WatchChecker implements Checker {
     /** Tracks connections. An event is certain once a response follows it on the same one. */
     private void connection(Entry entry) {
       if (entry.type() == EntryType.OK) {
-        toldLast.remove(Registration.session(entry.session(), entry.actor()));
+        notifiedLast.remove(Registration.session(entry.session(), entry.actor()));
       } else if (entry.type() == EntryType.EVENT && entry.f().equals("session")) {
         String session = String.valueOf(Events.fields(entry).get("session"));
         session(session).connection(entry);
         if ("disconnected".equals(Events.fields(entry).get("state"))) {
-          toldLast.getOrDefault(session, List.of()).forEach(Watcher::doubt);
+          notifiedLast.getOrDefault(session, List.of()).forEach(Watcher::doubt);
         }
       }
     }
@@ -214,7 +214,7 @@ public final class WatchChecker implements Checker {
             watcher.doubt();
           }
           asked = true;
-          toldLast.computeIfAbsent(session, _ -> new ArrayList<>()).add(watcher);
+          notifiedLast.computeIfAbsent(session, _ -> new ArrayList<>()).add(watcher);
         }
       }
       if (!asked && !excused(event, session, kinds, key)) {

@@ -4,7 +4,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.verdict.Story;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Words;
 import dev.assay.checker.watch.Registration.Kind;
 import dev.assay.checker.watch.WatchChecker.SessionView;
@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the explanations of watch violations. */
 final class WatchFindings {
-  private static final String TELL = "%s event notified session %s at %s that %s.";
+  private static final String NOTIFIED = "%s event notified session %s at %s that %s.";
 
   private WatchFindings() {}
 
-  static Story beforeData(Watcher.Notification notification, Registration next) {
+  static Explanation beforeData(Watcher.Notification notification, Registration next) {
     Entry event = notification.event();
     return waiting(
             notification.registration(),
@@ -33,7 +33,7 @@ final class WatchFindings {
         .broken(next.operation(), "this read still shows %s", state(next));
   }
 
-  static Story missed(Registration earlier, Registration later) {
+  static Explanation missed(Registration earlier, Registration later) {
     return waiting(
             earlier,
             "session %s was not notified of a change to %s of %s: it saw %s, and later %s",
@@ -48,7 +48,8 @@ final class WatchFindings {
   }
 
   /** The session saw the later change {@code shown}. */
-  static Story missed(SessionView.Due missing, OperationRecord answered, OperationRecord shown) {
+  static Explanation missed(
+      SessionView.Due missing, OperationRecord answered, OperationRecord shown) {
     Registration earlier = missing.registration();
     return waiting(
             earlier,
@@ -77,7 +78,7 @@ final class WatchFindings {
    * The session was notified of a later change first. The event consumed {@code registration};
    * {@code next} is the change that it reported, or one that began earlier.
    */
-  static Story ordered(
+  static Explanation ordered(
       SessionView.Due missing, Entry event, Registration registration, OperationRecord next) {
     Registration earlier = missing.registration();
     String what = "%s at %s that %s".formatted(session(earlier), event.moment(), change(event));
@@ -101,33 +102,33 @@ final class WatchFindings {
         .broken(event, "the event for %s must come first", earlier.key());
   }
 
-  static Story twice(String session, Entry event, @Nullable Entry before) {
+  static Explanation twice(String session, Entry event, @Nullable Entry before) {
     String flaw =
         before == null
             ? "had set no watch for that change"
             : "had set no new watch since the previous notification";
-    Story story =
-        Story.of(
+    Explanation explanation =
+        Explanation.of(
             "session %s was notified at %s that %s, but %s",
             session, event.moment(), change(event), flaw);
     if (before != null) {
-      story
-          .then(TELL, "An", session, before.moment(), change(before))
+      explanation
+          .then(NOTIFIED, "An", session, before.moment(), change(before))
           .known(before, "the watch has fired");
     }
-    return story
-        .then(TELL, before == null ? "An" : "Then an", session, event.moment(), change(event))
+    return explanation
+        .then(NOTIFIED, before == null ? "An" : "Then an", session, event.moment(), change(event))
         .then("However, the session %s.", flaw)
         .broken(event, "no watch matches this event");
   }
 
   /** Begins an explanation with a registration. */
-  private static Story waiting(Registration registration, String sentence, Object... parts) {
-    return waits(Story.of(sentence, parts), registration);
+  private static Explanation waiting(Registration registration, String sentence, Object... parts) {
+    return waits(Explanation.of(sentence, parts), registration);
   }
 
-  private static Story waits(Story story, Registration registration) {
-    return story
+  private static Explanation waits(Explanation explanation, Registration registration) {
+    return explanation
         .then("%s.", did(registration))
         .known(
             registration.operation(), "the session sees %s and sets a watch", state(registration));

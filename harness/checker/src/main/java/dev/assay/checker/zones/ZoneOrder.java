@@ -241,7 +241,7 @@ public final class ZoneOrder {
       }
       if (change < order.size()) {
         int changing = order.at(change);
-        if (history.start()[changing] <= moment && nobodyDenies(change, moment, held.at(change))) {
+        if (history.start()[changing] <= moment && notExcluded(change, moment, held.at(change))) {
           between.put(change, new Between(changing, moment));
           return true;
         }
@@ -263,7 +263,7 @@ public final class ZoneOrder {
       int found = NONE;
       while (found == NONE && !all.isEmpty() && all.element() >> Integer.SIZE <= moment) {
         long spare = all.remove();
-        if (nobodyDenies(change, moment, history.produces()[(int) spare])) {
+        if (notExcluded(change, moment, history.produces()[(int) spare])) {
           found = (int) spare;
         } else {
           denied.add(spare);
@@ -274,7 +274,7 @@ public final class ZoneOrder {
     }
 
     /** Whether the value is excluded by nothing placed between the moment and the change. */
-    private boolean nobodyDenies(int change, int moment, int value) {
+    private boolean notExcluded(int change, int moment, int value) {
       int from = Arrays.binarySearch(placed, (long) change << Integer.SIZE);
       for (int at = from < 0 ? ~from : from;
           at < placed.length && placed[at] >> Integer.SIZE == change;

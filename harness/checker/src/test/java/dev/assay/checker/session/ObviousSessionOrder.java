@@ -6,7 +6,7 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.session.SessionOrderChecker.Bursts;
 import dev.assay.checker.session.SessionOrderChecker.Step;
-import dev.assay.checker.verdict.Judging;
+import dev.assay.checker.verdict.Checks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -50,8 +50,8 @@ final class ObviousSessionOrder {
         anomalies.add("repeated");
       }
     }
-    String session = Judging.certainSession(a.operation());
-    if (session != null && session.equals(Judging.certainSession(b.operation())) && a.before(b)) {
+    String session = Checks.certainSession(a.operation());
+    if (session != null && session.equals(Checks.certainSession(b.operation())) && a.before(b)) {
       compareInSession(a, b, anomalies);
     }
   }
@@ -109,8 +109,8 @@ final class ObviousSessionOrder {
   }
 
   private static boolean sameSession(Step a, Step b) {
-    String session = Judging.certainSession(a.operation());
-    return session != null && session.equals(Judging.certainSession(b.operation()));
+    String session = Checks.certainSession(a.operation());
+    return session != null && session.equals(Checks.certainSession(b.operation()));
   }
 
   private static boolean known(Step read) {

@@ -216,7 +216,7 @@ public final class CommandFaults implements FaultFamily {
       return "";
     }
     ShellCommand id = ShellCommand.run("exec 2>/dev/null; " + line(node, ID), deadline.left());
-    return id.status() == 0 ? id.said() : "";
+    return id.status() == 0 ? id.output() : "";
   }
 
   /** Sleeps between two attempts; false if the deadline has passed. */

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The result of a user's command: its exit {@code status} (-1 if it was killed on timeout) and the
- * start of its output as one line ({@code said}).
+ * start of its output as one line ({@code output}).
  */
-record ShellCommand(String line, int status, String said) {
+record ShellCommand(String line, int status, String output) {
   private static final int SHOWN_BYTES = 200;
 
   /** A server that the command started may keep the output open forever. */
@@ -23,13 +23,13 @@ record ShellCommand(String line, int status, String said) {
         new ProcessBuilder("setsid", "-w", "sh", "-c", line).redirectErrorStream(true).start();
     try {
       process.getOutputStream().close();
-      AtomicReference<String> said = new AtomicReference<>("");
-      Thread reader = Thread.ofPlatform().daemon().start(() -> read(process, said));
+      AtomicReference<String> output = new AtomicReference<>("");
+      Thread reader = Thread.ofPlatform().daemon().start(() -> read(process, output));
       if (!process.waitFor(limit)) {
         return new ShellCommand(line, -1, "");
       }
       var _ = reader.join(OUTPUT_LIMIT);
-      return new ShellCommand(line, process.exitValue(), String.valueOf(said.get()));
+      return new ShellCommand(line, process.exitValue(), String.valueOf(output.get()));
     } finally {
       if (process.isAlive()) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -38,9 +38,9 @@ record ShellCommand(String line, int status, String said) {
     }
   }
 
-  private static void read(Process process, AtomicReference<String> said) {
+  private static void read(Process process, AtomicReference<String> output) {
     try (InputStream in = process.getInputStream()) {
-      said.set(
+      output.set(
           new String(in.readNBytes(SHOWN_BYTES), StandardCharsets.UTF_8)
               .strip()
               .replaceAll("\\s+", " "));
@@ -57,6 +57,6 @@ record ShellCommand(String line, int status, String said) {
 
   String outcome() {
     return (status < 0 ? "timed out" : "exited with " + status)
-        + (said.isEmpty() ? "" : " (" + said + ")");
+        + (output.isEmpty() ? "" : " (" + output + ")");
   }
 }

@@ -119,7 +119,7 @@ public final class LinkFaults implements FaultFamily {
       // Nodes may have fallen back to another path while the fault lasted.
       path = bypass(action);
     } finally {
-      proxy.mend(action.id());
+      proxy.heal(action.id());
     }
     Evidence healed =
         switch (action.kind()) {

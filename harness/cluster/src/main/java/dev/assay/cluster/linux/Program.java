@@ -91,14 +91,14 @@ public final class Program {
         });
     process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
     process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (!succeeded(process, words, limit)) {
       String why =
           exit.isCompletedExceptionally()
               ? "it did not finish within " + limit.toSeconds() + " s"
-              : said.strip();
+              : output.strip();
       throw new IOException(String.join(" ", words) + " failed: " + why);
     }
-    return said;
+    return output;
   }
 }

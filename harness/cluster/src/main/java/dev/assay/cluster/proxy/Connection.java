@@ -28,7 +28,7 @@ final class Connection {
   private volatile boolean answered;
 
   /** The resets that faults have scheduled for it. */
-  private final Queue<Future<?>> dooms = new ConcurrentLinkedQueue<>();
+  private final Queue<Future<?>> resets = new ConcurrentLinkedQueue<>();
 
   /** {@code near} is the initiator; its bytes pass {@code forward}, replies {@code backward}. */
   Connection(Socket near, LinkGate forward, LinkGate backward, Route target, boolean probe) {
@@ -109,7 +109,7 @@ final class Connection {
     if (!closed.compareAndSet(false, true)) {
       return;
     }
-    dooms.forEach(doom -> doom.cancel(false));
+    resets.forEach(reset -> reset.cancel(false));
     close(near, abort);
     close(far, abort);
     threads.stream()
@@ -118,8 +118,8 @@ final class Connection {
   }
 
   /** Registers a scheduled reset, which is cancelled if the connection ends first. */
-  void doom(Future<?> end) {
-    dooms.add(end);
+  void cancelOnEnd(Future<?> end) {
+    resets.add(end);
     if (closed.get()) {
       end.cancel(false);
     }

@@ -55,7 +55,7 @@ public final class LinkGate {
     return Math.clamp(bytesPerSecond / SLICES_PER_SECOND, 1, Integer.MAX_VALUE);
   }
 
-  synchronized void mend(int fault) {
+  synchronized void heal(int fault) {
     delays.remove(fault);
     losses.remove(fault);
     boolean shut = cuts.remove(fault);

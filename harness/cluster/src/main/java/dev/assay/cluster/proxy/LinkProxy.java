@@ -104,7 +104,8 @@ public final class LinkProxy implements AutoCloseable {
           }
         };
     try {
-      life.ifPresent(nanos -> connection.doom(timer.schedule(end, nanos, TimeUnit.NANOSECONDS)));
+      life.ifPresent(
+          nanos -> connection.cancelOnEnd(timer.schedule(end, nanos, TimeUnit.NANOSECONDS)));
     } catch (RejectedExecutionException _) {
       // The proxy is being closed.
     }
@@ -203,8 +204,8 @@ public final class LinkProxy implements AutoCloseable {
   }
 
   /** Removes a fault from all links. Held bytes are delivered. */
-  public void mend(int fault) {
-    gates.values().forEach(gate -> gate.mend(fault));
+  public void heal(int fault) {
+    gates.values().forEach(gate -> gate.heal(fault));
   }
 
   /** Resets the node and client connections on these links; returns the established ones. */

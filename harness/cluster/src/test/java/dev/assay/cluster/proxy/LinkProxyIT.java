@@ -94,7 +94,7 @@ final class LinkProxyIT {
       wire.say(3);
       assertThatThrownBy(() -> wire.hear(SILENCE)).isInstanceOf(SocketTimeoutException.class);
       assertThat(peer.received()).isEqualTo(8);
-      proxy.mend(0);
+      proxy.heal(0);
       assertThat(wire.hear(LIMIT)).isEqualTo(2);
       assertThat(wire.hear(LIMIT)).isEqualTo(3);
     }
@@ -110,7 +110,7 @@ final class LinkProxyIT {
       assertThat(Deadline.in(LIMIT).poll(() -> peer.received() == 16)).isTrue();
       assertThatThrownBy(() -> wire.hear(SILENCE)).isInstanceOf(SocketTimeoutException.class);
       assertThat(proxy.gate(BACK).bytes()).isEqualTo(8);
-      proxy.mend(0);
+      proxy.heal(0);
       assertThat(wire.hear(LIMIT)).isEqualTo(2);
     }
   }
@@ -121,7 +121,7 @@ final class LinkProxyIT {
     try (Wire wire = wire()) {
       wire.say(1);
       assertThatThrownBy(() -> wire.hear(SILENCE)).isInstanceOf(SocketTimeoutException.class);
-      proxy.mend(0);
+      proxy.heal(0);
       assertThatThrownBy(() -> wire.hear(LIMIT)).isInstanceOf(IOException.class);
       assertThat(peer.connections()).isZero();
     }
@@ -140,7 +140,7 @@ final class LinkProxyIT {
       }
       assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofMillis(180));
       wire.socket().getOutputStream().write(new byte[200_000]);
-      proxy.mend(0);
+      proxy.heal(0);
       for (int i = 0; i < 25_000; i++) {
         assertThat(wire.hear(LIMIT)).isZero();
       }
@@ -152,7 +152,7 @@ final class LinkProxyIT {
     try (Wire wire = wire()) {
       proxy.narrow(0, List.of(FORTH), 1_000);
       proxy.narrow(1, List.of(FORTH), 100);
-      proxy.mend(0);
+      proxy.heal(0);
       assertThat(proxy.gate(FORTH).narrow()).isTrue();
       long began = System.nanoTime();
       wire.say(1);
@@ -160,7 +160,7 @@ final class LinkProxyIT {
       assertThat(wire.hear(LIMIT)).isEqualTo(1);
       assertThat(wire.hear(LIMIT)).isEqualTo(2);
       assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofMillis(140));
-      proxy.mend(1);
+      proxy.heal(1);
       assertThat(proxy.gate(FORTH).narrow()).isFalse();
     }
   }
@@ -177,7 +177,7 @@ final class LinkProxyIT {
     } catch (IOException ended) {
       assertThat(proxy.lost(0).connections()).isEqualTo(1);
     }
-    proxy.mend(0);
+    proxy.heal(0);
     assertThat(proxy.gate(FORTH).lossy()).isFalse();
     try (Wire wire = wire()) {
       // A link that was still lossy would end this connection too.
@@ -232,10 +232,10 @@ final class LinkProxyIT {
       proxy.cut(0, List.of(FORTH));
       proxy.cut(1, List.of(FORTH));
       wire.say(2);
-      proxy.mend(0);
+      proxy.heal(0);
       assertThat(proxy.gate(FORTH).open()).isFalse();
       assertThatThrownBy(() -> wire.hear(SILENCE)).isInstanceOf(SocketTimeoutException.class);
-      proxy.mend(1);
+      proxy.heal(1);
       assertThat(wire.hear(LIMIT)).isEqualTo(2);
     }
   }
@@ -254,7 +254,7 @@ final class LinkProxyIT {
         assertThat(wire.hear(LIMIT)).isEqualTo(number);
       }
       assertThat(System.nanoTime() - began).isGreaterThanOrEqualTo(2 * delay.leastNanos());
-      proxy.mend(3);
+      proxy.heal(3);
       assertThat(proxy.gate(FORTH).mostDelayNanos()).isZero();
     }
   }
@@ -285,7 +285,7 @@ final class LinkProxyIT {
       assertThat(probe.roundTrip(LIMIT)).isNotNegative();
       proxy.cut(0, List.of(FORTH));
       assertThat(probe.send(SILENCE)).isEqualTo(-1);
-      proxy.mend(0);
+      proxy.heal(0);
       assertThat(probe.send(LIMIT)).isNotNegative();
     }
     assertThat(peer.connections()).isZero();
@@ -308,7 +308,7 @@ final class LinkProxyIT {
       proxy.cut(0, List.of(BACK));
       wire.socket().shutdownOutput();
       assertThatThrownBy(() -> wire.hear(SILENCE)).isInstanceOf(SocketTimeoutException.class);
-      proxy.mend(0);
+      proxy.heal(0);
       assertThatThrownBy(() -> wire.hear(LIMIT)).isInstanceOf(IOException.class);
     }
   }

@@ -12,15 +12,15 @@ import java.util.TreeMap;
  * {@code listen} for its own changes. A {@code pry} into another's node is refused.
  */
 final class AccessService extends Store.Randomized implements Service {
-  private static final Map<String, String> TOLD =
+  private static final Map<String, String> CHANGES =
       Map.of("enter", "created", "write", "data-changed", "leave", "deleted");
 
   private final TreeMap<Integer, String> inside = new TreeMap<>();
   private final Set<Integer> listening = new HashSet<>();
   private long boxes;
 
-  AccessService(How how) {
-    super(how);
+  AccessService(Setup setup) {
+    super(setup);
   }
 
   private static Map<String, Object> user(int process) {
@@ -42,14 +42,14 @@ final class AccessService extends Store.Randomized implements Service {
   @Override
   public void begin(Script script) {
     int owner = script.process();
-    script.did(owner, listen(owner));
+    script.run(owner, listen(owner));
     Request enter = enter(owner);
     String key = String.valueOf(enter.key());
-    script.did(owner, enter);
-    script.did(owner, Request.change("write", key, user(owner)));
+    script.run(owner, enter);
+    script.run(owner, Request.change("write", key, user(owner)));
     int other = script.process();
-    script.did(other, pry(other, key));
-    script.did(owner, Request.change("leave", key, user(owner)));
+    script.run(other, pry(other, key));
+    script.run(owner, Request.change("leave", key, user(owner)));
   }
 
   @Override
@@ -80,14 +80,14 @@ final class AccessService extends Store.Randomized implements Service {
       case "leave" -> inside.remove(process);
       default -> {}
     }
-    if (listening.contains(process) && TOLD.containsKey(request.f())) {
-      sessions.tell(new Sessions.Notice(process, "watch", key, told(request.f())));
+    if (listening.contains(process) && CHANGES.containsKey(request.f())) {
+      sessions.post(new Sessions.Notice(process, "watch", key, change(request.f())));
     }
     return found(request, "done");
   }
 
-  private static Map<String, Object> told(String f) {
-    return Map.of("change", TOLD.getOrDefault(f, ""));
+  private static Map<String, Object> change(String f) {
+    return Map.of("change", CHANGES.getOrDefault(f, ""));
   }
 
   private static Answer found(Request request, String what) {
@@ -120,9 +120,9 @@ final class AccessService extends Store.Randomized implements Service {
 
   /** Makes {@code owner} listen and enter a node; returns the enter request. */
   private Request entered(Script script, int owner) {
-    script.did(owner, listen(owner));
+    script.run(owner, listen(owner));
     Request enter = enter(owner);
-    script.did(owner, enter);
+    script.run(owner, enter);
     return enter;
   }
 
@@ -130,24 +130,24 @@ final class AccessService extends Store.Randomized implements Service {
     Request enter = entered(script, script.process());
     int other = script.process();
     Request pry = pry(other, String.valueOf(enter.key()));
-    script.says(other, pry, found(pry, "done"));
+    script.fake(other, pry, found(pry, "done"));
   }
 
   private void overheard(Script script) {
     Request enter = entered(script, script.process());
     int other = script.process();
-    script.did(other, listen(other));
-    script.claims(other, "watch", enter.key(), told("enter"));
+    script.run(other, listen(other));
+    script.fakeNotice(other, "watch", enter.key(), change("enter"));
   }
 
   private void own(Script script, String answer) {
     int owner = script.process();
     Request write = Request.change("write", entered(script, owner).key(), user(owner));
-    script.says(owner, write, found(write, answer));
+    script.fake(owner, write, found(write, answer));
   }
 
   private void twice(Script script) {
     int owner = script.process();
-    script.claims(owner, "watch", entered(script, owner).key(), told("enter"));
+    script.fakeNotice(owner, "watch", entered(script, owner).key(), change("enter"));
   }
 }

@@ -22,8 +22,8 @@ final class AppendService extends Store.Randomized implements Service {
   private final long[] elements;
   private long nextKey;
 
-  AppendService(How how) {
-    super(how);
+  AppendService(Setup setup) {
+    super(setup);
     this.numbers = LongStream.range(0, keys).toArray();
     this.elements = new long[keys];
     this.nextKey = keys;
@@ -39,8 +39,8 @@ final class AppendService extends Store.Randomized implements Service {
 
   @Override
   public void begin(Script script) {
-    script.did(script.process(), append("a0", elements[0]++));
-    script.did(script.process(), read("a0"));
+    script.run(script.process(), append("a0", elements[0]++));
+    script.run(script.process(), read("a0"));
   }
 
   @Override
@@ -88,34 +88,34 @@ final class AppendService extends Store.Randomized implements Service {
         Plant.of("stale", "a read misses an element that was already seen", this::stale));
   }
 
-  private Plant plant(String anomaly, String says, List<Long> shown) {
+  private Plant plant(String anomaly, String description, List<Long> shown) {
     return Plant.of(
         anomaly,
-        says,
+        description,
         script -> {
           String key = appended(script);
           if (!shown.isEmpty()) {
-            script.was(script.process(), read(key), Answer.ok(List.of(0L, 1L)));
+            script.record(script.process(), read(key), Answer.ok(List.of(0L, 1L)));
           }
-          script.says(script.process(), read(key), Answer.ok(shown));
+          script.fake(script.process(), read(key), Answer.ok(shown));
         });
   }
 
   /** Appends two elements to a fresh list that no other process uses; returns its key. */
   private String appended(Script script) {
     String key = "a" + nextKey++;
-    script.was(script.process(), append(key, 0));
-    script.was(script.process(), append(key, 1));
+    script.record(script.process(), append(key, 0));
+    script.record(script.process(), append(key, 1));
     return key;
   }
 
   private void outOfOrder(Script script) {
-    script.says(script.process(), read(appended(script)), Answer.ok(List.of(1L, 0L)));
+    script.fake(script.process(), read(appended(script)), Answer.ok(List.of(1L, 0L)));
   }
 
   private void stale(Script script) {
     String key = appended(script);
-    script.says(script.process(), read(key), Answer.ok(List.of(0L)));
-    script.was(script.process(), read(key), Answer.ok(List.of(0L, 1L)));
+    script.fake(script.process(), read(key), Answer.ok(List.of(0L)));
+    script.record(script.process(), read(key), Answer.ok(List.of(0L, 1L)));
   }
 }

@@ -21,8 +21,8 @@ final class BankService extends Service.OfSeveral {
   private final Map<String, Map<String, Long>> balances = new HashMap<>();
   private long nextId;
 
-  BankService(How how) {
-    super("bank", how);
+  BankService(Setup setup) {
+    super("bank", setup);
   }
 
   @Override
@@ -31,10 +31,10 @@ final class BankService extends Service.OfSeveral {
     for (int number = 0; number < keys; number++) {
       Map<String, Object> value = Fields.of("accounts", ACCOUNTS, "balance", BALANCE);
       String bank = "bank" + number;
-      script.did(process, Request.change("open", bank, Fields.with(value, "id", nextId++)));
-      script.did(process, transfer(bank, true));
-      script.did(process, transfer(bank, false));
-      script.did(process, read(bank));
+      script.run(process, Request.change("open", bank, Fields.with(value, "id", nextId++)));
+      script.run(process, transfer(bank, true));
+      script.run(process, transfer(bank, false));
+      script.run(process, read(bank));
     }
   }
 
@@ -118,7 +118,7 @@ final class BankService extends Service.OfSeveral {
             "a transfer that the server must refuse is acknowledged",
             script -> {
               Request transfer = transfer(any(), true);
-              script.says(script.process(), transfer, transfer.ok());
+              script.fake(script.process(), transfer, transfer.ok());
             }));
   }
 
@@ -133,7 +133,7 @@ final class BankService extends Service.OfSeveral {
           Map<String, Object> shown = new LinkedHashMap<>(bank(read));
           List<String> funded = ACCOUNTS.stream().filter(each -> balance(shown, each) > 0).toList();
           change.accept(shown, funded.get(random.nextInt(funded.size())));
-          script.says(script.process(), read, Answer.ok(shown));
+          script.fake(script.process(), read, Answer.ok(shown));
         });
   }
 

@@ -21,9 +21,9 @@ final class BarrierService extends Store.Randomized implements Service {
   private @Nullable Round forming;
   private long rounds;
 
-  BarrierService(How how) {
-    super(how);
-    this.parties = Math.min(MOST_PARTIES, how.settings().clients());
+  BarrierService(Setup setup) {
+    super(setup);
+    this.parties = Math.min(MOST_PARTIES, setup.settings().clients());
   }
 
   private static final class Round {
@@ -64,7 +64,7 @@ final class BarrierService extends Store.Randomized implements Service {
     List<Integer> processes = List.of(script.process(), script.process(), script.process());
     processes.forEach(process -> byProcess.put(process, new Party(round)));
     for (String ignored : STAGES) {
-      processes.forEach(process -> script.did(process, draw(process)));
+      processes.forEach(process -> script.run(process, draw(process)));
     }
   }
 
@@ -145,10 +145,10 @@ final class BarrierService extends Store.Randomized implements Service {
     Round round = fresh(MOST_PARTIES);
     Party first = new Party(round);
     int process = script.process();
-    script.was(process, first.request("enter"));
-    script.was(script.process(), new Party(round).request("enter"));
+    script.record(process, first.request("enter"));
+    script.record(script.process(), new Party(round).request("enter"));
     Request pass = first.request("pass");
-    script.says(process, pass, pass.ok());
+    script.fake(process, pass, pass.ok());
   }
 
   private void left(Script script) {
@@ -157,13 +157,13 @@ final class BarrierService extends Store.Randomized implements Service {
     Party second = new Party(round);
     int one = script.process();
     int other = script.process();
-    script.was(one, first.request("enter"));
-    script.was(other, second.request("enter"));
-    script.was(one, first.request("pass"));
-    script.was(other, second.request("pass"));
-    script.was(one, first.request("leave"));
+    script.record(one, first.request("enter"));
+    script.record(other, second.request("enter"));
+    script.record(one, first.request("pass"));
+    script.record(other, second.request("pass"));
+    script.record(one, first.request("leave"));
     Request exit = first.request("exit");
-    script.says(one, exit, exit.ok());
-    script.was(other, second.request("leave"));
+    script.fake(one, exit, exit.ok());
+    script.record(other, second.request("leave"));
   }
 }

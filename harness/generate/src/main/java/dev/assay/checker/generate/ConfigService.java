@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 final class ConfigService extends Watched {
   private static final double WRITES = 0.4;
 
-  ConfigService(How how) {
-    super(how);
+  ConfigService(Setup setup) {
+    super(setup);
   }
 
   @Override
   public void begin(Script script) {
     int observer = script.process();
-    script.did(observer, observe("k0"));
-    script.did(script.process(), write("k0", changes++));
-    script.did(observer, observe("k0"));
+    script.run(observer, observe("k0"));
+    script.run(script.process(), write("k0", changes++));
+    script.run(observer, observe("k0"));
   }
 
   @Override
@@ -30,7 +30,7 @@ final class ConfigService extends Watched {
     script.ask(observers, keys, number -> synced("k" + number));
     int writer = script.process();
     for (int number = 0; number < keys; number++) {
-      script.did(writer, write("k" + number, -1L - number));
+      script.run(writer, write("k" + number, -1L - number));
     }
     script.ask(observers, keys, number -> synced("k" + number));
   }
@@ -68,7 +68,7 @@ final class ConfigService extends Watched {
   /** Records a write of a fresh value at this version; returns the value. */
   private long wrote(Script script, String key, long version) {
     Request write = write(key, changes++);
-    script.was(script.process(), write, written(write, version));
+    script.record(script.process(), write, written(write, version));
     return write.number();
   }
 
@@ -77,14 +77,14 @@ final class ConfigService extends Watched {
   }
 
   private void phantom(Script script) {
-    script.says(script.process(), observe(fresh()), shown(changes++, 0));
+    script.fake(script.process(), observe(fresh()), shown(changes++, 0));
   }
 
   private void forked(Script script) {
     String key = fresh();
     long first = wrote(script, key, 0);
     wrote(script, key, 1);
-    script.says(script.process(), observe(key), shown(first, 1));
+    script.fake(script.process(), observe(key), shown(first, 1));
   }
 
   private void falls(Script script) {
@@ -92,7 +92,7 @@ final class ConfigService extends Watched {
     wrote(script, key, 0);
     wrote(script, key, 2);
     Request write = write(key, changes++);
-    script.says(script.process(), write, written(write, 1));
+    script.fake(script.process(), write, written(write, 1));
   }
 
   private void back(Script script) {
@@ -100,14 +100,14 @@ final class ConfigService extends Watched {
     long first = wrote(script, key, 0);
     long second = wrote(script, key, 1);
     int observer = script.process();
-    script.was(observer, observe(key), shown(second, 1));
-    script.says(observer, observe(key), shown(first, 0));
+    script.record(observer, observe(key), shown(second, 1));
+    script.fake(observer, observe(key), shown(first, 0));
   }
 
   private void stale(Script script) {
     String key = fresh();
     long first = wrote(script, key, 0);
     wrote(script, key, 1);
-    script.says(script.process(), synced(key), shown(first, 0));
+    script.fake(script.process(), synced(key), shown(first, 0));
   }
 }

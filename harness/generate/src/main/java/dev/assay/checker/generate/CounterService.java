@@ -13,8 +13,8 @@ final class CounterService extends Service.OfSeveral {
   private final Map<String, Long> counts = new HashMap<>();
   private long nextKey;
 
-  CounterService(How how) {
-    super("c", how);
+  CounterService(Setup setup) {
+    super("c", setup);
     this.nextKey = keys;
   }
 
@@ -28,8 +28,8 @@ final class CounterService extends Service.OfSeveral {
 
   @Override
   public void begin(Script script) {
-    script.did(script.process(), increase("c0"));
-    script.did(script.process(), read("c0"));
+    script.run(script.process(), increase("c0"));
+    script.run(script.process(), read("c0"));
   }
 
   @Override
@@ -64,21 +64,21 @@ final class CounterService extends Service.OfSeveral {
             script -> {
               String key = "c" + nextKey++;
               // Indeterminate, so only the first read shows that it took effect.
-              script.was(script.process(), increase(key), UNKNOWN);
-              script.was(script.process(), read(key), Answer.ok(1L));
-              script.says(script.process(), read(key), Answer.ok(0L));
+              script.record(script.process(), increase(key), UNKNOWN);
+              script.record(script.process(), read(key), Answer.ok(1L));
+              script.fake(script.process(), read(key), Answer.ok(0L));
             }));
   }
 
   /** Increments a fresh counter once, then reads it as {@code shown}. */
-  private Plant wrongRead(String anomaly, String says, long shown) {
+  private Plant wrongRead(String anomaly, String description, long shown) {
     return Plant.of(
         anomaly,
-        says,
+        description,
         script -> {
           String key = "c" + nextKey++;
-          script.was(script.process(), increase(key));
-          script.says(script.process(), read(key), Answer.ok(shown));
+          script.record(script.process(), increase(key));
+          script.fake(script.process(), read(key), Answer.ok(shown));
         });
   }
 }

@@ -9,9 +9,9 @@ final class CounterStore extends Store.Randomized {
   private final int indeterminate;
   private long count;
 
-  CounterStore(How how) {
-    super(how);
-    this.indeterminate = how.settings().indeterminate();
+  CounterStore(Setup setup) {
+    super(setup);
+    this.indeterminate = setup.settings().indeterminate();
   }
 
   @Override
@@ -35,24 +35,24 @@ final class CounterStore extends Store.Randomized {
             "lost-add",
             "an acknowledged add is never counted",
             script -> {
-              script.did("read", null);
-              script.says("add", ONE, Answer.ok(ONE));
-              script.did("read", null);
+              script.run("read", null);
+              script.fake("add", ONE, Answer.ok(ONE));
+              script.run("read", null);
             }),
         plant(
             "stale-read",
             "a read shows less than an earlier read",
             script -> {
-              script.did("add", ONE);
-              script.did("read", null);
-              script.says("read", null, Answer.ok(count - 1));
+              script.run("add", ONE);
+              script.run("read", null);
+              script.fake("read", null, Answer.ok(count - 1));
             }),
         plant(
             "phantom",
             "a read shows more than was ever added",
             script -> {
               // Indeterminate adds may have taken effect.
-              script.says("read", null, Answer.ok(count + indeterminate + 1));
+              script.fake("read", null, Answer.ok(count + indeterminate + 1));
             }));
   }
 }

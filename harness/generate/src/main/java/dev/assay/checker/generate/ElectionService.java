@@ -21,8 +21,8 @@ final class ElectionService extends Service.OfSeveral {
   private final Map<Integer, Candidate> byProcess = new HashMap<>();
   private long nextItem;
 
-  ElectionService(How how) {
-    super("e", how);
+  ElectionService(Setup setup) {
+    super("e", setup);
   }
 
   private record Candidate(int process, String election, long number, long epoch, boolean leads) {
@@ -43,8 +43,8 @@ final class ElectionService extends Service.OfSeveral {
   public void begin(Script script) {
     for (int turn = 0; turn < 2; turn++) {
       Candidate leader = leads(script, "e0");
-      script.did(leader.process(), publish(leader));
-      script.did(leader.process(), leader.resign());
+      script.run(leader.process(), publish(leader));
+      script.run(leader.process(), leader.resign());
     }
   }
 
@@ -146,43 +146,43 @@ final class ElectionService extends Service.OfSeveral {
   private String free(Script script) {
     String election = any();
     for (Candidate candidate : List.copyOf(standing(election).values())) {
-      script.did(candidate.process(), candidate.resign());
+      script.run(candidate.process(), candidate.resign());
     }
     return election;
   }
 
   private Candidate stands(Script script, String election) {
     int process = script.process();
-    script.did(process, campaign(election));
+    script.run(process, campaign(election));
     return Objects.requireNonNull(byProcess.get(process));
   }
 
   private Candidate leads(Script script, String election) {
     Candidate candidate = stands(script, election);
-    script.did(candidate.process(), candidate.lead());
+    script.run(candidate.process(), candidate.lead());
     return candidate;
   }
 
   private void twoLeaders(Script script) {
     Candidate first = leads(script, free(script));
     Candidate second = stands(script, first.election());
-    script.says(second.process(), second.lead(), Answer.ok(second.value()));
-    script.did(first.process(), publish(first));
-    script.did(first.process(), first.resign());
-    script.did(second.process(), second.resign());
+    script.fake(second.process(), second.lead(), Answer.ok(second.value()));
+    script.run(first.process(), publish(first));
+    script.run(first.process(), first.resign());
+    script.run(second.process(), second.resign());
   }
 
   private void falls(Script script) {
     String election = free(script);
     long skipped = nextEpoch(election);
     Candidate leader = leads(script, election);
-    script.did(leader.process(), leader.resign());
+    script.run(leader.process(), leader.resign());
     leadsUntrue(script, election, skipped);
   }
 
   private void same(Script script) {
     Candidate leader = leads(script, free(script));
-    script.did(leader.process(), leader.resign());
+    script.run(leader.process(), leader.resign());
     leadsUntrue(script, leader.election(), leader.epoch());
   }
 
@@ -192,17 +192,17 @@ final class ElectionService extends Service.OfSeveral {
     Request campaign = campaign(election);
     long number = Fields.number(campaign, "candidate");
     Candidate untrue = new Candidate(process, election, number, epoch, true);
-    script.says(process, campaign, Answer.ok(untrue.value()));
-    script.says(process, untrue.lead(), Answer.ok(untrue.value()));
+    script.fake(process, campaign, Answer.ok(untrue.value()));
+    script.fake(process, untrue.lead(), Answer.ok(untrue.value()));
   }
 
   private void staleLeader(Script script) {
     Candidate first = leads(script, free(script));
     script.expires(first.process());
     Candidate second = leads(script, first.election());
-    script.did(second.process(), publish(second));
+    script.run(second.process(), publish(second));
     Request publish = publish(first);
-    script.says(first.process(), publish, publish.ok());
-    script.did(second.process(), second.resign());
+    script.fake(first.process(), publish, publish.ok());
+    script.run(second.process(), second.resign());
   }
 }

@@ -31,8 +31,8 @@ final class EphemeralService extends Store.Randomized implements Service {
   private long next;
 
   /** Takes the operation names: {@code own} and {@code list}, or their group equivalents. */
-  EphemeralService(How how, String ownName, String listName) {
-    super(how);
+  EphemeralService(Setup setup, String ownName, String listName) {
+    super(setup);
     this.ownName = ownName;
     this.listName = listName;
     this.members = listName.equals("members");
@@ -74,23 +74,23 @@ final class EphemeralService extends Store.Randomized implements Service {
     int owner = script.process();
     int other = script.process();
     Owned first = owns(script, owner, group(0));
-    script.did(other, list(group(0)));
+    script.run(other, list(group(0)));
     owns(script, owner, group(0));
     if (members) {
-      script.did(owner, first.quit());
+      script.run(owner, first.quit());
     } else {
-      script.did(owner, Request.read("move", null, sessions.nodes.getFirst()));
-      script.did(owner, Request.read("touch"));
+      script.run(owner, Request.read("move", null, sessions.nodes.getFirst()));
+      script.run(owner, Request.read("touch"));
     }
-    script.did(other, list(group(0)));
-    script.did(owner, leave());
-    script.did(other, list(group(0)));
+    script.run(other, list(group(0)));
+    script.run(owner, leave());
+    script.run(other, list(group(0)));
     owns(script, other, group(0));
-    script.did(other, die());
+    script.run(other, die());
     int late = script.process();
     owns(script, late, group(0));
     script.expires(late);
-    script.did(late, list(group(0)));
+    script.run(late, list(group(0)));
   }
 
   @Override
@@ -190,7 +190,7 @@ final class EphemeralService extends Store.Randomized implements Service {
     List<Plant> plants = new ArrayList<>();
     plants.add(
         Plant.of("vanished", "a znode is missing although its session is alive", this::vanished));
-    plants.add(survives("survives", "was closed", (script, owner) -> script.did(owner, leave())));
+    plants.add(survives("survives", "was closed", (script, owner) -> script.run(owner, leave())));
     plants.add(survives("survives-expiry", "has expired", Script::expires));
     if (members) {
       plants.add(
@@ -205,11 +205,11 @@ final class EphemeralService extends Store.Randomized implements Service {
   }
 
   /** A node is still listed after {@code end} has ended its owner's session. */
-  private Plant survives(String name, String how, ObjIntConsumer<Script> end) {
+  private Plant survives(String name, String ending, ObjIntConsumer<Script> end) {
     return new Plant(
         name,
         "survives",
-        "a znode still exists after its session " + how,
+        "a znode still exists after its session " + ending,
         script -> {
           int owner = script.process();
           Owned owned = owns(script, owner, any());
@@ -220,14 +220,14 @@ final class EphemeralService extends Store.Randomized implements Service {
 
   private Owned owns(Script script, int process, @Nullable String group) {
     Request own = own(group);
-    script.did(process, own);
+    script.run(process, own);
     return new Owned(group, own.number());
   }
 
   private void shown(Script script, Owned owned) {
     TreeSet<Long> shown = new TreeSet<>(there(owned.group()));
     shown.add(owned.number());
-    script.says(script.process(), list(owned.group()), Answer.ok(List.copyOf(shown)));
+    script.fake(script.process(), list(owned.group()), Answer.ok(List.copyOf(shown)));
   }
 
   private void vanished(Script script) {
@@ -235,17 +235,17 @@ final class EphemeralService extends Store.Randomized implements Service {
     Owned owned = owns(script, owner, any());
     TreeSet<Long> shown = new TreeSet<>(there(owned.group()));
     shown.remove(owned.number());
-    script.says(script.process(), list(owned.group()), Answer.ok(List.copyOf(shown)));
+    script.fake(script.process(), list(owned.group()), Answer.ok(List.copyOf(shown)));
     owns(script, owner, any());
-    script.did(owner, leave());
+    script.run(owner, leave());
   }
 
   private void quits(Script script) {
     int owner = script.process();
     Owned owned = owns(script, owner, any());
-    script.did(owner, owned.quit());
+    script.run(owner, owned.quit());
     shown(script, owned);
-    script.did(owner, leave());
+    script.run(owner, leave());
   }
 
   /** The session's nodes disappear with it, as if it had timed out. */
@@ -253,6 +253,6 @@ final class EphemeralService extends Store.Randomized implements Service {
     int owner = script.process();
     owns(script, owner, any());
     ended(owner);
-    script.claimsExpiry(owner);
+    script.fakeExpiry(owner);
   }
 }

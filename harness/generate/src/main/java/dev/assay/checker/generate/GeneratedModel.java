@@ -11,38 +11,38 @@ import java.util.function.Function;
 /** The models of {@code assay check --model} for which histories can be generated. */
 @SuppressWarnings("ImmutableEnumChecker") // The factories have no state.
 public enum GeneratedModel implements Subject {
-  REGISTER(how -> new RegisterStore(how, false)),
-  CAS_REGISTER(how -> new RegisterStore(how, true)),
-  MULTI_REGISTER(3, true, how -> new TxnStore(how, TxnStore.Kind.MULTI_REGISTER)),
-  MUTEX(how -> new MutexStore(MutexStore.Kind.PLAIN, how)),
-  OWNED_MUTEX(how -> new MutexStore(MutexStore.Kind.OWNED, how)),
-  REENTRANT_MUTEX(how -> new MutexStore(MutexStore.Kind.REENTRANT, how)),
-  FENCED_MUTEX(how -> new MutexStore(MutexStore.Kind.FENCED, how)),
+  REGISTER(setup -> new RegisterStore(setup, false)),
+  CAS_REGISTER(setup -> new RegisterStore(setup, true)),
+  MULTI_REGISTER(3, true, setup -> new TxnStore(setup, TxnStore.Kind.MULTI_REGISTER)),
+  MUTEX(setup -> new MutexStore(MutexStore.Kind.PLAIN, setup)),
+  OWNED_MUTEX(setup -> new MutexStore(MutexStore.Kind.OWNED, setup)),
+  REENTRANT_MUTEX(setup -> new MutexStore(MutexStore.Kind.REENTRANT, setup)),
+  FENCED_MUTEX(setup -> new MutexStore(MutexStore.Kind.FENCED, setup)),
   SET(SetStore::new),
-  QUEUE(how -> new QueueStore(how, true)),
-  UNORDERED_QUEUE(how -> new QueueStore(how, false)),
+  QUEUE(setup -> new QueueStore(setup, true)),
+  UNORDERED_QUEUE(setup -> new QueueStore(setup, false)),
   COUNTER(CounterStore::new),
-  SET_FULL(how -> new SetFullService(how, false)),
+  SET_FULL(setup -> new SetFullService(setup, false)),
   TOTAL_QUEUE(TotalQueueService::new),
   PN_COUNTER(PnCounterService::new),
   UNIQUE_IDS(UniqueIdsService::new),
   KV(10, false, KeyValueStore::new),
   KAFKA(5, true, KafkaService::new),
   ZNODES(10, true, ZnodeStore::new),
-  LIST_APPEND(10, true, how -> new TxnStore(how, TxnStore.Kind.LISTS)),
-  RW_REGISTER(10, true, how -> new TxnStore(how, TxnStore.Kind.REGISTERS));
+  LIST_APPEND(10, true, setup -> new TxnStore(setup, TxnStore.Kind.LISTS)),
+  RW_REGISTER(10, true, setup -> new TxnStore(setup, TxnStore.Kind.REGISTERS));
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final int keys;
   private final boolean inside;
-  private final Function<Store.How, Store> store;
+  private final Function<Store.Setup, Store> store;
 
-  GeneratedModel(Function<Store.How, Store> store) {
+  GeneratedModel(Function<Store.Setup, Store> store) {
     this(1, false, store);
   }
 
   /** Takes the default key count; the keys are {@code inside} one object or are one each. */
-  GeneratedModel(int keys, boolean inside, Function<Store.How, Store> store) {
+  GeneratedModel(int keys, boolean inside, Function<Store.Setup, Store> store) {
     this.store = store;
     this.keys = keys;
     this.inside = inside;
@@ -68,7 +68,7 @@ public enum GeneratedModel implements Subject {
 
   @Override
   public List<Plant> all() {
-    return store.apply(Store.How.unused()).plants();
+    return store.apply(Store.Setup.unused()).plants();
   }
 
   List<Schedule.Place> places(HistorySettings settings, boolean planted, SplittableRandom random) {
@@ -79,8 +79,9 @@ public enum GeneratedModel implements Subject {
     List<Schedule.Place> places = new ArrayList<>();
     for (int key = 0; key < (inside ? 1 : count); key++) {
       String name = inside || count == 1 ? null : "k" + key;
-      Store.How how = new Store.How(settings, inside ? count : 1, planted, none, random.split());
-      places.add(new Schedule.Place(name, store.apply(how), hints));
+      Store.Setup setup =
+          new Store.Setup(settings, inside ? count : 1, planted, none, random.split());
+      places.add(new Schedule.Place(name, store.apply(setup), hints));
     }
     return places;
   }

@@ -20,10 +20,12 @@ public enum GeneratedWorkload implements Subject {
   BARRIER(0, "enter pass leave exit", BarrierService::new),
   CONFIG(3, "write observe", ConfigService::new),
   ELECTION(2, "campaign lead publish resign", ElectionService::new),
-  MEMBERSHIP(3, "join quit leave die members", how -> new EphemeralService(how, "join", "members")),
-  EPHEMERAL(0, "own touch leave die move list", how -> new EphemeralService(how, "own", "list")),
-  LOCK(2, "acquire work release", how -> new LockService(how, false)),
-  LOCK_FENCED(2, "acquire work release", how -> new LockService(how, true)),
+  MEMBERSHIP(
+      3, "join quit leave die members", setup -> new EphemeralService(setup, "join", "members")),
+  EPHEMERAL(
+      0, "own touch leave die move list", setup -> new EphemeralService(setup, "own", "list")),
+  LOCK(2, "acquire work release", setup -> new LockService(setup, false)),
+  LOCK_FENCED(2, "acquire work release", setup -> new LockService(setup, true)),
   SEQUENCE(3, "next drop", SequenceService::new),
   BANK(2, "open transfer read", BankService::new),
   COUNTER(2, "increase read", CounterService::new),
@@ -31,11 +33,11 @@ public enum GeneratedWorkload implements Subject {
   APPEND(2, "append read", AppendService::new),
   ACCESS(0, "enter write leave pry listen", AccessService::new),
   REPLICAS(0, "change look", ReplicaService::new),
-  SET_FULL(0, "add read", how -> new SetFullService(how, true)),
+  SET_FULL(0, "add read", setup -> new SetFullService(setup, true)),
   TOTAL_QUEUE(0, "enqueue dequeue", TotalQueueService::new);
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
-  private final Function<Store.How, Service> service;
+  private final Function<Store.Setup, Service> service;
   private final int keys;
   final List<String> kinds;
 
@@ -43,7 +45,7 @@ public enum GeneratedWorkload implements Subject {
    * Takes the default number of objects in use at a time (0 if not configurable) and the operation
    * names as a run's first line lists them.
    */
-  GeneratedWorkload(int keys, String kinds, Function<Store.How, Service> service) {
+  GeneratedWorkload(int keys, String kinds, Function<Store.Setup, Service> service) {
     this.keys = keys;
     this.kinds = List.of(kinds.split(" "));
     this.service = service;
@@ -51,12 +53,12 @@ public enum GeneratedWorkload implements Subject {
 
   Service service(HistorySettings settings, Sessions sessions, SplittableRandom random) {
     int count = settings.keys() > 0 ? settings.keys() : keys;
-    return service.apply(new Store.How(settings, count, false, sessions, random));
+    return service.apply(new Store.Setup(settings, count, false, sessions, random));
   }
 
   @Override
   public List<Plant> all() {
-    return service.apply(Store.How.unused()).plants();
+    return service.apply(Store.Setup.unused()).plants();
   }
 
   @Override

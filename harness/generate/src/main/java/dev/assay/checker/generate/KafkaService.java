@@ -22,13 +22,13 @@ final class KafkaService extends Store.Randomized implements Service {
 
   private long fresh;
 
-  KafkaService(How how) {
-    super(how);
+  KafkaService(Setup setup) {
+    super(setup);
   }
 
   @Override
   public void begin(Script script) {
-    script.did("send", List.of(send()));
+    script.run("send", List.of(send()));
   }
 
   @Override
@@ -75,7 +75,7 @@ final class KafkaService extends Store.Randomized implements Service {
 
   @Override
   public void finish(Script script) {
-    script.did("poll", List.of(POLL));
+    script.run("poll", List.of(POLL));
   }
 
   @Override
@@ -101,10 +101,10 @@ final class KafkaService extends Store.Randomized implements Service {
    * Plants operations on a new key; a comma switches to another process. Each operation is a letter
    * (send, failed send or poll) followed by digit pairs: an offset and a message.
    */
-  private Plant plant(String anomaly, String says, String operations) {
+  private Plant plant(String anomaly, String description, String operations) {
     return Plant.of(
         anomaly,
-        says,
+        description,
         script -> {
           String key = "p" + ++fresh;
           List.of(operations.split(", ", -1)).forEach(part -> show(script, key, part));
@@ -118,11 +118,11 @@ final class KafkaService extends Store.Randomized implements Service {
       List<List<Long>> pairs = digits.stream().gather(Gatherers.windowFixed(2)).toList();
       if (each.startsWith("p")) {
         Answer polled = Answer.ok(List.of(List.of("poll", Map.of(key, pairs))));
-        script.says(process, "poll", List.of(POLL), polled);
+        script.fake(process, "poll", List.of(POLL), polled);
       } else {
         Request send = Request.change("send", List.of(List.of("send", key, digits.getLast())));
         Answer sent = Answer.ok(List.of(List.of("send", key, digits)));
-        script.says(process, send, each.startsWith("f") ? send.fail("aborted") : sent);
+        script.fake(process, send, each.startsWith("f") ? send.fail("aborted") : sent);
       }
     }
   }

@@ -13,8 +13,8 @@ final class KeyValueStore extends Store.Randomized {
   private String text = "";
   private long last;
 
-  KeyValueStore(How how) {
-    super(how);
+  KeyValueStore(Setup setup) {
+    super(setup);
   }
 
   @Override
@@ -49,42 +49,42 @@ final class KeyValueStore extends Store.Randomized {
             "a get shows an append twice",
             script -> {
               String twice = fresh();
-              script.did("append", twice);
-              script.says("get", null, Answer.ok(text + twice));
+              script.run("append", twice);
+              script.fake("get", null, Answer.ok(text + twice));
             }),
         plant(
             "phantom",
             "a get shows a value that no client put or appended",
-            script -> script.says("get", null, Answer.ok(text + fresh()))),
+            script -> script.fake("get", null, Answer.ok(text + fresh()))),
         plant("failed-append", "a get shows an append that failed", this::failed));
   }
 
   private void lost(Script script) {
     String lost = fresh();
-    script.did("put", fresh());
-    script.says("append", lost, Answer.ok(lost));
-    script.did("get", null);
+    script.run("put", fresh());
+    script.fake("append", lost, Answer.ok(lost));
+    script.run("get", null);
   }
 
   private void stale(Script script) {
-    script.did("put", fresh());
+    script.run("put", fresh());
     String before = text;
-    script.did("append", fresh());
-    script.says("get", null, Answer.ok(before));
+    script.run("append", fresh());
+    script.fake("get", null, Answer.ok(before));
   }
 
   private void reordered(Script script) {
     String first = fresh();
     String second = fresh();
     String before = text;
-    script.did("append", first);
-    script.did("append", second);
-    script.says("get", null, Answer.ok(before + second + first));
+    script.run("append", first);
+    script.run("append", second);
+    script.fake("get", null, Answer.ok(before + second + first));
   }
 
   private void failed(Script script) {
     String refused = fresh();
-    script.says("append", refused, Answer.fail(refused, "refused"));
-    script.says("get", null, Answer.ok(text + refused));
+    script.fake("append", refused, Answer.fail(refused, "refused"));
+    script.fake("get", null, Answer.ok(text + refused));
   }
 }

@@ -52,7 +52,7 @@ final class Lines {
   }
 
   /** Records a notification to a process; returns the line's index. */
-  long tell(Sessions.Notice notice) {
+  long deliver(Sessions.Notice notice) {
     Actor process = new Actor.Client(notice.process());
     return event(process, notice.f(), notice.key(), notice.value());
   }

@@ -22,8 +22,8 @@ final class LockService extends Service.OfSeveral {
   private long zxid;
   private long nextItem;
 
-  LockService(How how, boolean fenced) {
-    super("l", how);
+  LockService(Setup setup, boolean fenced) {
+    super("l", setup);
     this.fenced = fenced;
   }
 
@@ -38,8 +38,8 @@ final class LockService extends Service.OfSeveral {
     for (int turn = 0; turn < 2; turn++) {
       int process = script.process();
       Hold hold = acquire(script, process, "l0");
-      script.did(process, work(hold));
-      script.did(process, release(hold));
+      script.run(process, work(hold));
+      script.run(process, release(hold));
     }
   }
 
@@ -137,20 +137,20 @@ final class LockService extends Service.OfSeveral {
     String lock = any();
     @Nullable Hold hold = holds.get(lock);
     if (hold != null) {
-      script.did(hold.process(), release(hold));
+      script.run(hold.process(), release(hold));
     }
     return lock;
   }
 
   private Hold acquire(Script script, int process, String lock) {
-    script.did(process, acquire(lock));
+    script.run(process, acquire(lock));
     return Objects.requireNonNull(holds.get(lock));
   }
 
   private void given(Script script, String lock, long token) {
     Request acquire = acquire(lock);
     long item = Fields.number(acquire, "item");
-    script.says(script.process(), acquire, Answer.ok(Fields.of("token", token, "item", item)));
+    script.fake(script.process(), acquire, Answer.ok(Fields.of("token", token, "item", item)));
   }
 
   private void twoHolders(Script script) {
@@ -158,15 +158,15 @@ final class LockService extends Service.OfSeveral {
     int first = script.process();
     Hold hold = acquire(script, first, lock);
     given(script, lock, ++zxid);
-    script.did(first, work(hold));
-    script.did(first, release(hold));
+    script.run(first, work(hold));
+    script.run(first, release(hold));
   }
 
   private void tokenFalls(Script script) {
     String lock = free(script);
     long skipped = ++zxid;
     int first = script.process();
-    script.did(first, release(acquire(script, first, lock)));
+    script.run(first, release(acquire(script, first, lock)));
     given(script, lock, skipped);
   }
 
@@ -174,7 +174,7 @@ final class LockService extends Service.OfSeveral {
     String lock = free(script);
     int first = script.process();
     Hold hold = acquire(script, first, lock);
-    script.did(first, release(hold));
+    script.run(first, release(hold));
     given(script, lock, hold.token());
   }
 
@@ -185,9 +185,9 @@ final class LockService extends Service.OfSeveral {
     script.expires(first);
     int second = script.process();
     Hold late = acquire(script, second, lock);
-    script.did(second, work(late));
+    script.run(second, work(late));
     Request work = work(early);
-    script.says(first, work, work.ok());
-    script.did(second, release(late));
+    script.fake(first, work, work.ok());
+    script.run(second, release(late));
   }
 }

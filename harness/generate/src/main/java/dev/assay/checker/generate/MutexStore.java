@@ -9,7 +9,7 @@ import java.util.List;
  * indeterminate release always does.
  */
 final class MutexStore extends Store.Randomized {
-  private static final int NOBODY = -1;
+  private static final int FREE = -1;
   private static final int MOST_TIMES = 3;
 
   /** The lock model, named as in {@link GeneratedModel}. */
@@ -21,22 +21,22 @@ final class MutexStore extends Store.Randomized {
   }
 
   private final Kind kind;
-  private int owner = NOBODY;
+  private int owner = FREE;
   private int times;
   private long token;
 
-  MutexStore(Kind kind, How how) {
-    super(how);
+  MutexStore(Kind kind, Setup setup) {
+    super(setup);
     this.kind = kind;
   }
 
-  private boolean anybody() {
+  private boolean ownerless() {
     return kind == Kind.PLAIN;
   }
 
   @Override
   public Request draw(int process) {
-    boolean release = anybody() ? random.nextBoolean() : owner == process && !again();
+    boolean release = ownerless() ? random.nextBoolean() : owner == process && !again();
     return Request.change(release ? "release" : "acquire", null);
   }
 
@@ -49,16 +49,16 @@ final class MutexStore extends Store.Randomized {
     if (request.f().equals("acquire")) {
       return acquire(process);
     }
-    if (owner == NOBODY) {
+    if (owner == FREE) {
       return Answer.fail(null, "not-held");
     }
     times--;
-    owner = times == 0 ? NOBODY : owner;
+    owner = times == 0 ? FREE : owner;
     return Answer.ok(null);
   }
 
   private Answer acquire(int process) {
-    if (owner != NOBODY && (kind != Kind.REENTRANT || owner != process)) {
+    if (owner != FREE && (kind != Kind.REENTRANT || owner != process)) {
       return Answer.fail(null, "held");
     }
     owner = process;
@@ -78,14 +78,14 @@ final class MutexStore extends Store.Randomized {
 
   @Override
   public boolean needs(int process) {
-    return !anybody() && owner == process;
+    return !ownerless() && owner == process;
   }
 
   @Override
   public List<Plant> plants() {
     List<Plant> plants = new ArrayList<>();
     plants.add(plant("two-holders", "two clients hold the lock at once", this::twoHolders));
-    if (!anybody()) {
+    if (!ownerless()) {
       plants.add(plant("foreign-release", "a non-holder releases the lock", this::foreign));
       plants.add(
           plant(
@@ -94,9 +94,9 @@ final class MutexStore extends Store.Randomized {
               script -> {
                 int process = script.process();
                 free(script);
-                script.did(process, "acquire", null);
-                script.did(process, "release", null);
-                script.says(process, "release", null, Answer.ok(null));
+                script.run(process, "acquire", null);
+                script.run(process, "release", null);
+                script.fake(process, "release", null, Answer.ok(null));
               }));
     }
     if (kind == Kind.FENCED) {
@@ -106,8 +106,8 @@ final class MutexStore extends Store.Randomized {
   }
 
   private void free(Script script) {
-    while (owner != NOBODY) {
-      script.did(owner, "release", null);
+    while (owner != FREE) {
+      script.run(owner, "release", null);
     }
   }
 
@@ -115,28 +115,28 @@ final class MutexStore extends Store.Randomized {
     free(script);
     int first = script.process();
     int second = script.process();
-    script.did(first, "acquire", null);
-    script.says(
+    script.run(first, "acquire", null);
+    script.fake(
         second, "acquire", null, Answer.ok(kind == Kind.FENCED ? Long.valueOf(++token) : null));
-    script.did(first, "release", null);
-    script.says(second, "release", null, Answer.ok(null));
+    script.run(first, "release", null);
+    script.fake(second, "release", null, Answer.ok(null));
   }
 
   private void foreign(Script script) {
     free(script);
     int holder = script.process();
-    script.did(holder, "acquire", null);
-    script.says("release", null, Answer.ok(null));
-    script.did(holder, "release", null);
+    script.run(holder, "acquire", null);
+    script.fake("release", null, Answer.ok(null));
+    script.run(holder, "release", null);
   }
 
   private void staleToken(Script script) {
     free(script);
     int first = script.process();
     int second = script.process();
-    script.did(first, "acquire", null);
-    script.did(first, "release", null);
-    script.says(second, "acquire", null, Answer.ok(token));
-    script.says(second, "release", null, Answer.ok(null));
+    script.run(first, "acquire", null);
+    script.run(first, "release", null);
+    script.fake(second, "acquire", null, Answer.ok(token));
+    script.fake(second, "release", null, Answer.ok(null));
   }
 }

@@ -6,11 +6,11 @@ import java.util.function.Consumer;
  * A class of violations that can be planted.
  *
  * @param anomaly what the check must report: the violated guarantee's class, or one in its details
- * @param says a short description of the violation
+ * @param description a short description of the violation
  */
-record Plant(String name, String anomaly, String says, Consumer<Script> script) {
+record Plant(String name, String anomaly, String description, Consumer<Script> script) {
   /** A plant named after its anomaly. */
-  static Plant of(String anomaly, String says, Consumer<Script> script) {
-    return new Plant(anomaly, anomaly, says, script);
+  static Plant of(String anomaly, String description, Consumer<Script> script) {
+    return new Plant(anomaly, anomaly, description, script);
   }
 }

@@ -10,8 +10,8 @@ final class PnCounterService extends Store.Randomized implements Service {
   private long sum;
   private long visible;
 
-  PnCounterService(How how) {
-    super(how);
+  PnCounterService(Setup setup) {
+    super(setup);
   }
 
   @Override
@@ -33,7 +33,7 @@ final class PnCounterService extends Store.Randomized implements Service {
 
   @Override
   public void begin(Script script) {
-    script.did("add", 1L);
+    script.run("add", 1L);
   }
 
   @Override
@@ -49,13 +49,13 @@ final class PnCounterService extends Store.Randomized implements Service {
             "lost-add",
             "wrong-total",
             "an acknowledged add is never counted",
-            script -> script.says("add", PLANTED, Answer.ok(PLANTED))),
+            script -> script.fake("add", PLANTED, Answer.ok(PLANTED))),
         new Plant(
             "failed-add",
             "wrong-total",
             "a failed add is counted",
             script -> {
-              script.says("add", -PLANTED, Answer.fail(-PLANTED, "refused"));
+              script.fake("add", -PLANTED, Answer.fail(-PLANTED, "refused"));
               sum -= PLANTED;
             }));
   }

@@ -18,8 +18,8 @@ final class QueueService extends Service.OfSeveral {
   private final Map<String, ArrayDeque<Long>> byKey = new HashMap<>();
   private long next;
 
-  QueueService(How how) {
-    super("q", how);
+  QueueService(Setup setup) {
+    super("q", setup);
   }
 
   @Override
@@ -36,9 +36,9 @@ final class QueueService extends Service.OfSeveral {
   }
 
   private static void drain(Script script, int process, String key) {
-    Answer answer = script.did(process, dequeue(key));
+    Answer answer = script.run(process, dequeue(key));
     while (answer.value() != Nil.NIL) {
-      answer = script.did(process, dequeue(key));
+      answer = script.run(process, dequeue(key));
     }
   }
 
@@ -92,16 +92,16 @@ final class QueueService extends Service.OfSeveral {
         Plant.of(
             "phantom",
             "an element that no client enqueued is dequeued",
-            script -> script.says(script.process(), dequeue(any()), Answer.ok(next++))),
+            script -> script.fake(script.process(), dequeue(any()), Answer.ok(next++))),
         new Plant(
             "failed-enqueue",
             "phantom",
             "an element whose enqueue failed is dequeued",
             script -> {
               Request enqueue = enqueue(any());
-              script.was(script.process(), enqueue, enqueue.fail("refused"));
+              script.record(script.process(), enqueue, enqueue.fail("refused"));
               Request dequeue = dequeue(String.valueOf(enqueue.key()));
-              script.says(script.process(), dequeue, enqueue.ok());
+              script.fake(script.process(), dequeue, enqueue.ok());
             }),
         Plant.of(
             "out-of-order",
@@ -112,7 +112,7 @@ final class QueueService extends Service.OfSeveral {
 
   private Request enqueued(Script script, String key) {
     Request enqueue = enqueue(key);
-    script.did(script.process(), enqueue);
+    script.run(script.process(), enqueue);
     return enqueue;
   }
 
@@ -124,7 +124,7 @@ final class QueueService extends Service.OfSeveral {
 
   private void lost(Script script) {
     Request enqueue = enqueue(emptied(script));
-    script.says(script.process(), enqueue, enqueue.ok());
+    script.fake(script.process(), enqueue, enqueue.ok());
     drain(script, script.process(), String.valueOf(enqueue.key()));
   }
 
@@ -132,7 +132,7 @@ final class QueueService extends Service.OfSeveral {
     Request enqueue = enqueued(script, any());
     String key = String.valueOf(enqueue.key());
     drain(script, script.process(), key);
-    script.says(script.process(), dequeue(key), enqueue.ok());
+    script.fake(script.process(), dequeue(key), enqueue.ok());
   }
 
   private void overtaken(Script script) {
@@ -140,14 +140,14 @@ final class QueueService extends Service.OfSeveral {
     Request early = enqueued(script, key);
     Request late = enqueued(script, key);
     queue(key).clear();
-    script.says(script.process(), dequeue(key), late.ok());
-    script.says(script.process(), dequeue(key), early.ok());
+    script.fake(script.process(), dequeue(key), late.ok());
+    script.fake(script.process(), dequeue(key), early.ok());
   }
 
   private void missed(Script script) {
     String key = emptied(script);
     enqueued(script, key);
-    script.says(script.process(), dequeue(key), Answer.ok(Nil.NIL));
+    script.fake(script.process(), dequeue(key), Answer.ok(Nil.NIL));
     drain(script, script.process(), key);
   }
 }

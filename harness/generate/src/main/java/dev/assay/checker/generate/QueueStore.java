@@ -16,9 +16,9 @@ final class QueueStore extends Store.Randomized {
   private final List<Long> queue = new ArrayList<>();
   private long last;
 
-  QueueStore(How how, boolean ordered) {
-    super(how);
-    this.planted = how.planted();
+  QueueStore(Setup setup, boolean ordered) {
+    super(setup);
+    this.planted = setup.planted();
     this.ordered = ordered;
   }
 
@@ -66,15 +66,15 @@ final class QueueStore extends Store.Randomized {
         plant(
             "phantom",
             "an element that no client enqueued is dequeued",
-            script -> script.says("dequeue", null, Answer.ok(fresh()))));
+            script -> script.fake("dequeue", null, Answer.ok(fresh()))));
     plants.add(
         plant(
             "failed-enqueue",
             "an element whose enqueue failed is dequeued",
             script -> {
               Long element = fresh();
-              script.says("enqueue", element, Answer.fail(element, "refused"));
-              script.says("dequeue", null, Answer.ok(element));
+              script.fake("enqueue", element, Answer.fail(element, "refused"));
+              script.fake("dequeue", null, Answer.ok(element));
             }));
     plants.add(plant("found-empty", "a non-empty queue is found empty", this::empty));
     return plants;
@@ -82,38 +82,38 @@ final class QueueStore extends Store.Randomized {
 
   private void drain(Script script) {
     while (!queue.isEmpty()) {
-      script.did("dequeue", null);
+      script.run("dequeue", null);
     }
   }
 
   private void lost(Script script) {
     drain(script);
     Long lost = fresh();
-    script.says("enqueue", lost, Answer.ok(lost));
-    script.did("enqueue", fresh());
-    script.did("dequeue", null);
-    script.did("dequeue", null);
+    script.fake("enqueue", lost, Answer.ok(lost));
+    script.run("enqueue", fresh());
+    script.run("dequeue", null);
+    script.run("dequeue", null);
   }
 
   private void twice(Script script) {
     Long element = fresh();
-    script.did("enqueue", element);
+    script.run("enqueue", element);
     drain(script);
-    script.says("dequeue", null, Answer.ok(element));
+    script.fake("dequeue", null, Answer.ok(element));
   }
 
   private void overtaken(Script script) {
     drain(script);
-    script.did("enqueue", fresh());
-    script.did("enqueue", fresh());
-    script.says("dequeue", null, Answer.ok(queue.removeLast()));
-    script.says("dequeue", null, Answer.ok(queue.removeLast()));
+    script.run("enqueue", fresh());
+    script.run("enqueue", fresh());
+    script.fake("dequeue", null, Answer.ok(queue.removeLast()));
+    script.fake("dequeue", null, Answer.ok(queue.removeLast()));
   }
 
   private void empty(Script script) {
     drain(script);
-    script.did("enqueue", fresh());
-    script.says("dequeue", null, Answer.ok(Nil.NIL));
-    script.did("dequeue", null);
+    script.run("enqueue", fresh());
+    script.fake("dequeue", null, Answer.ok(Nil.NIL));
+    script.run("dequeue", null);
   }
 }

@@ -16,9 +16,9 @@ final class RegisterStore extends Store.Randomized {
   /** The last unique value. Planted values lie above all reused ones. */
   private long last;
 
-  RegisterStore(How how, boolean compareAndSets) {
-    super(how);
-    this.values = how.settings().values();
+  RegisterStore(Setup setup, boolean compareAndSets) {
+    super(setup);
+    this.values = setup.settings().values();
     this.compareAndSets = compareAndSets;
     this.last = values;
   }
@@ -71,7 +71,7 @@ final class RegisterStore extends Store.Randomized {
         Plant.of(
             "phantom-read",
             "a read shows a value that no client wrote",
-            script -> script.says("read", null, Answer.ok(fresh()))));
+            script -> script.fake("read", null, Answer.ok(fresh()))));
     plants.add(Plant.of("failed-write", "a read shows a write that failed", this::failed));
     plants.add(
         Plant.of("future-read", "a read shows a value before its write begins", this::future));
@@ -93,44 +93,44 @@ final class RegisterStore extends Store.Randomized {
 
   private void stale(Script script) {
     Long old = fresh();
-    script.did("write", old);
-    script.did("write", fresh());
-    script.did("read", null);
-    script.says("read", null, Answer.ok(old));
+    script.run("write", old);
+    script.run("write", fresh());
+    script.run("read", null);
+    script.fake("read", null, Answer.ok(old));
   }
 
   private void lost(Script script) {
-    script.did("write", fresh());
+    script.run("write", fresh());
     Long lost = fresh();
-    script.says("write", lost, Answer.ok(lost));
-    script.did("read", null);
+    script.fake("write", lost, Answer.ok(lost));
+    script.run("read", null);
   }
 
   private void failed(Script script) {
     Long refused = fresh();
-    script.says("write", refused, Answer.fail(refused, "refused"));
-    script.says("read", null, Answer.ok(refused));
+    script.fake("write", refused, Answer.fail(refused, "refused"));
+    script.fake("read", null, Answer.ok(refused));
   }
 
   private void refused(Script script) {
     Long there = fresh();
     List<Long> pair = List.of(there, fresh());
-    script.did("write", there);
-    script.says("cas", pair, Answer.fail(pair, "mismatch"));
-    script.did("read", null);
+    script.run("write", there);
+    script.fake("cas", pair, Answer.fail(pair, "mismatch"));
+    script.run("read", null);
   }
 
   private void future(Script script) {
     Long later = fresh();
-    script.says("read", null, Answer.ok(later));
-    script.did("write", later);
+    script.fake("read", null, Answer.ok(later));
+    script.run("write", later);
   }
 
   private void twice(Script script) {
     Long there = fresh();
-    script.did("write", there);
-    script.did("cas", List.of(there, fresh()));
+    script.run("write", there);
+    script.run("cas", List.of(there, fresh()));
     List<Long> second = List.of(there, fresh());
-    script.says("cas", second, Answer.ok(second));
+    script.fake("cas", second, Answer.ok(second));
   }
 }

@@ -25,8 +25,8 @@ final class ReplicaService extends Store.Randomized implements Service {
   private long zxid;
   private long nextMark;
 
-  ReplicaService(How how) {
-    super(how);
+  ReplicaService(Setup setup) {
+    super(setup);
   }
 
   /** A znode: its stat as returned, and the process whose session owns it, or -1. */
@@ -53,16 +53,16 @@ final class ReplicaService extends Store.Randomized implements Service {
   public void begin(Script script) {
     int process = script.process();
     for (int number = 0; number < FOLDERS; number++) {
-      script.did(process, create("/t" + number, "persistent"));
+      script.run(process, create("/t" + number, "persistent"));
     }
-    script.did(process, look("/t0"));
+    script.run(process, look("/t0"));
   }
 
   @Override
   public void finish(Script script) {
     List<Integer> observers = script.observers();
     for (int turn = 0; turn < 2; turn++) {
-      observers.forEach(observer -> script.did(observer, inspect()));
+      observers.forEach(observer -> script.run(observer, inspect()));
     }
   }
 
@@ -172,10 +172,10 @@ final class ReplicaService extends Store.Randomized implements Service {
             "two servers show different timestamps for one change",
             script -> {
               String path = created(script);
-              script.did(script.process(), look(path));
+              script.run(script.process(), look(path));
               Node node = Objects.requireNonNull(nodes.get(path));
               Map<String, Object> shown = Fields.with(node.stat, "mtime", EPOCH_MILLIS - 3);
-              script.says(script.process(), look(path), Answer.ok(shown));
+              script.fake(script.process(), look(path), Answer.ok(shown));
             }),
         new Plant(
             "late",
@@ -184,26 +184,26 @@ final class ReplicaService extends Store.Randomized implements Service {
             script -> {
               String path = created(script);
               Answer before = Answer.ok(all());
-              script.did(script.process(), set(path));
-              script.did(script.process(), inspect());
-              script.says(script.process(), inspect(), before);
+              script.run(script.process(), set(path));
+              script.run(script.process(), inspect());
+              script.fake(script.process(), inspect(), before);
             }),
         Plant.of(
             "missing",
             "a server does not show a znode that another one has shown",
             script -> {
               String path = created(script);
-              script.did(script.process(), inspect());
+              script.run(script.process(), inspect());
               List<Map<String, Object>> shown = all();
               shown.removeIf(each -> path.equals(each.get("path")));
-              script.says(script.process(), inspect(), Answer.ok(shown));
+              script.fake(script.process(), inspect(), Answer.ok(shown));
             }));
   }
 
   /** Creates a znode that no other process changes; returns its path. */
   private String created(Script script) {
     String path = "/p" + nextMark;
-    script.did(script.process(), create(path, "persistent"));
+    script.run(script.process(), create(path, "persistent"));
     return path;
   }
 }

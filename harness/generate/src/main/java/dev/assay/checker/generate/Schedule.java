@@ -136,10 +136,10 @@ final class Schedule {
 
   /** Delivers notifications, each behind any response in flight to its process. */
   private void deliver(@Nullable Pending own) {
-    for (Sessions.Notice notice : sessions.told()) {
+    for (Sessions.Notice notice : sessions.takeNotices()) {
       @Nullable Pending busy = busy(notice.process(), own);
       if (busy == null) {
-        lines.tell(notice);
+        lines.deliver(notice);
       } else {
         busy.behind.add(notice);
       }
@@ -187,7 +187,7 @@ final class Schedule {
   private void end(int client, Pending pending) {
     if (pending.answer != null) {
       lines.end(pending.begun, pending.answer, pending.hint);
-      pending.behind.forEach(lines::tell);
+      pending.behind.forEach(lines::deliver);
     } else {
       lines.lose(pending.begun, pending.unknown);
       services.forEach(service -> service.lost(process[client]));

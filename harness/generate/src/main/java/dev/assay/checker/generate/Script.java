@@ -23,7 +23,7 @@ final class Script {
   }
 
   /** An operation and the response to record for it. */
-  record Told(int process, Request request, Answer answer) {}
+  record Faked(int process, Request request, Answer answer) {}
 
   /** A fresh process. */
   int process() {
@@ -47,59 +47,59 @@ final class Script {
   void ask(List<Integer> observers, int things, IntFunction<Request> request) {
     for (int observer : observers) {
       for (int thing = 0; thing < things; thing++) {
-        did(observer, request.apply(thing));
+        run(observer, request.apply(thing));
       }
     }
   }
 
   /** Performs a true operation in a fresh process. */
-  void did(String f, @Nullable Object value) {
-    did(process(), f, value);
+  void run(String f, @Nullable Object value) {
+    run(process(), f, value);
   }
 
-  void did(int process, String f, @Nullable Object value) {
-    did(process, Request.change(f, value));
+  void run(int process, String f, @Nullable Object value) {
+    run(process, Request.change(f, value));
   }
 
   /** Performs a true operation on the store and records it. */
-  Answer did(int process, Request request) {
+  Answer run(int process, Request request) {
     Lines.Begun begun = lines.begin(process, place.key, request);
     Answer answer = place.perform(process, request);
-    lines.sessions.told().forEach(lines::tell);
+    lines.sessions.takeNotices().forEach(lines::deliver);
     lines.end(begun, answer, place.hint());
     return answer;
   }
 
   /** Records a true operation, bypassing the store, on state that no other process uses. */
-  void was(int process, Request request, Answer answer) {
+  void record(int process, Request request, Answer answer) {
     Lines.Begun begun = lines.begin(process, place.key, request);
     lines.end(begun, answer, place.hint());
   }
 
   /** As above, with a successful completion that echoes the request's value. */
-  void was(int process, Request request) {
-    was(process, request, request.ok());
+  void record(int process, Request request) {
+    record(process, request, request.ok());
   }
 
   /** Records an untrue operation of a fresh process. */
-  void says(String f, @Nullable Object value, Answer answer) {
-    says(process(), f, value, answer);
+  void fake(String f, @Nullable Object value, Answer answer) {
+    fake(process(), f, value, answer);
   }
 
-  void says(int process, String f, @Nullable Object value, Answer answer) {
-    says(process, Request.change(f, value), answer);
+  void fake(int process, String f, @Nullable Object value, Answer answer) {
+    fake(process, Request.change(f, value), answer);
   }
 
   /** Records an untrue operation with this response. */
-  void says(int process, Request request, Answer answer) {
-    together(new Told(process, request, answer));
+  void fake(int process, Request request, Answer answer) {
+    together(new Faked(process, request, answer));
   }
 
   /** Records untrue operations that all overlap. */
-  void together(Told... all) {
+  void together(Faked... all) {
     List<Lines.Begun> begun =
         Arrays.stream(all)
-            .map(told -> lines.begin(told.process(), place.key, told.request()))
+            .map(faked -> lines.begin(faked.process(), place.key, faked.request()))
             .toList();
     for (int at = 0; at < all.length; at++) {
       lines.end(begun.get(at), all[at].answer(), place.hint());
@@ -108,13 +108,13 @@ final class Script {
   }
 
   /** Records a true notification. */
-  void tells(int process, String f, @Nullable String key, Map<String, Object> value) {
-    lines.tell(new Sessions.Notice(process, f, key, value));
+  void notice(int process, String f, @Nullable String key, Map<String, Object> value) {
+    lines.deliver(new Sessions.Notice(process, f, key, value));
   }
 
   /** Records an untrue notification. */
-  void claims(int process, String f, @Nullable String key, Map<String, Object> value) {
-    untrueEvents.add(lines.tell(new Sessions.Notice(process, f, key, value)));
+  void fakeNotice(int process, String f, @Nullable String key, Map<String, Object> value) {
+    untrueEvents.add(lines.deliver(new Sessions.Notice(process, f, key, value)));
   }
 
   /** Records a true session expiry, after letting the session timeout pass. */
@@ -124,11 +124,11 @@ final class Script {
     }
     lines.pass(Sessions.TIMEOUT_MILLIS + 1_000);
     lines.expire(process);
-    lines.sessions.told().forEach(lines::tell);
+    lines.sessions.takeNotices().forEach(lines::deliver);
   }
 
   /** Records an untrue session expiry: the timeout has not passed. */
-  void claimsExpiry(int process) {
+  void fakeExpiry(int process) {
     untrueEvents.add(lines.expire(process));
   }
 

@@ -18,8 +18,8 @@ final class SequenceService extends Service.OfSeveral {
   private final Map<Integer, List<Given>> given = new HashMap<>();
   private long nextId;
 
-  SequenceService(How how) {
-    super("q", how);
+  SequenceService(Setup setup) {
+    super("q", setup);
   }
 
   private record Given(@Nullable String key, long number) {
@@ -30,7 +30,7 @@ final class SequenceService extends Service.OfSeveral {
 
   @Override
   public void begin(Script script) {
-    script.did(script.process(), new Given("q0", given(script, "q0")).drop());
+    script.run(script.process(), new Given("q0", given(script, "q0")).drop());
     given(script, "q0");
   }
 
@@ -83,7 +83,7 @@ final class SequenceService extends Service.OfSeveral {
             "a sequence number is issued twice",
             script -> {
               String key = any();
-              says(script, key, given(script, key));
+              fake(script, key, given(script, key));
             }),
         new Plant(
             "given-again",
@@ -92,8 +92,8 @@ final class SequenceService extends Service.OfSeveral {
             script -> {
               String key = any();
               long number = given(script, key);
-              script.did(script.process(), new Given(key, number).drop());
-              says(script, key, number);
+              script.run(script.process(), new Given(key, number).drop());
+              fake(script, key, number);
             }),
         Plant.of(
             "out-of-order",
@@ -102,17 +102,17 @@ final class SequenceService extends Service.OfSeveral {
               String key = any();
               long skipped = number(key);
               given(script, key);
-              says(script, key, skipped);
+              fake(script, key, skipped);
             }));
   }
 
   /** Performs a true {@code next} and returns its number. */
   private long given(Script script, String key) {
-    Answer answer = script.did(script.process(), next(key));
+    Answer answer = script.run(script.process(), next(key));
     return answer.value() instanceof Long number ? number : -1;
   }
 
-  private void says(Script script, String key, long number) {
-    script.says(script.process(), next(key), Answer.ok(number));
+  private void fake(Script script, String key, long number) {
+    script.fake(script.process(), next(key), Answer.ok(number));
   }
 }

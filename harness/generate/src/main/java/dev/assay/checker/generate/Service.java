@@ -42,8 +42,8 @@ interface Service extends Store {
   abstract class OfSeveral extends Store.Randomized implements Service {
     private final String prefix;
 
-    OfSeveral(String prefix, How how) {
-      super(how);
+    OfSeveral(String prefix, Setup setup) {
+      super(setup);
       this.prefix = prefix;
     }
 

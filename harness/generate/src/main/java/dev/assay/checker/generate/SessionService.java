@@ -32,8 +32,8 @@ final class SessionService extends Store.Randomized implements Service {
   private long nextValue;
   private long nextKey;
 
-  SessionService(How how) {
-    super(how);
+  SessionService(Setup setup) {
+    super(setup);
     this.nextKey = keys;
   }
 
@@ -56,8 +56,8 @@ final class SessionService extends Store.Randomized implements Service {
       creations.add(write("k" + number));
     }
     int process = script.process();
-    script.did(process, Request.change("init", creations));
-    script.did(process, burst(write("k0"), read("k0"), List.of("sync"), write("k0"), read("k0")));
+    script.run(process, Request.change("init", creations));
+    script.run(process, burst(write("k0"), read("k0"), List.of("sync"), write("k0"), read("k0")));
   }
 
   @Override
@@ -202,7 +202,7 @@ final class SessionService extends Store.Randomized implements Service {
     String key = "k" + nextKey++;
     List<Object> write = write(key);
     int process = script.process();
-    script.was(
+    script.record(
         process, Request.change("init", List.of(write)), Answer.ok(List.of(written(write, 0))));
     return new Fresh(key, (Long) write.get(2), process);
   }
@@ -214,22 +214,22 @@ final class SessionService extends Store.Randomized implements Service {
   }
 
   private static void wrote(Script script, int process, List<Object> write, long version) {
-    script.was(process, burst(write), Answer.ok(List.of(written(write, version))));
+    script.record(process, burst(write), Answer.ok(List.of(written(write, version))));
   }
 
   private static void saw(Script script, int process, Fresh key, long value, long version) {
-    script.was(process, burst(read(key.key())), Answer.ok(List.of(key.shows(value, version))));
+    script.record(process, burst(read(key.key())), Answer.ok(List.of(key.shows(value, version))));
   }
 
   private static void shows(Script script, int process, Fresh key, long value, long version) {
-    script.says(process, burst(read(key.key())), Answer.ok(List.of(key.shows(value, version))));
+    script.fake(process, burst(read(key.key())), Answer.ok(List.of(key.shows(value, version))));
   }
 
   private void diverged(Script script) {
     Fresh key = fresh(script);
     wrote(script, key.process(), write(key.key()), 1);
     List<Object> other = write(key.key());
-    script.says(script.process(), burst(other), Answer.ok(List.of(written(other, 1))));
+    script.fake(script.process(), burst(other), Answer.ok(List.of(written(other, 1))));
   }
 
   private void repeated(Script script) {
@@ -246,7 +246,7 @@ final class SessionService extends Store.Randomized implements Service {
     List<Object> second = write(key.key());
     List<Object> unknown = new ArrayList<>(first);
     unknown.addAll(List.of("info", -1L));
-    script.was(
+    script.record(
         key.process(), burst(first, second), Answer.ok(List.of(unknown, written(second, 1))));
     shows(script, script.process(), key, (Long) first.get(2), 2);
   }
@@ -254,7 +254,7 @@ final class SessionService extends Store.Randomized implements Service {
   private void readAhead(Script script) {
     Fresh key = fresh(script);
     List<Object> write = write(key.key());
-    script.says(
+    script.fake(
         key.process(),
         burst(read(key.key()), write),
         Answer.ok(List.of(key.shows((Long) write.get(2), 1), written(write, 1))));
@@ -276,7 +276,7 @@ final class SessionService extends Store.Randomized implements Service {
     wrote(script, key.process(), late, 2);
     saw(script, other, key, (Long) late.get(2), 2);
     List<Object> write = write(key.key());
-    script.says(other, burst(write), Answer.ok(List.of(written(write, 1))));
+    script.fake(other, burst(write), Answer.ok(List.of(written(write, 1))));
   }
 
   private void lostOwnWrite(Script script) {

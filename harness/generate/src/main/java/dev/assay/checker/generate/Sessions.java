@@ -81,14 +81,14 @@ final class Sessions {
     leaving.remove(process);
   }
 
-  void tell(Notice notice) {
+  void post(Notice notice) {
     notices.add(notice);
   }
 
   /** Removes and returns the pending notifications. */
-  List<Notice> told() {
-    List<Notice> told = List.copyOf(notices);
+  List<Notice> takeNotices() {
+    List<Notice> pending = List.copyOf(notices);
     notices.clear();
-    return told;
+    return pending;
   }
 }

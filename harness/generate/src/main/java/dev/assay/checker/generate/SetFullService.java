@@ -6,14 +6,14 @@ import java.util.List;
 final class SetFullService extends SetStore implements Service {
   private final boolean ofRun;
 
-  SetFullService(How how, boolean ofRun) {
-    super(how);
+  SetFullService(Setup setup, boolean ofRun) {
+    super(setup);
     this.ofRun = ofRun;
   }
 
   @Override
   public void begin(Script script) {
-    script.did("add", fresh());
+    script.run("add", fresh());
   }
 
   @Override

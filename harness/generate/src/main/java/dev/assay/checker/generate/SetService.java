@@ -5,14 +5,14 @@ import java.util.TreeSet;
 
 /** A sorted set of the numbers from 0, which every node reads at the end. */
 final class SetService extends SetStore implements Service {
-  SetService(How how) {
-    super(how, new TreeSet<>(), 0, 8, 0.3);
+  SetService(Setup setup) {
+    super(setup, new TreeSet<>(), 0, 8, 0.3);
   }
 
   @Override
   public void begin(Script script) {
-    script.did("add", fresh());
-    script.did("read", null);
+    script.run("add", fresh());
+    script.run("read", null);
   }
 
   @Override
@@ -33,16 +33,16 @@ final class SetService extends SetStore implements Service {
 
   private void comesBack(Script script) {
     Answer before = with();
-    script.did("add", fresh());
-    script.says("read", null, before);
-    script.did("read", null);
+    script.run("add", fresh());
+    script.fake("read", null, before);
+    script.run("read", null);
   }
 
   /** The untrue part is the failure: the add does take effect. */
   private void resurrected(Script script) {
     Long element = fresh();
-    script.says("add", element, Answer.fail(element, "refused"));
+    script.fake("add", element, Answer.fail(element, "refused"));
     elements.add(element);
-    script.did("read", null);
+    script.run("read", null);
   }
 }

@@ -14,14 +14,18 @@ class SetStore extends Store.Randomized {
   private final double reads;
   private long next;
 
-  SetStore(How how) {
-    this(how, new ArrayList<>(), 1, 32, 0.5);
+  SetStore(Setup setup) {
+    this(setup, new ArrayList<>(), 1, 32, 0.5);
   }
 
   /** Elements are added from {@code first} up; {@code reads} is the initial share of reads. */
   SetStore(
-      How how, Collection<Long> elements, long first, double elementsAnOperation, double reads) {
-    super(how);
+      Setup setup,
+      Collection<Long> elements,
+      long first,
+      double elementsAnOperation,
+      double reads) {
+    super(setup);
     this.elements = elements;
     this.next = first;
     this.elementsAnOperation = elementsAnOperation;
@@ -69,41 +73,41 @@ class SetStore extends Store.Randomized {
 
   final void lost(Script script) {
     Long element = fresh();
-    script.says("add", element, Answer.ok(element));
-    script.did("read", null);
+    script.fake("add", element, Answer.ok(element));
+    script.run("read", null);
   }
 
   final void phantom(Script script) {
-    script.says("read", null, with(fresh()));
+    script.fake("read", null, with(fresh()));
   }
 
   final void twice(Script script) {
     Long element = fresh();
-    script.did("add", element);
-    script.says("read", null, with(element));
+    script.run("add", element);
+    script.fake("read", null, with(element));
   }
 
   private void stale(Script script) {
     Answer before = with();
-    script.did("add", fresh());
-    script.did("read", null);
-    script.says("read", null, before);
+    script.run("add", fresh());
+    script.run("read", null);
+    script.fake("read", null, before);
   }
 
   private void failed(Script script) {
     Long element = fresh();
-    script.says("add", element, Answer.fail(element, "refused"));
-    script.says("read", null, with(element));
+    script.fake("add", element, Answer.fail(element, "refused"));
+    script.fake("read", null, with(element));
   }
 
   private void disagree(Script script) {
     Long one = fresh();
     Long other = fresh();
     script.together(
-        new Script.Told(script.process(), Request.change("add", one), Answer.ok(one)),
-        new Script.Told(script.process(), Request.change("add", other), Answer.ok(other)),
-        new Script.Told(script.process(), Request.read("read"), with(one)),
-        new Script.Told(script.process(), Request.read("read"), with(other)));
+        new Script.Faked(script.process(), Request.change("add", one), Answer.ok(one)),
+        new Script.Faked(script.process(), Request.change("add", other), Answer.ok(other)),
+        new Script.Faked(script.process(), Request.read("read"), with(one)),
+        new Script.Faked(script.process(), Request.read("read"), with(other)));
     elements.addAll(List.of(one, other));
   }
 }

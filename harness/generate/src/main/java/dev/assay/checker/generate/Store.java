@@ -15,15 +15,15 @@ interface Store {
    * The arguments of a store: {@code keys} are in use at a time, and {@code planted} is true if
    * violations will be planted. A model's clients have no sessions.
    */
-  record How(
+  record Setup(
       HistorySettings settings,
       int keys,
       boolean planted,
       Sessions sessions,
       SplittableRandom random) {
     /** Arguments for a store that is only asked for its plants. */
-    static How unused() {
-      return new How(
+    static Setup unused() {
+      return new Setup(
           HistorySettings.of(0, 1, 1, 0),
           1,
           true,
@@ -70,15 +70,15 @@ interface Store {
     final int keys;
     final Sessions sessions;
 
-    Randomized(How how) {
-      this.random = how.random();
-      this.keys = how.keys();
-      this.sessions = how.sessions();
+    Randomized(Setup setup) {
+      this.random = setup.random();
+      this.keys = setup.keys();
+      this.sessions = setup.sessions();
     }
 
     /** A plant for which the checker has no more specific anomaly class. */
-    static Plant plant(String name, String says, Consumer<Script> script) {
-      return new Plant(name, "non-linearizable", says, script);
+    static Plant plant(String name, String description, Consumer<Script> script) {
+      return new Plant(name, "non-linearizable", description, script);
     }
 
     @Override

@@ -15,7 +15,7 @@ public sealed interface Subject permits GeneratedModel, GeneratedWorkload {
   /** A short description of each plant, by name. */
   default Map<String, String> plants() {
     Map<String, String> described = new LinkedHashMap<>();
-    all().forEach(plant -> described.put(plant.name(), plant.says()));
+    all().forEach(plant -> described.put(plant.name(), plant.description()));
     return described;
   }
 

@@ -14,8 +14,8 @@ final class TotalQueueService extends Store.Randomized implements Service {
   private final List<Long> queue = new ArrayList<>();
   private long last;
 
-  TotalQueueService(How how) {
-    super(how);
+  TotalQueueService(Setup setup) {
+    super(setup);
   }
 
   @Override
@@ -40,14 +40,14 @@ final class TotalQueueService extends Store.Randomized implements Service {
 
   @Override
   public void begin(Script script) {
-    script.did("enqueue", ++last);
+    script.run("enqueue", ++last);
   }
 
   @Override
   public void finish(Script script) {
     List<Integer> observers = script.observersAfterConvergence();
     while (!queue.isEmpty()) {
-      script.did(observers.getFirst(), "dequeue", null);
+      script.run(observers.getFirst(), "dequeue", null);
     }
     script.ask(observers, 1, _ -> Request.read("dequeue"));
   }
@@ -58,10 +58,10 @@ final class TotalQueueService extends Store.Randomized implements Service {
         Plant.of(
             "lost",
             "an acknowledged element is never dequeued",
-            script -> script.says("enqueue", ++last, Answer.ok(last))),
+            script -> script.fake("enqueue", ++last, Answer.ok(last))),
         Plant.of(
             "unexpected",
             "an element that was not enqueued is dequeued",
-            script -> script.says("dequeue", null, Answer.ok(++last))));
+            script -> script.fake("dequeue", null, Answer.ok(++last))));
   }
 }

@@ -46,8 +46,8 @@ final class TxnStore extends Store.Randomized {
     }
   }
 
-  TxnStore(How how, Kind kind) {
-    super(how);
+  TxnStore(Setup setup, Kind kind) {
+    super(setup);
     this.kind = kind;
     this.writes = new int[keys];
     for (int slot = 0; slot < writes.length; slot++) {
@@ -202,11 +202,13 @@ final class TxnStore extends Store.Randomized {
     private void show(String steps) {
       for (String together : steps.split(" ; ", -1)) {
         script.together(
-            Arrays.stream(together.split(" [|] ", -1)).map(this::told).toArray(Script.Told[]::new));
+            Arrays.stream(together.split(" [|] ", -1))
+                .map(this::faked)
+                .toArray(Script.Faked[]::new));
       }
     }
 
-    private Script.Told told(String transaction) {
+    private Script.Faked faked(String transaction) {
       List<Object> asked = new ArrayList<>();
       List<Object> done = new ArrayList<>();
       boolean fails = false;
@@ -224,7 +226,7 @@ final class TxnStore extends Store.Randomized {
         asked.add(write ? List.of(kind.write, key, values.getFirst()) : List.of("r", key, Nil.NIL));
         done.add(write ? asked.getLast() : List.of("r", key, kind.shown(values)));
       }
-      return new Script.Told(
+      return new Script.Faked(
           process == null ? script.process() : process,
           new Request("txn", null, asked, true),
           fails ? Answer.fail(asked, "aborted") : Answer.ok(done));

@@ -6,8 +6,8 @@ import java.util.List;
 final class UniqueIdsService extends Store.Randomized implements Service {
   private long last;
 
-  UniqueIdsService(How how) {
-    super(how);
+  UniqueIdsService(Setup setup) {
+    super(setup);
   }
 
   @Override
@@ -27,8 +27,8 @@ final class UniqueIdsService extends Store.Randomized implements Service {
 
   @Override
   public void begin(Script script) {
-    script.did("generate", null);
-    script.did("generate", null);
+    script.run("generate", null);
+    script.run("generate", null);
   }
 
   @Override
@@ -37,6 +37,6 @@ final class UniqueIdsService extends Store.Randomized implements Service {
         Plant.of(
             "duplicated",
             "an id is issued twice",
-            script -> script.says("generate", null, Answer.ok(1L))));
+            script -> script.fake("generate", null, Answer.ok(1L))));
   }
 }

@@ -11,21 +11,21 @@ final class WatchService extends Watched {
   private static final double CHANGES = 0.4;
   private static final double FOLDERS = 0.3;
 
-  WatchService(How how) {
-    super(how);
+  WatchService(Setup setup) {
+    super(setup);
   }
 
   @Override
   public void begin(Script script) {
     int observer = script.process();
     int writer = script.process();
-    script.did(observer, observe("k0"));
-    script.did(writer, write("k0", changes++));
-    script.did(observer, observe("k0"));
-    script.did(writer, add("d0", changes++));
-    script.did(observer, list("d0"));
-    script.did(writer, add("d0", changes++));
-    script.did(observer, list("d0"));
+    script.run(observer, observe("k0"));
+    script.run(writer, write("k0", changes++));
+    script.run(observer, observe("k0"));
+    script.run(writer, add("d0", changes++));
+    script.run(observer, list("d0"));
+    script.run(writer, add("d0", changes++));
+    script.run(observer, list("d0"));
   }
 
   @Override

@@ -22,8 +22,8 @@ abstract class Watched extends Store.Randomized implements Service {
   private final Map<Watch, Set<Integer>> waiting = new HashMap<>();
   private final Map<Integer, ArrayDeque<Request>> due = new HashMap<>();
 
-  Watched(How how) {
-    super(how);
+  Watched(Setup setup) {
+    super(setup);
   }
 
   private record Shown(long value, long version) {}
@@ -124,10 +124,10 @@ abstract class Watched extends Store.Randomized implements Service {
   }
 
   private void fire(Watch watch, String change) {
-    Set<Integer> told = waiting.remove(watch);
-    for (int process : told == null ? Set.<Integer>of() : told) {
+    Set<Integer> watchers = waiting.remove(watch);
+    for (int process : watchers == null ? Set.<Integer>of() : watchers) {
       Map<String, Object> value = Map.of("change", change);
-      sessions.tell(new Sessions.Notice(process, "watch", watch.key(), value));
+      sessions.post(new Sessions.Notice(process, "watch", watch.key(), value));
       due.computeIfAbsent(process, _ -> new ArrayDeque<>())
           .add(Request.read(watch.f(), watch.key(), null));
     }
@@ -169,20 +169,20 @@ abstract class Watched extends Store.Randomized implements Service {
     long value = changes++;
     Key key = new Key("w" + value, script.process(), value);
     Request write = write(key.name(), value);
-    script.was(key.writer(), write, written(write, 0));
+    script.record(key.writer(), write, written(write, 0));
     return key;
   }
 
   /** Writes the key again; returns what an observation would then see. */
   private Answer changed(Script script, Key key) {
     Request write = write(key.name(), changes++);
-    script.was(key.writer(), write, written(write, 1));
+    script.record(key.writer(), write, written(write, 1));
     return shown(write.number(), 1);
   }
 
   private static int observer(Script script, Key key) {
     int observer = script.process();
-    script.was(observer, observe(key.name()), key.first());
+    script.record(observer, observe(key.name()), key.first());
     return observer;
   }
 
@@ -190,14 +190,14 @@ abstract class Watched extends Store.Randomized implements Service {
     Key key = key(script);
     int observer = observer(script, key);
     changed(script, key);
-    script.tells(observer, "watch", key.name(), CHANGED);
-    script.says(observer, observe(key.name()), key.first());
+    script.notice(observer, "watch", key.name(), CHANGED);
+    script.fake(observer, observe(key.name()), key.first());
   }
 
   private void missed(Script script) {
     Key key = key(script);
     int observer = observer(script, key);
-    script.says(observer, observe(key.name()), changed(script, key));
+    script.fake(observer, observe(key.name()), changed(script, key));
   }
 
   private void missedBeforeAnother(Script script) {
@@ -205,25 +205,25 @@ abstract class Watched extends Store.Randomized implements Service {
     int observer = observer(script, key);
     changed(script, key);
     Key other = key(script);
-    script.says(observer, observe(other.name()), other.first());
+    script.fake(observer, observe(other.name()), other.first());
   }
 
   private void ordered(Script script) {
     Key first = key(script);
     Key second = key(script);
     int observer = observer(script, first);
-    script.was(observer, observe(second.name()), second.first());
+    script.record(observer, observe(second.name()), second.first());
     changed(script, first);
     changed(script, second);
-    script.claims(observer, "watch", second.name(), CHANGED);
-    script.tells(observer, "watch", first.name(), CHANGED);
+    script.fakeNotice(observer, "watch", second.name(), CHANGED);
+    script.notice(observer, "watch", first.name(), CHANGED);
   }
 
   private void twice(Script script) {
     Key key = key(script);
     int observer = observer(script, key);
     changed(script, key);
-    script.tells(observer, "watch", key.name(), CHANGED);
-    script.claims(observer, "watch", key.name(), CHANGED);
+    script.notice(observer, "watch", key.name(), CHANGED);
+    script.fakeNotice(observer, "watch", key.name(), CHANGED);
   }
 }

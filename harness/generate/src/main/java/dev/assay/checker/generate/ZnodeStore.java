@@ -26,8 +26,8 @@ final class ZnodeStore extends Store.Randomized {
   private long drawn;
   private long zxid;
 
-  ZnodeStore(How how) {
-    super(how);
+  ZnodeStore(Setup setup) {
+    super(setup);
   }
 
   @Override
@@ -125,8 +125,8 @@ final class ZnodeStore extends Store.Randomized {
               "stale-read",
               "a get shows data that was replaced",
               (script, path) -> {
-                script.did("set", holding(path, NEW));
-                script.did("get", Map.of("path", path));
+                script.run("set", holding(path, NEW));
+                script.run("get", Map.of("path", path));
                 got(script, path, OLD);
               }),
           existing(
@@ -135,7 +135,7 @@ final class ZnodeStore extends Store.Randomized {
               "an acknowledged set operation is never seen",
               (script, path) -> {
                 set(script, path, 1);
-                script.did("get", Map.of("path", path));
+                script.run("get", Map.of("path", path));
               }),
           existing(
               "phantom-read",
@@ -172,7 +172,7 @@ final class ZnodeStore extends Store.Randomized {
               "lost-write",
               "a deleted node still exists",
               (script, path) -> {
-                script.did("delete", Map.of("path", path));
+                script.run("delete", Map.of("path", path));
                 got(script, path, OLD);
               }),
           existing(
@@ -180,7 +180,7 @@ final class ZnodeStore extends Store.Randomized {
               "lost-write",
               "a child that was created is not listed",
               (script, path) -> {
-                script.did("create", holding(path + "/child", OLD));
+                script.run("create", holding(path + "/child", OLD));
                 listed(script, path, List.of());
               }),
           existing(
@@ -191,19 +191,20 @@ final class ZnodeStore extends Store.Randomized {
 
   /** A plant on an absent node, whose path is made unique by a fresh process number. */
   private static Plant missing(
-      String name, String anomaly, String says, BiConsumer<Script, String> script) {
-    return new Plant(name, anomaly, says, each -> script.accept(each, "/plant" + each.process()));
+      String name, String anomaly, String description, BiConsumer<Script, String> script) {
+    return new Plant(
+        name, anomaly, description, each -> script.accept(each, "/plant" + each.process()));
   }
 
   /** A plant on a node that is created first. */
   private static Plant existing(
-      String name, String anomaly, String says, BiConsumer<Script, String> script) {
+      String name, String anomaly, String description, BiConsumer<Script, String> script) {
     return missing(
         name,
         anomaly,
-        says,
+        description,
         (each, path) -> {
-          each.did("create", holding(path, OLD));
+          each.run("create", holding(path, OLD));
           script.accept(each, path);
         });
   }
@@ -216,11 +217,11 @@ final class ZnodeStore extends Store.Randomized {
   private static void shows(Script script, String f, Map<String, ?> asked, Map<String, ?> seen) {
     Map<String, Object> all = new TreeMap<>(asked);
     all.putAll(seen);
-    script.says(f, asked, Answer.ok(all));
+    script.fake(f, asked, Answer.ok(all));
   }
 
   private static void refused(Script script, String f, Object asked, String error) {
-    script.says(f, asked, Answer.fail(asked, error));
+    script.fake(f, asked, Answer.fail(asked, error));
   }
 
   private static void got(Script script, String path, String data) {
@@ -232,7 +233,7 @@ final class ZnodeStore extends Store.Randomized {
   }
 
   private static void created(Script script, String path) {
-    script.says("create", holding(path, NEW), Answer.ok(holding(path, NEW)));
+    script.fake("create", holding(path, NEW), Answer.ok(holding(path, NEW)));
   }
 
   private static void listed(Script script, String path, List<String> names) {

@@ -36,24 +36,24 @@ final class EdnHistoryWriter implements EntrySink {
   private CharSequence line(Entry entry) {
     StringBuilder line = new StringBuilder(120);
     EdnText text = new EdnText(line);
-    JepsenLines.Told told = lines.told(entry);
+    JepsenLines.Adapted adapted = lines.adapt(entry);
     line.append("{:index ").append(entry.index());
     if (entry.time() >= 0) {
       line.append(", :time ").append(entry.time());
     }
-    line.append(", :type :").append(told.type().word());
+    line.append(", :type :").append(adapted.type().word());
     line.append(", :process ");
-    switch (told.process()) {
+    switch (adapted.process()) {
       case String name when entry.actor() instanceof Actor.Node -> text.quote(name);
       case String name -> text.word(name);
-      default -> line.append(told.process());
+      default -> line.append(adapted.process());
     }
     line.append(", :f ");
     text.word(entry.f());
-    values(entry.withValue(told.value()), line, text);
+    values(entry.withValue(adapted.value()), line, text);
     optional(line, text, ":error", entry.error());
     optional(line, text, ":node", entry.node());
-    own(entry, told, line, text);
+    own(entry, adapted, line, text);
     return line.append('}');
   }
 
@@ -80,18 +80,19 @@ final class EdnHistoryWriter implements EntrySink {
     return key.matches("0|[1-9]\\d{0,17}") ? (Object) Long.valueOf(key) : key;
   }
 
-  private static void own(Entry entry, JepsenLines.Told told, StringBuilder line, EdnText text) {
-    if (told.type() != entry.type()) {
+  private static void own(
+      Entry entry, JepsenLines.Adapted adapted, StringBuilder line, EdnText text) {
+    if (adapted.type() != entry.type()) {
       line.append(", :assay/type :").append(entry.type().word());
     }
     switch (entry.actor()) {
-      case Actor.Client(int number) when !told.process().equals((long) number) ->
+      case Actor.Client(int number) when !adapted.process().equals((long) number) ->
           line.append(", :assay/process ").append(number);
       case Actor.Nemesis _ when entry.type() == EntryType.EVENT ->
           line.append(", :assay/process :nemesis");
       default -> {}
     }
-    if (told.repeated()) {
+    if (adapted.repeated()) {
       line.append(", :assay/silent true");
     }
     if (entry.op() >= 0) {

@@ -30,7 +30,7 @@ final class JepsenLines {
    * A line's fields as Jepsen expects them. {@code process} is a number or a name; {@code repeated}
    * means that the line had no value and {@code value} is the invocation's.
    */
-  record Told(Object process, EntryType type, @Nullable Object value, boolean repeated) {}
+  record Adapted(Object process, EntryType type, @Nullable Object value, boolean repeated) {}
 
   private record Open(int process, @Nullable Object value) {}
 
@@ -40,32 +40,32 @@ final class JepsenLines {
   private int further = FIRST_FURTHER;
 
   /** Must be called once for each line, in order. */
-  Told told(Entry entry) {
+  Adapted adapt(Entry entry) {
     boolean event = entry.type() == EntryType.EVENT;
     return switch (entry.actor()) {
       case Actor.Client(int number) when !event -> ofClient(entry, number);
       case Actor.Node(String name) when !event -> // A client that has a name.
-          new Told(name, entry.type(), entry.value(), false);
+          new Adapted(name, entry.type(), entry.value(), false);
       case Actor.Node(String name) -> info(entry, name);
       case Actor.Nemesis _ when !event -> info(entry, "nemesis");
       case Actor.Client _, Actor.Nemesis _ -> info(entry, EVENT);
     };
   }
 
-  private static Told info(Entry entry, String name) {
-    return new Told(name, EntryType.INFO, entry.value(), false);
+  private static Adapted info(Entry entry, String name) {
+    return new Adapted(name, EntryType.INFO, entry.value(), false);
   }
 
-  private Told ofClient(Entry entry, int number) {
+  private Adapted ofClient(Entry entry, int number) {
     long identity = entry.op() >= 0 ? entry.op() : -1L - number;
     if (entry.type() == EntryType.INVOKE) {
       int process = busy.add(number) ? number : free.isEmpty() ? further++ : free.pop();
       open.put(identity, new Open(process, entry.value()));
-      return new Told((long) process, entry.type(), entry.value(), false);
+      return new Adapted((long) process, entry.type(), entry.value(), false);
     }
     Open begun = open.remove(identity);
     if (begun == null) {
-      return new Told((long) number, entry.type(), entry.value(), false);
+      return new Adapted((long) number, entry.type(), entry.value(), false);
     }
     if (entry.type() != EntryType.INFO) {
       if (begun.process() == number) {
@@ -76,7 +76,7 @@ final class JepsenLines {
     }
     boolean repeated = entry.value() == null && isLost(begun.value(), entry);
     Object value = repeated ? begun.value() : entry.value();
-    return new Told((long) begun.process(), entry.type(), value, repeated);
+    return new Adapted((long) begun.process(), entry.type(), value, repeated);
   }
 
   /** Whether to repeat the argument; never for a successful read, whose value is a result. */

@@ -130,17 +130,18 @@ final class JepsenLogReader implements EntrySource {
   private Entry entry(Logged logged) {
     try {
       String type = logged.type();
-      List<Object> said = known.get(logged.rest());
-      if (said == null) {
-        said = values(logged.rest());
+      List<Object> parsed = known.get(logged.rest());
+      if (parsed == null) {
+        parsed = values(logged.rest());
         if (known.size() < MOST_KNOWN && logged.rest().length() <= LONGEST_KNOWN) {
-          known.put(logged.rest(), said);
+          known.put(logged.rest(), parsed);
         }
       }
       boolean failed = type.equals("fail") || type.equals("info");
-      boolean reason = failed && !said.isEmpty() && said.getFirst() instanceof Edn.Keyword;
-      Object value = said.isEmpty() || reason ? null : EdnValues.value(said.getFirst());
-      Object error = reason ? said.getFirst() : failed && said.size() > 1 ? said.get(1) : null;
+      boolean reason = failed && !parsed.isEmpty() && parsed.getFirst() instanceof Edn.Keyword;
+      Object value = parsed.isEmpty() || reason ? null : EdnValues.value(parsed.getFirst());
+      Object error =
+          reason ? parsed.getFirst() : failed && parsed.size() > 1 ? parsed.get(1) : null;
       LineFields fields = new LineFields();
       fields.set(Field.PROCESS, process(logged.process()));
       fields.set(Field.TYPE, type);

@@ -39,9 +39,9 @@ final class JsonHistoryWriter implements EntrySink {
 
   /** The entry's fields for elle-cli; Assay's own get the prefix {@code assay/}. */
   private Map<String, Object> foreign(Entry entry) {
-    JepsenLines.Told told = lines.told(entry);
+    JepsenLines.Adapted adapted = lines.adapt(entry);
     Map<String, Object> fields = new LinkedHashMap<>();
-    EntryJson.toMap(entry.withValue(told.value()))
+    EntryJson.toMap(entry.withValue(adapted.value()))
         .forEach((name, value) ->
             fields.put(
                 switch (name) {
@@ -49,20 +49,20 @@ final class JsonHistoryWriter implements EntrySink {
                   default -> name;
                 },
                 value));
-    Object own = fields.put("process", told.process());
-    if (own != null && !told.process().equals(own)) {
+    Object own = fields.put("process", adapted.process());
+    if (own != null && !adapted.process().equals(own)) {
       fields.put("assay/process", own);
     }
-    if (told.type() != entry.type()) {
-      fields.put("type", told.type().word());
+    if (adapted.type() != entry.type()) {
+      fields.put("type", adapted.type().word());
       fields.put("assay/type", entry.type().word());
     }
-    if (told.repeated()) {
+    if (adapted.repeated()) {
       fields.put("assay/silent", true);
     }
     String key = entry.key();
     if (independent && key != null && entry.actor() instanceof Actor.Client) {
-      Object value = told.value();
+      Object value = adapted.value();
       fields.remove("key");
       fields.put("value", List.of(EdnHistoryWriter.number(key), value == null ? Nil.NIL : value));
     }

@@ -65,8 +65,8 @@ final class LooseEntries {
       withinDrain(fields, type, actor);
     }
     if (actor != null && notOfAClient(fields, type, actor)) {
-      EntryType told = actor instanceof Actor.Client ? EntryType.EVENT : type;
-      return entry(fields, told, actor, f == null ? actor.toString() : f);
+      EntryType stated = actor instanceof Actor.Client ? EntryType.EVENT : type;
+      return entry(fields, stated, actor, f == null ? actor.toString() : f);
     }
     demandSameShape(actor == null, type, f, fields.get(Field.VALUE) instanceof List);
     if (type == EntryType.INVOKE) {

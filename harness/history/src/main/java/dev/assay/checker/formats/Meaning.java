@@ -34,7 +34,7 @@ public enum Meaning {
   }
 
   /** Whether the value of a completion replaces that of the invocation. */
-  boolean completionsSayTheValue() {
+  boolean completionsHoldTheValue() {
     return this == JEPSEN;
   }
 
@@ -54,9 +54,9 @@ public enum Meaning {
   public static Meaning of(Entry first, HistoryFormat format) {
     boolean event = first.type() == EntryType.EVENT;
     if (event && first.f().equals(Events.RECORDED)) {
-      Object told = Events.fields(first).get(FIELD);
+      Object stated = Events.fields(first).get(FIELD);
       return Arrays.stream(values())
-          .filter(each -> each.word.equals(told))
+          .filter(each -> each.word.equals(stated))
           .findFirst()
           .orElse(of(format));
     }

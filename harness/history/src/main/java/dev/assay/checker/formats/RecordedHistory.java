@@ -43,11 +43,11 @@ public record RecordedHistory(History history, Meaning meaning) {
     entries = withInvocations(entries, notices);
     Meaning meaning =
         read.entries().isEmpty() ? Meaning.ASSAY : Meaning.of(read.entries().getFirst(), format);
-    if (meaning.completionsSayTheValue()) {
+    if (meaning.completionsHoldTheValue()) {
       entries = withCompletedValues(entries);
     }
     if (meaning != Meaning.ASSAY) {
-      tellWhatIsLeftOut(entries, notices);
+      noteIgnoredLines(entries, notices);
     }
     TimeOrder.broken(entries)
         .ifPresent(broken ->
@@ -147,16 +147,16 @@ public record RecordedHistory(History history, Meaning meaning) {
   }
 
   private static boolean replaces(Entry invoke, Entry done) {
-    boolean said = done.value() != null && done.value() != Nil.NIL;
+    boolean answered = done.value() != null && done.value() != Nil.NIL;
     boolean asked = invoke.value() != null && invoke.value() != Nil.NIL;
-    return said
+    return answered
         && done.type() == EntryType.OK
         && !FINDING.contains(invoke.f())
         && (asked || CHANGING.contains(invoke.f()))
         && !Objects.equals(invoke.value(), done.value());
   }
 
-  private static void tellWhatIsLeftOut(List<Entry> entries, List<String> notices) {
+  private static void noteIgnoredLines(List<Entry> entries, List<String> notices) {
     List<String> whose =
         Events.besideOperations(entries).map(entry -> entry.actor().toString()).toList();
     if (!whose.isEmpty()) {

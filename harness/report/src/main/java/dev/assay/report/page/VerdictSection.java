@@ -29,7 +29,7 @@ record VerdictSection(PageModel picture) {
     html.leaf("p", picture.input().reason(), "class", "reason");
     picture.input().worthText().ifPresent(text -> html.leaf("p", text, "class", "worth"));
     if (verdict == Verdict.INVALID) {
-      promises(html);
+      guarantees(html);
     }
     String bug = picture.input().spec().bug();
     if (!bug.isEmpty()) {
@@ -49,7 +49,7 @@ record VerdictSection(PageModel picture) {
   }
 
   /** Explains each violated guarantee, since its name alone may mean little to the reader. */
-  private void promises(Html html) {
+  private void guarantees(Html html) {
     for (Guarantee guarantee : picture.input().broken()) {
       String words = meaning(guarantee.name());
       if (!words.isEmpty()) {

@@ -197,7 +197,7 @@ public record ResultsPage(Results results, Path root, boolean served, Html html)
 
   private String link(RunSummary run) {
     String folder = Page.link(path(run)) + "/";
-    return run.standing().judged() ? folder + "report.html" : folder;
+    return run.standing().checked() ? folder + "report.html" : folder;
   }
 
   /**
@@ -235,7 +235,7 @@ public record ResultsPage(Results results, Path root, boolean served, Html html)
       Map<List<String>, List<RunSummary>> groups =
           new TreeMap<>((a, b) -> String.join("\n", a).compareTo(String.join("\n", b)));
       for (RunSummary run : runs.reversed()) {
-        if (run.standing().judged()) {
+        if (run.standing().checked()) {
           RunSummary.Setup setup = run.setup();
           List<String> name = List.of(setup.workload(), setup.system(), setup.cluster());
           groups.computeIfAbsent(name, _ -> new ArrayList<>()).add(run);

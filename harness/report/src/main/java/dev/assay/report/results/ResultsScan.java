@@ -85,8 +85,8 @@ public final class ResultsScan {
       }
     }
     try {
-      Standing unjudged = lives.test(folder) ? Standing.RUNNING : Standing.OPEN;
-      return new Known(stamp, RunSummary.read(folder, unjudged));
+      Standing unchecked = lives.test(folder) ? Standing.RUNNING : Standing.OPEN;
+      return new Known(stamp, RunSummary.read(folder, unchecked));
     } catch (IOException unreadable) {
       return new Known(stamp, RunSummary.unreadable(folder, unreadable.toString()));
     }
@@ -121,10 +121,10 @@ public final class ResultsScan {
         entries.stream()
             .filter(entry -> entry.text("kind").equals("bug") && !entry.isTrue("equivalent"))
             .toList();
-    List<LeanJson> twins =
+    List<LeanJson> controls =
         entries.stream().filter(entry -> entry.text("kind").equals("benign")).toList();
     String found =
-        caught(bugs, "bug") + " caught, " + caught(twins, "negative control") + " flagged";
+        caught(bugs, "bug") + " caught, " + caught(controls, "negative control") + " flagged";
     String runs = Wording.count(json.number("runs"), "run");
     String about =
         "cluster " + json.text("cluster") + ", " + runs + ", seed " + json.number("seed");

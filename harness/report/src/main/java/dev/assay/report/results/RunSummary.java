@@ -53,10 +53,10 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
 
     /** The CSS class for its colours. */
     String tone() {
-      return judged() ? word : "waived";
+      return checked() ? word : "waived";
     }
 
-    boolean judged() {
+    boolean checked() {
       return this == VALID || this == INVALID || this == UNKNOWN;
     }
   }
@@ -94,15 +94,15 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
   }
 
   /**
-   * Reads a run's files; a run without a verdict gets the standing {@code unjudged}.
+   * Reads a run's files; a run without a verdict gets the standing {@code unchecked}.
    *
    * @throws IOException if a file is unreadable; the message says which and why
    */
-  static RunSummary read(Path folder, Standing unjudged) throws IOException {
+  static RunSummary read(Path folder, Standing unchecked) throws IOException {
     Setup setup = setup(LeanJson.read(folder.resolve("run.json"), NOT_LISTED));
     Path verdict = folder.resolve("verdict.json");
     if (!Files.exists(verdict)) {
-      return new RunSummary(folder, unjudged, setup, findings(LeanJson.EMPTY));
+      return new RunSummary(folder, unchecked, setup, findings(LeanJson.EMPTY));
     }
     LeanJson json = LeanJson.read(verdict, NOT_LISTED);
     Standing standing =

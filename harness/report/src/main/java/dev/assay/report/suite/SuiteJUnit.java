@@ -47,7 +47,7 @@ public final class SuiteJUnit {
     String type = row.anomalies().isEmpty() ? "invalid" : String.join(", ", row.anomalies());
     return switch (row.status()) {
       case VALID -> null;
-      case INVALID -> new Problem(Kind.FAILURE, type, story(row), story(row));
+      case INVALID -> new Problem(Kind.FAILURE, type, explanation(row), explanation(row));
       case ERROR -> new Problem(Kind.ERROR, "broken", row.reason(), row.reason());
       case UNKNOWN -> new Problem(Kind.ERROR, "unknown", row.reason(), row.reason());
       case NOT_RUN -> new Problem(Kind.SKIPPED, "", row.status().word() + ": " + row.reason(), "");
@@ -55,14 +55,14 @@ public final class SuiteJUnit {
     };
   }
 
-  private static String story(Row row) {
+  private static String explanation(Row row) {
     if (row.violations().isEmpty()) {
       return row.reason();
     }
-    return row.violations().stream().map(SuiteJUnit::story).collect(Collectors.joining("\n"));
+    return row.violations().stream().map(SuiteJUnit::explanation).collect(Collectors.joining("\n"));
   }
 
-  private static String story(Guarantee violation) {
+  private static String explanation(Guarantee violation) {
     return violation.story().isEmpty() ? violation.reason() : String.join("\n", violation.story());
   }
 }

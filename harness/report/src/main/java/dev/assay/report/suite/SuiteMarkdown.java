@@ -12,7 +12,7 @@ public record SuiteMarkdown(SuiteTable table, Markdown out) {
   /** A CI page takes at most a megabyte; the suite's page has the full list. */
   private static final int MOST_ROWS = 60;
 
-  private static final int MOST_STORIES = 10;
+  private static final int MOST_EXPLAINED = 10;
 
   public static String of(SuiteTable table) {
     return new SuiteMarkdown(table, new Markdown()).written();
@@ -25,7 +25,7 @@ public record SuiteMarkdown(SuiteTable table, Markdown out) {
     String about = Markdown.text(table.subject()) + "; seed " + table.seed() + "; took " + took;
     out.paragraph(about + ". To repeat: " + Markdown.code(table.command()));
     rows();
-    stories();
+    explanations();
     if (!table.notProven().isEmpty()) {
       String kinds = String.join(", ", table.notProven());
       out.line("- " + Markdown.text("Faults requested but never proven: " + kinds + "."));
@@ -55,20 +55,20 @@ public record SuiteMarkdown(SuiteTable table, Markdown out) {
         Markdown.text(found));
   }
 
-  private void stories() {
+  private void explanations() {
     List<Row> invalid =
         table.rows().stream().filter(row -> row.status() == Status.INVALID).toList();
-    invalid.stream().limit(MOST_STORIES).forEach(this::story);
-    if (invalid.size() > MOST_STORIES) {
-      int left = invalid.size() - MOST_STORIES;
+    invalid.stream().limit(MOST_EXPLAINED).forEach(this::explanation);
+    if (invalid.size() > MOST_EXPLAINED) {
+      int left = invalid.size() - MOST_EXPLAINED;
       out.paragraph("The suite's page has the other invalid runs' counterexamples (" + left + ").");
     }
   }
 
-  private void story(Row row) {
+  private void explanation(Row row) {
     out.paragraph(
         "### " + Markdown.text(row.workload() + ": " + String.join(", ", row.anomalies())));
-    row.violations().forEach(out::story);
+    row.violations().forEach(out::explanation);
     out.line("");
     out.paragraph("To repeat: " + Markdown.code(row.command()));
   }

@@ -95,7 +95,7 @@ public record SuitePage(SuiteTable table, Html html) {
     html.close().open("td", "class", "found");
     row.anomalies().forEach(anomaly -> html.leaf("span", anomaly, "class", "tag"));
     html.leaf("p", row.status() == Status.WAIVED ? row.waiver() : row.reason());
-    stories(row);
+    explanations(row);
     html.close().open("td", "class", "links");
     if (!row.report().isEmpty()) {
       html.leaf("a", "report", "href", row.report());
@@ -110,7 +110,7 @@ public record SuitePage(SuiteTable table, Html html) {
         : row.faults();
   }
 
-  private void stories(Row row) {
+  private void explanations(Row row) {
     if (row.command().isEmpty()) {
       return;
     }

@@ -33,7 +33,7 @@ public final class Markdown {
   }
 
   /** Lists a violation's explanation; a long one is cut to its start and conclusion. */
-  public void story(Guarantee violation) {
+  public void explanation(Guarantee violation) {
     List<String> sentences =
         violation.story().isEmpty() ? List.of(violation.reason()) : violation.story();
     ShortenedList<String> shown = ShortenedList.of(sentences, MOST_SENTENCES);

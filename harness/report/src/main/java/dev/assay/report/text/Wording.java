@@ -149,9 +149,9 @@ public final class Wording {
     Object asked = operation.invocation().value();
     Object result = completion.value();
     if (result instanceof Map<?, ?> fields && asked instanceof Map<?, ?> known) {
-      Map<Object, Object> said = new LinkedHashMap<>(fields);
-      said.entrySet().removeAll(known.entrySet());
-      return said.isEmpty() ? "" : value(said);
+      Map<Object, Object> added = new LinkedHashMap<>(fields);
+      added.entrySet().removeAll(known.entrySet());
+      return added.isEmpty() ? "" : value(added);
     }
     return result == null || result.equals(asked) ? "" : value(result);
   }

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Helpers shared by checkers. */
-public final class Judging {
-  private Judging() {}
+public final class Checks {
+  private Checks() {}
 
   /** Runs a check; the guarantee is unknown if it throws {@link HistoryException}. */
   public static List<Guarantee> of(String name, Supplier<Guarantee> check) {

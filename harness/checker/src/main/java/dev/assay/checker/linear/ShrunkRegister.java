@@ -12,38 +12,38 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A minimized register counterexample: its model and its operations, in invocation order. */
-record SmallStory<S, C>(TrustingRegister<S, C> model, List<OperationRecord> operations) {
+record ShrunkRegister<S, C>(TrustingRegister<S, C> model, List<OperationRecord> operations) {
   /**
    * Returns the smallest counterexample found among {@code all} operations on the register.
    *
    * @param shown a subset claimed to show the violation; used only if removing the others is sound
    *     and the search finds no order for it
    */
-  static <S, C> SmallStory<S, C> of(
+  static <S, C> ShrunkRegister<S, C> of(
       RegisterLike<S, C> register,
       Order order,
       List<OperationRecord> all,
       List<OperationRecord> shown,
       Budget budget) {
     TrustingRegister<S, C> none = new TrustingRegister<>(register, Set.of());
-    SmallStory<S, C> story = believed(none, order, all, shown, budget).shrunk(order, budget);
-    for (SmallStory<S, C> smaller = story;
+    ShrunkRegister<S, C> best = believed(none, order, all, shown, budget).shrunk(order, budget);
+    for (ShrunkRegister<S, C> smaller = best;
         smaller != null;
-        smaller = story.loosened(order, budget)) {
-      story = smaller;
+        smaller = best.loosened(order, budget)) {
+      best = smaller;
     }
-    return story;
+    return best;
   }
 
   /** The operations {@code shown} if they prove the violation, otherwise all. */
-  private static <S, C> SmallStory<S, C> believed(
+  private static <S, C> ShrunkRegister<S, C> believed(
       TrustingRegister<S, C> none,
       Order order,
       List<OperationRecord> all,
       List<OperationRecord> shown,
       Budget budget) {
     if (shown.size() == all.size()) {
-      return new SmallStory<>(none, all);
+      return new ShrunkRegister<>(none, all);
     }
     TrustingRegister<S, C> model = none;
     Set<S> produced = new HashSet<>(Set.of(none.initial()));
@@ -63,16 +63,16 @@ record SmallStory<S, C>(TrustingRegister<S, C> model, List<OperationRecord> oper
     List<OperationRecord> left = all.stream().filter(each -> !stay.contains(each)).toList();
     Shrinker<S, TrustingRegister.Call<C>> shrinker = new Shrinker<>(model, order, budget);
     return new Removal<>(model, order, shown).mayRemove(left) && !shrinker.possible(shown)
-        ? new SmallStory<>(model, shown)
-        : new SmallStory<>(none, all);
+        ? new ShrunkRegister<>(model, shown)
+        : new ShrunkRegister<>(none, all);
   }
 
-  private SmallStory<S, C> shrunk(Order order, Budget budget) {
-    return new SmallStory<>(model, new Shrinker<>(model, order, budget).shrink(operations));
+  private ShrunkRegister<S, C> shrunk(Order order, Budget budget) {
+    return new ShrunkRegister<>(model, new Shrinker<>(model, order, budget).shrink(operations));
   }
 
   /** Loosens one more operation if that shrinks the counterexample; null if none does. */
-  private @Nullable SmallStory<S, C> loosened(Order order, Budget budget) {
+  private @Nullable ShrunkRegister<S, C> loosened(Order order, Budget budget) {
     List<OperationRecord> latestFirst =
         operations.stream()
             .sorted(Comparator.comparingLong(OperationRecord::returnIndex).reversed())
@@ -81,9 +81,9 @@ record SmallStory<S, C>(TrustingRegister<S, C> model, List<OperationRecord> oper
     for (OperationRecord operation : latestFirst) {
       TrustingRegister<S, C> looser = model.with(operation);
       if (!budget.timeIsUp() && new Shrinker<>(looser, order, budget).impossible(operations)) {
-        SmallStory<S, C> story = new SmallStory<>(looser, operations).shrunk(order, budget);
-        if (story.operations().size() < operations.size()) {
-          return story;
+        ShrunkRegister<S, C> best = new ShrunkRegister<>(looser, operations).shrunk(order, budget);
+        if (best.operations().size() < operations.size()) {
+          return best;
         }
       }
     }

@@ -12,19 +12,19 @@ import org.jspecify.annotations.Nullable;
  * Builds a {@link Finding}. Texts are {@link String#formatted} patterns, with operations rendered
  * by {@link Words#operation}. Annotated operations and entries become evidence; nulls are skipped.
  */
-public final class Story {
+public final class Explanation {
   private final String sentence;
-  private final List<String> story = new ArrayList<>();
+  private final List<String> sentences = new ArrayList<>();
   private final List<Entry> evidence = new ArrayList<>();
   private final List<KnownThen> known = new ArrayList<>();
 
-  private Story(String sentence) {
+  private Explanation(String sentence) {
     this.sentence = sentence;
   }
 
   /** Starts with the summary, without a final period. */
-  public static Story of(String sentence, @Nullable Object... parts) {
-    return new Story(text(sentence, parts));
+  public static Explanation of(String sentence, @Nullable Object... parts) {
+    return new Explanation(text(sentence, parts));
   }
 
   private static String text(String text, @Nullable Object... parts) {
@@ -45,59 +45,63 @@ public final class Story {
   }
 
   /** Appends a sentence to the explanation, with a capital first letter. */
-  public Story then(String next, @Nullable Object... parts) {
+  public Explanation then(String next, @Nullable Object... parts) {
     String text = text(next, parts);
-    story.add(text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1));
+    sentences.add(
+        text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1));
     return this;
   }
 
   /** Appends a sentence if the condition holds. */
-  public Story thenIf(boolean so, String next, @Nullable Object... parts) {
+  public Explanation thenIf(boolean so, String next, @Nullable Object... parts) {
     return so ? then(next, parts) : this;
   }
 
   /** Notes what is known after an operation. */
-  public Story known(@Nullable OperationRecord operation, String what, @Nullable Object... parts) {
+  public Explanation known(
+      @Nullable OperationRecord operation, String what, @Nullable Object... parts) {
     Optional.ofNullable(KnownThen.after(operation, text(what, parts))).ifPresent(known::add);
     return showing(operation);
   }
 
   /** Notes what is known after an entry. */
-  public Story known(Entry line, String what, @Nullable Object... parts) {
+  public Explanation known(Entry line, String what, @Nullable Object... parts) {
     known.add(KnownThen.after(line, text(what, parts)));
     return showing(line);
   }
 
   /** Notes why an operation's effect or result is impossible. */
-  public Story broken(@Nullable OperationRecord operation, String why, @Nullable Object... parts) {
+  public Explanation broken(
+      @Nullable OperationRecord operation, String why, @Nullable Object... parts) {
     Optional.ofNullable(KnownThen.breaks(operation, text(why, parts))).ifPresent(known::add);
     return showing(operation);
   }
 
   /** Notes why an entry is impossible. */
-  public Story broken(Entry line, String why, @Nullable Object... parts) {
+  public Explanation broken(Entry line, String why, @Nullable Object... parts) {
     known.add(KnownThen.breaks(line, text(why, parts)));
     return showing(line);
   }
 
   /** Adds evidence without an annotation. */
-  public Story showing(@Nullable OperationRecord... operations) {
+  public Explanation showing(@Nullable OperationRecord... operations) {
     evidence.addAll(Finding.lines(operations));
     return this;
   }
 
-  public Story showing(Entry line) {
+  public Explanation showing(Entry line) {
     evidence.add(line);
     return this;
   }
 
   public Finding finding() {
-    return new Finding(sentence, story, evidence, known);
+    return new Finding(sentence, sentences, evidence, known);
   }
 
   /** The result of a check that found only this violation. */
   public Guarantee invalid(String name, String anomaly) {
-    return Guarantee.invalid(name, anomaly, Words.sentence(sentence), story, finding().evidence())
+    return Guarantee.invalid(
+            name, anomaly, Words.sentence(sentence), sentences, finding().evidence())
         .knowing(known);
   }
 

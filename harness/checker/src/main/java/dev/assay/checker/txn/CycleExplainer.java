@@ -10,34 +10,34 @@ import java.util.stream.Stream;
  * Explains a cycle as Elle does: "Let … Then: T1 &lt; T2, because …; however T2 &lt; T1, because …:
  * a contradiction".
  */
-record CycleStory(TxnHistory history, boolean lists) {
+record CycleExplainer(TxnHistory history, boolean lists) {
   private static final int MOST_OPERATIONS = 8;
 
   /** Explains the cycle of one version order when every other order has a cycle too. */
-  Anomaly tellOneOfMany(Cycles.Cycle cycle) {
-    Anomaly anomaly = tell(cycle);
-    List<String> story = new ArrayList<>();
-    story.add("The reads do not determine the version order, so one possible order is shown.");
-    story.addAll(anomaly.story());
+  Anomaly explainOneOfMany(Cycles.Cycle cycle) {
+    Anomaly anomaly = explain(cycle);
+    List<String> sentences = new ArrayList<>();
+    sentences.add("The reads do not determine the version order, so one possible order is shown.");
+    sentences.addAll(anomaly.sentences());
     return new Anomaly(
         anomaly.kind(),
         "every possible version order has a dependency cycle; in one order, " + anomaly.sentence(),
-        story,
+        sentences,
         anomaly.transactions(),
         anomaly.graph());
   }
 
-  Anomaly tell(Cycles.Cycle cycle) {
+  Anomaly explain(Cycles.Cycle cycle) {
     int[] nodes = cycle.transactions();
     List<Integer> transactions = IntStream.of(nodes).boxed().toList();
-    List<String> story = new ArrayList<>(introduce(transactions));
+    List<String> sentences = new ArrayList<>(introduce(transactions));
     List<FailureGraph.Edge> edges = new ArrayList<>();
 
     for (int at = 0; at < nodes.length; at++) {
       int next = (at + 1) % nodes.length;
       boolean last = at + 1 == nodes.length;
       Reason reason = reason(nodes[at], nodes[next], cycle.types()[at]);
-      story.add(
+      sentences.add(
           "%s T%d is before T%d, because %s%s"
               .formatted(
                   last ? "However," : at == 0 ? "Then" : "And",
@@ -52,7 +52,7 @@ record CycleStory(TxnHistory history, boolean lists) {
     return new Anomaly(
         cycle.kind(),
         sentence,
-        story,
+        sentences,
         transactions,
         new FailureGraph(cycle.kind().word() + ": " + sentence, drawn(nodes), edges));
   }

@@ -8,8 +8,8 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.ReadHistory;
+import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Judging;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param nothing the default, as {@code --initial} takes it
  * @param strict whether the default is known to be true: then the violation only names the option
  */
-public record UnknownBeginning(
+public record UnknownInitialValue(
     Checker usual,
     Function<Object, Checker> beginning,
     FirstValue.Reader reader,
@@ -44,7 +44,7 @@ public record UnknownBeginning(
     implements Checker {
   @Override
   public Checker withWitness() {
-    return new UnknownBeginning(
+    return new UnknownInitialValue(
         usual.withWitness(),
         value -> beginning.apply(value).withWitness(),
         reader,
@@ -54,13 +54,13 @@ public record UnknownBeginning(
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    List<Guarantee> judged = usual.check(history, limits);
-    Guarantee first = judged.getFirst();
+    List<Guarantee> checked = usual.check(history, limits);
+    Guarantee first = checked.getFirst();
     if (first.verdict() != Verdict.INVALID) {
-      return judged;
+      return checked;
     }
     List<List<OperationRecord>> objects = ReadHistory.of(history).byKey();
-    return standsAnyway(first, objects) ? judged : List.of(reconsidered(first, objects, limits));
+    return standsAnyway(first, objects) ? checked : List.of(reconsidered(first, objects, limits));
   }
 
   /** Whether the object of the counterexample shows no other initial value. */
@@ -80,9 +80,9 @@ public record UnknownBeginning(
     for (List<OperationRecord> object : objects) {
       Optional<FirstValue> value = reader.read(object);
       Checker checker = value.map(each -> beginning.apply(each.initial())).orElse(usual);
-      Guarantee judged = checker.check(Judging.entries(object), limits).getFirst();
-      if (judged.verdict() == Verdict.INVALID) {
-        return value.isPresent() || shown.isEmpty() ? judged : invalid;
+      Guarantee checked = checker.check(Checks.entries(object), limits).getFirst();
+      if (checked.verdict() == Verdict.INVALID) {
+        return value.isPresent() || shown.isEmpty() ? checked : invalid;
       }
       shown = shown.isPresent() ? shown : value;
     }
