@@ -7,7 +7,8 @@ import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.Clients;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.Stopwatch;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,12 +55,13 @@ final class DirectBench implements AutoCloseable {
     }
   }
 
-  DirectBench(SystemUnderTest system, int nodes, Path folder, Map<String, String> own)
+  DirectBench(SystemDefinition system, int nodes, Path folder, Map<String, String> own)
       throws IOException {
     Map<String, String> settings = new HashMap<>(SHIPPED);
     settings.putAll(own);
-    cluster = new DirectCluster(system, nodes, folder, settings);
-    sessions = system.sessions(cluster::address, Load.SESSION_MILLIS);
+    cluster = new DirectCluster(system.server(), nodes, folder, settings);
+    sessions =
+        ((Clients.Sessions) system.clients()).sessions(cluster::address, Load.SESSION_MILLIS);
   }
 
   @Override

@@ -4,7 +4,8 @@ import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.cluster.reaper.Reaper;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.runner.RealTimeDriver;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.Clients;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.RingRuns;
@@ -121,7 +122,7 @@ public record ServerBench(
       throws IOException {
     try (Interruption interruption = Interruption.watch()) {
       interruption.then(Thread.currentThread()::interrupt);
-      SystemUnderTest system = Systems.named(name).configured(settings);
+      SystemDefinition system = Systems.named(name).define(settings);
       Path run = Files.createTempDirectory(Files.createDirectories(out.resolve("bench")), "run-");
       try {
         if (part.equals(PROXY)) {
@@ -139,10 +140,11 @@ public record ServerBench(
     }
   }
 
-  private List<Reading> throughProxy(SystemUnderTest system, Map<String, String> settings, Path run)
+  private List<Reading> throughProxy(
+      SystemDefinition system, Map<String, String> settings, Path run)
       throws IOException, InterruptedException {
     try (ProcessCluster cluster =
-        ProcessCluster.open(system, nodes, run, settings, Set.of(), OptionalInt.empty())) {
+        ProcessCluster.open(system.topology(nodes, settings), run, Set.of(), OptionalInt.empty())) {
       CompletableFuture<String> started = new CompletableFuture<>();
       try (RealTimeDriver driver = new RealTimeDriver(started::completeExceptionally)) {
         RingRuns.around(cluster, driver, settings).start(started::complete);
@@ -151,7 +153,8 @@ public record ServerBench(
           throw new IOException("the cluster did not start: " + wrong);
         }
       }
-      var factory = system.sessions(cluster::address, Load.SESSION_MILLIS);
+      var factory =
+          ((Clients.Sessions) system.clients()).sessions(cluster::address, Load.SESSION_MILLIS);
       try (Load load = new Load(factory, cluster.nodes(), sessions)) {
         List<Reading> readings = new ArrayList<>();
         for (Load.Work work : Load.Work.values()) {

@@ -3,7 +3,7 @@ package dev.assay.engine;
 import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,9 +39,8 @@ public record ChosenRun(
    * @param again the command that repeats a run, to which the seed is appended
    * @param containers the nodes, if the user has started them
    */
-  public record Brought(
-      SystemUnderTest system, String again, @Nullable UsersContainers containers) {
-    public Brought(SystemUnderTest system, String again) {
+  public record Brought(SystemProvider system, String again, @Nullable UsersContainers containers) {
+    public Brought(SystemProvider system, String again) {
       this(system, again, null);
     }
   }

@@ -36,7 +36,7 @@ public final class Doctor {
   public static Map<String, String> systems() throws IOException {
     Map<String, String> systems = new TreeMap<>();
     for (String name : Systems.names()) {
-      systems.put(name, Systems.named(name).missing(Map.of()));
+      systems.put(name, Systems.named(name).define(Map.of()).server().launcher().missing(Map.of()));
     }
     return systems;
   }

@@ -126,7 +126,7 @@ public final class Run {
     Judgement judgement = check(run.spec(), history);
     return prepared.system() == null
         ? judgement
-        : KnownHoles.explained(judgement, run, history, prepared.system()::knownCause);
+        : KnownHoles.explained(judgement, run, history, prepared.system().server()::knownCause);
   }
 
   private static RunDescription describe(

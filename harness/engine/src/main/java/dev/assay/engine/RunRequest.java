@@ -10,7 +10,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.ComposeBackend;
@@ -120,10 +120,10 @@ public record RunRequest(
   }
 
   private void requireServed(RunSpec spec) throws IOException {
-    SystemUnderTest brought =
+    SystemProvider brought =
         own.brought() == null ? Systems.brought(spec.own(), spec.system()) : own.brought().system();
     if (brought != null) {
-      Systems.requireServed(brought, spec.workload());
+      Systems.requireServed(Systems.define(brought, spec.settings()), spec.workload());
     } else if (Backends.of(spec).simulated()) {
       var _ = UsageException.unlessGiven(() -> Workloads.simulated(spec.workload()));
     }
@@ -207,12 +207,14 @@ public record RunRequest(
     int clients = concurrency == null ? base.concurrency() : concurrency;
     Map<String, String> all = settings(base);
     String seeded = bug == null ? base.bug() : bug;
-    SystemUnderTest brought = brought(base, mine);
+    SystemProvider brought = brought(base, mine);
     String name = brought != null ? brought.name() : system == null ? base.system() : system;
     requireRunnable(name, brought, where, seeded);
     boolean started = !where.simulated() && !outside;
     boolean loaded = brought == null && (started || !mine.faultCommands().isEmpty());
-    FaultKinds.Means means = where.means(loaded ? Systems.named(name) : brought, all, mine);
+    SystemProvider tested = loaded ? Systems.named(name) : brought;
+    FaultKinds.Means means =
+        where.means(tested == null ? null : Systems.define(tested, all), all, mine);
     List<String> exact = sameCluster() ? means.naming(words) : words;
     RunSpec spec =
         new RunSpec(
@@ -287,7 +289,7 @@ public record RunRequest(
   }
 
   /** The user-supplied system; null for a built-in one. */
-  private @Nullable SystemUnderTest brought(RunSpec base, RunSpec.Own mine) throws IOException {
+  private @Nullable SystemProvider brought(RunSpec base, RunSpec.Own mine) throws IOException {
     refuse(!mine.client().isEmpty() && system != null, "give either --client or --system");
     refuse(!mine.file().isEmpty() && system != null, "give either --file or --system");
     boolean same = mine.plugin().equals(base.own().plugin());
@@ -298,7 +300,7 @@ public record RunRequest(
 
   /** Only the reference server is simulated and has seeded bugs. */
   private void requireRunnable(
-      String name, @Nullable SystemUnderTest brought, Backend where, String seeded) {
+      String name, @Nullable SystemProvider brought, Backend where, String seeded) {
     if (!seeded.isEmpty()) {
       hunt(seeded);
     }
@@ -306,7 +308,9 @@ public record RunRequest(
     if (brought != null || !name.equals(DEFAULTS.system())) {
       refuse(!seeded.isEmpty(), subject + " has no seeded bugs: omit --bug " + seeded);
       boolean runs =
-          brought == null || brought instanceof DescribedSystem || where.runs(brought, settings);
+          brought == null
+              || brought instanceof DescribedSystem
+              || where.runs(Systems.define(brought, settings), settings);
       refuse(!runs, subject + " runs only as local processes: use --cluster process");
       refuse(where.simulated(), subject + " cannot be simulated: use --cluster process");
     } else if (!where.simulated()) {
@@ -350,7 +354,7 @@ public record RunRequest(
     refuse(
         cluster != null || nodes != null || bug != null,
         "the test's containers define the cluster: omit the options cluster, nodes and bug");
-    SystemUnderTest tested =
+    SystemProvider tested =
         own.brought() != null
             ? own.brought().system()
             : Systems.client(system == null ? DEFAULTS.system() : system);

@@ -8,7 +8,7 @@ import dev.assay.cluster.node.Endpoint;
 import dev.assay.cluster.ssh.Host;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.ClientSecurity;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.workloads.Workloads;
 import java.nio.file.Path;
 import java.util.List;
@@ -131,12 +131,12 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
   }
 
   /** The run, with the consistency model that its transactions are checked against, if any. */
-  public static RunSpec claimed(RunSpec spec, @Nullable SystemUnderTest system) {
+  public static RunSpec claimed(RunSpec spec, @Nullable SystemDefinition system) {
     if (system == null || !Workloads.transactional().contains(spec.workload())) {
       return system == null ? spec : spec.withConsistency("");
     }
     String asked = spec.own().consistency();
-    return spec.withConsistency(known(asked.isEmpty() ? system.consistency() : asked));
+    return spec.withConsistency(known(asked.isEmpty() ? system.claims().transactions() : asked));
   }
 
   /** Throws {@link UsageException} if there is no such consistency model. */

@@ -3,6 +3,7 @@ package dev.assay.junit;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import dev.assay.core.system.SystemAdapter;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunRequest;
 import dev.assay.engine.TimeSpan;
@@ -109,7 +110,8 @@ record Requests(
       throw new UsageException("@AssayTest takes either server or " + other);
     }
     OwnServer server = made(test.server());
-    return new ChosenRun.Brought(UsageException.unlessGiven(() -> new OwnSystem(server)), again);
+    return new ChosenRun.Brought(
+        UsageException.unlessGiven(() -> new SystemAdapter(new OwnSystem(server))), again);
   }
 
   private static OwnServer made(Class<? extends OwnServer> server) {

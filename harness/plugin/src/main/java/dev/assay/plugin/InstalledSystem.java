@@ -1,23 +1,36 @@
 package dev.assay.plugin;
 
-import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
-import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.InstalledServer;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.Command;
+import dev.assay.core.spi.SystemUnderTest.Image;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.spi.Workload;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Claims;
+import dev.assay.core.system.Clients;
+import dev.assay.core.system.Launcher;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.StatusProbe;
+import dev.assay.core.system.SystemProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A system with an installed server program and {@link OperationClient}s as clients. */
-public abstract class InstalledSystem implements SystemUnderTest {
+public abstract class InstalledSystem
+    implements SystemProvider,
+        Launcher,
+        StatusProbe,
+        Clients,
+        Abilities.Containers,
+        Abilities.KnownIssues {
   protected static final String LOOPBACK = "127.0.0.1";
 
   protected final InstalledServer program;
@@ -49,12 +62,11 @@ public abstract class InstalledSystem implements SystemUnderTest {
     return key.endsWith("-" + WorkloadCalls.SET_UP);
   }
 
-  /** {@link #unsupportedActions} plus the clock faults, with this reason. */
-  protected final Map<String, String> withoutClocks(String why) {
-    Map<String, String> unsupported = new TreeMap<>(SystemUnderTest.super.unsupportedActions());
-    List.of(ActionKind.CLOCK_JUMP, ActionKind.CLOCK_SKEW, ActionKind.CLOCK_DRIFT)
-        .forEach(clock -> unsupported.put(clock.word(), why));
-    return unsupported;
+  /** This server with these claims. */
+  protected final ServerDefinition server(Claims claims) {
+    return new ServerDefinition(name(), this, this, claims)
+        .with(Abilities.Containers.class, this)
+        .with(Abilities.KnownIssues.class, this);
   }
 
   @Override
@@ -92,11 +104,6 @@ public abstract class InstalledSystem implements SystemUnderTest {
   }
 
   @Override
-  public final boolean inheritsEnvironment() {
-    return false;
-  }
-
-  @Override
   public final Cluster.NodeStatus status(NodePlan plan) {
     return statusOf(LOOPBACK, plan.clientPort());
   }
@@ -109,18 +116,13 @@ public abstract class InstalledSystem implements SystemUnderTest {
   }
 
   @Override
-  public final Optional<Client.Factory> clients(
-      String workload, Function<String, String> address, String scope, long timeoutMillis) {
-    return Optional.of((process, node) ->
+  public final Client.Factory clients(
+      Workload workload, Function<String, String> address, String scope, long timeoutMillis) {
+    return (process, node) ->
         new OwnCalls(
             () -> "",
             () -> open(node, address),
-            WorkloadCalls.of(workload, scope, process),
-            needsSetUp() ? new OwnCalls.SetUp(scope, workload) : null));
-  }
-
-  @Override
-  public final Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
-    throw new UnsupportedOperationException(name() + " has no sessions");
+            WorkloadCalls.of(workload.name(), scope, process),
+            needsSetUp() ? new OwnCalls.SetUp(scope, workload.name()) : null);
   }
 }

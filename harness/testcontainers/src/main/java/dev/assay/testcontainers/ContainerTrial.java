@@ -3,6 +3,7 @@ package dev.assay.testcontainers;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.system.SystemAdapter;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RunRequest;
@@ -121,7 +122,10 @@ public final class ContainerTrial {
           "a ContainerTrial takes either server or system, not both");
     }
     UserSystem own =
-        new UserSystem(server == null ? null : new ChosenRun.Brought(new OwnSystem(server), AGAIN));
+        new UserSystem(
+            server == null
+                ? null
+                : new ChosenRun.Brought(new SystemAdapter(new OwnSystem(server)), AGAIN));
     RunRequest request =
         new RunRequest(
             system,

@@ -37,7 +37,13 @@ final class ServerImage extends LazyFuture<String> {
     try (ContainerEngine engine = ContainerEngine.open()) {
       Path folder = Files.createTempDirectory("assay-image");
       try {
-        List<String> modules = Systems.client("reference").image(Map.of()).orElseThrow().modules();
+        List<String> modules =
+            Systems.client("reference")
+                .define(Map.of())
+                .server()
+                .image(Map.of())
+                .orElseThrow()
+                .modules();
         return ImageBuilder.ensure(
             engine, Image.ofJava("assay-server", modules, unpacked(folder)), folder);
       } finally {

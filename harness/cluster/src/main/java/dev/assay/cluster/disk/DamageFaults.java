@@ -7,8 +7,9 @@ import dev.assay.cluster.fault.NodeFaults;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.DurableFiles;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,10 +38,10 @@ final class DamageFaults implements FaultFamily {
 
   private final Map<String, NodeDisk> disks;
   private final NodeFaults processes;
-  private final SystemUnderTest system;
+  private final ServerDefinition system;
   private final Map<Integer, Map<String, Damage>> damages = new ConcurrentHashMap<>();
 
-  DamageFaults(Map<String, NodeDisk> disks, NodeFaults processes, SystemUnderTest system) {
+  DamageFaults(Map<String, NodeDisk> disks, NodeFaults processes, ServerDefinition system) {
     this.disks = disks;
 
     this.processes = processes;
@@ -62,7 +63,8 @@ final class DamageFaults implements FaultFamily {
         return Evidence.skipped(name + " is kept down by other faults, with ids " + holders);
       }
       boolean flip = action.kind() == ActionKind.BIT_FLIP;
-      DurableFiles files = system.durableFiles(disk.files());
+      DurableFiles files =
+          system.ability(Abilities.CheckedFiles.class).orElseThrow().durableFiles(disk.files());
       if (Damage.places(disk, files, flip).isEmpty()) {
         return Evidence.skipped(name + obstacle(files, flip));
       }
@@ -98,7 +100,13 @@ final class DamageFaults implements FaultFamily {
     List<String> seen = new ArrayList<>(List.of(killed.proof()));
     Optional<Damage> damage =
         killed.proven()
-            ? Damage.to(disk, system.durableFiles(disk.files()), action)
+            ? Damage.to(
+                disk,
+                system
+                    .ability(Abilities.CheckedFiles.class)
+                    .orElseThrow()
+                    .durableFiles(disk.files()),
+                action)
             : Optional.empty();
     boolean there = damage.isPresent() && damage.get().sign().holds();
     Map<String, Object> details = damage.map(Damage::details).orElse(Map.of());

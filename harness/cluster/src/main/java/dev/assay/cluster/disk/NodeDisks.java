@@ -11,8 +11,8 @@ import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.TimeRange;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ public final class NodeDisks implements AutoCloseable {
     }
   }
 
-  public List<FaultFamily> faults(SystemUnderTest system, NodeFaults processes) {
+  public List<FaultFamily> faults(ServerDefinition system, NodeFaults processes) {
     return disks.isEmpty()
         ? List.of()
         : List.of(new DiskFaults(disks, processes), new DamageFaults(disks, processes, system));

@@ -14,8 +14,8 @@ import dev.assay.cluster.proxy.Route;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.Cluster.NodeEvent;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -58,7 +58,7 @@ final class BorrowedContainers implements NodeContainers {
   }
 
   /** Stops the containers, or restores them on failure. {@code last} runs after their return. */
-  BorrowedContainers(SystemUnderTest system, UsersContainers users, Path folder, Undo last)
+  BorrowedContainers(ServerDefinition system, UsersContainers users, Path folder, Undo last)
       throws IOException, InterruptedException {
     this.users = users;
     engine = ContainerEngine.open();

@@ -4,7 +4,8 @@ import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.Arguments;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,9 +172,10 @@ public record ComposeFile(List<String> compose, List<Path> files, JsonNode proje
    * notes} gets lines for the user, all before a container starts. Throws {@code
    * IllegalArgumentException} if faults could not work on the containers.
    */
-  public DockerCluster open(SystemUnderTest system, Path runFolder, Consumer<String> notes)
+  public DockerCluster open(Topology topology, Path runFolder, Consumer<String> notes)
       throws IOException, InterruptedException {
-    int port = clientPort(system.name(), system.clientPort());
+    ServerDefinition system = topology.main().server();
+    int port = clientPort(system.name(), system.launcher().ports().client());
     String mark = RunRecord.markOf(runFolder);
     String name = "assay-" + mark;
     Map<String, String> labels = ContainerReaper.labels(mark);
@@ -197,7 +199,7 @@ public record ComposeFile(List<String> compose, List<Path> files, JsonNode proje
         throw failed;
       }
     }
-    return DockerCluster.borrow(system, new UsersContainers(ids, port), runFolder, down);
+    return DockerCluster.borrow(topology, new UsersContainers(ids, port), runFolder, down);
   }
 
   /**

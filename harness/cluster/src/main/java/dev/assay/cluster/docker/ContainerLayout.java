@@ -19,10 +19,11 @@ import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.spi.Cluster.NodeEvent;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
 
 /** A run's resources in the engine and on the host: network, images, ports and proxy. */
 record ContainerLayout(
-    SystemUnderTest system,
+    ServerDefinition system,
     ContainerEngine engine,
     Map<Image, String> images,
     RunNetwork addresses,
@@ -52,7 +53,7 @@ record ContainerLayout(
   private static final Logger LOG = LoggerFactory.getLogger(ContainerLayout.class);
 
   static ContainerLayout of(
-      SystemUnderTest system,
+      ServerDefinition system,
       int count,
       Path folder,
       Map<String, String> settings,
@@ -98,7 +99,10 @@ record ContainerLayout(
   /** Creates a container. It runs as the harness's user, who thus owns the node's files. */
   private String make(NodePlan plan, int port, NodeClocks clocks, NodeDisks disks)
       throws IOException {
-    Command command = disks.configuring(plan.name(), () -> system.commandInImage(plan));
+    Command command =
+        disks.configuring(
+            plan.name(),
+            () -> system.ability(Abilities.Containers.class).orElseThrow().commandInImage(plan));
     String image = system.image(plan.settings()).map(images::get).orElseThrow();
     String folder = plan.folder().toString();
     String user =
@@ -133,14 +137,22 @@ record ContainerLayout(
 
   private List<Bind> binds(String folder, NodeClocks clocks) {
     List<Bind> binds = new ArrayList<>(List.of(new Bind(folder, new Volume(folder))));
-    Stream.concat(clocks.library().stream(), system.scriptFolder().stream())
+    Stream.concat(
+            clocks.library().stream(),
+            system
+                .ability(Abilities.Containers.class)
+                .flatMap(Abilities.Containers::scriptFolder)
+                .stream())
         .map(Path::toString)
         .forEach(path -> binds.add(new Bind(path, new Volume(path), AccessMode.ro)));
     return binds;
   }
 
   private CreateContainerCmd running(CreateContainerCmd create, List<String> words) {
-    return system.scriptFolder().isEmpty()
+    return system
+            .ability(Abilities.Containers.class)
+            .flatMap(Abilities.Containers::scriptFolder)
+            .isEmpty()
         ? create.withCmd(words)
         : create.withEntrypoint(words.getFirst()).withCmd(words.subList(1, words.size()));
   }

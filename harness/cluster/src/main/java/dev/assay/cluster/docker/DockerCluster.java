@@ -28,9 +28,10 @@ import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.cluster.resource.ResourceLimiter;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Cluster.NodeEvent;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -63,14 +64,14 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   private final NodeClocks clocks;
 
   private DockerCluster(
-      SystemUnderTest system,
+      Topology topology,
       NodeContainers layout,
       NodeDisks disks,
       NodeClocks clocks,
       NodeVersions versions,
       Set<ActionKind> planned)
       throws IOException {
-    super(system, layout.proxy());
+    super(topology, layout.proxy());
     this.layout = layout;
     this.disks = disks;
     this.clocks = clocks;
@@ -95,22 +96,16 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   }
 
   /**
-   * Lays out a cluster of {@code count} nodes, creating the run's folder and the image if
-   * necessary. Starts nothing yet.
+   * Lays out a cluster, creating the run's folder and the image if necessary. Starts nothing yet.
    *
-   * @param settings the server's settings
    * @param planned the action kinds that the run will request
    * @throws dev.assay.cluster.EnvironmentException if there is no engine or no free port
    * @throws IOException if the folder cannot be written or the engine refuses
    */
-  public static DockerCluster open(
-      SystemUnderTest system,
-      int count,
-      Path runFolder,
-      Map<String, String> settings,
-      Set<ActionKind> planned)
+  public static DockerCluster open(Topology topology, Path runFolder, Set<ActionKind> planned)
       throws IOException, InterruptedException {
-    NodeVersions versions = NodeVersions.of(settings, system);
+    ServerDefinition system = topology.main().server();
+    NodeVersions versions = NodeVersions.of(topology.main().settings(), system);
     Path folder = runFolder.toAbsolutePath().normalize();
     Files.createDirectories(folder);
     ContainerEngine engine = ContainerEngine.open();
@@ -120,12 +115,13 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
       RunRecord run = RunRecord.open(folder);
       undo.push(run::close);
       ContainerLayout layout =
-          ContainerLayout.of(system, count, folder, versions.present(), engine, images, run);
+          ContainerLayout.of(
+              system, topology.main().count(), folder, versions.present(), engine, images, run);
       undo.push(() -> layout.close(List.of()));
       NodeClocks clocks = NodeClocks.open(planned, layout.plans());
       NodeDisks disks = NodeDisks.open(planned, layout.plans(), run.mark(), true);
       undo.push(disks::close);
-      return new DockerCluster(system, layout, disks, clocks, versions, planned);
+      return new DockerCluster(topology, layout, disks, clocks, versions, planned);
     } catch (IOException e) {
       undo.forEach(Runnable::run);
       throw e;
@@ -136,21 +132,22 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
    * Stops the user's containers and controls them until the cluster is closed. Throws {@code
    * IllegalArgumentException} with the reason if faults could not work on them.
    */
-  public static DockerCluster borrow(SystemUnderTest system, UsersContainers users, Path runFolder)
+  public static DockerCluster borrow(Topology topology, UsersContainers users, Path runFolder)
       throws IOException, InterruptedException {
-    return borrow(system, users, runFolder, () -> {});
+    return borrow(topology, users, runFolder, () -> {});
   }
 
   static DockerCluster borrow(
-      SystemUnderTest system, UsersContainers users, Path runFolder, BorrowedContainers.Undo last)
+      Topology topology, UsersContainers users, Path runFolder, BorrowedContainers.Undo last)
       throws IOException, InterruptedException {
+    ServerDefinition system = topology.main().server();
     NodeVersions versions = NodeVersions.of(Map.of(), system);
     NodeDisks disks = NodeDisks.open(Set.of(), List.of(), "", true);
     NodeClocks clocks = NodeClocks.open(Set.of(), List.of());
     BorrowedContainers borrowed =
         new BorrowedContainers(system, users, runFolder.toAbsolutePath(), last);
     try {
-      return new DockerCluster(system, borrowed, disks, clocks, versions, Set.of());
+      return new DockerCluster(topology, borrowed, disks, clocks, versions, Set.of());
     } catch (IOException | RuntimeException failed) {
       borrowed.close(List.of());
       throw failed;
@@ -160,7 +157,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   /** The names of the nodes' images, both before and after an upgrade. */
   private static Map<Image, String> images(
       ContainerEngine engine,
-      SystemUnderTest system,
+      ServerDefinition system,
       NodeVersions versions,
       Set<ActionKind> planned,
       Path folder)
@@ -175,8 +172,8 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     return images;
   }
 
-  private static IOException noImage(SystemUnderTest system, Map<String, String> settings) {
-    String missing = system.missing(settings);
+  private static IOException noImage(ServerDefinition system, Map<String, String> settings) {
+    String missing = system.launcher().missing(settings);
     return new EnvironmentException(
         missing.isEmpty()
             ? "the system " + system.name() + " has no container image: use --cluster process"

@@ -3,8 +3,8 @@ package dev.assay.cluster.fault;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.core.spi.Cluster.NodeStatus;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,8 +28,8 @@ public interface FaultyNode {
   }
 
   /** Queries its status. */
-  default NodeStatus status(SystemUnderTest system) {
-    return system.status(statusPlan());
+  default NodeStatus status(ServerDefinition system) {
+    return system.probe().status(statusPlan());
   }
 
   /** The file that holds its output. */

@@ -2,7 +2,8 @@ package dev.assay.cluster.fault;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.core.spi.Cluster.NodeStatus;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** Queries the status of nodes on their own ports. Calls block for a bounded time. */
-public record NodeHealth(SystemUnderTest system) {
+public record NodeHealth(ServerDefinition system) {
   private static final int LOG_LINES = 3;
   private static final int LOG_BYTES = 1_000;
 
@@ -34,8 +35,11 @@ public record NodeHealth(SystemUnderTest system) {
    */
   public String awaitStart(List<FaultyNode> nodes) throws IOException, InterruptedException {
     try {
-      system.initialize(
-          nodes.stream().map(FaultyNode::statusPlan).toList(), () -> exited(nodes).isEmpty());
+      Abilities.Bootstrap bootstrap = system.ability(Abilities.Bootstrap.class).orElse(null);
+      if (bootstrap != null) {
+        bootstrap.initialize(
+            nodes.stream().map(FaultyNode::statusPlan).toList(), () -> exited(nodes).isEmpty());
+      }
     } catch (IOException failed) {
       return exited(nodes).orElseGet(() -> failed.getMessage() + withLog(nodes.getFirst()));
     }
@@ -43,7 +47,7 @@ public record NodeHealth(SystemUnderTest system) {
       AtomicReference<NodeStatus> last =
           new AtomicReference<>(new NodeStatus(false, "", -1, "not asked"));
       boolean over =
-          Deadline.in(Duration.ofMillis(system.recoveryMillis()))
+          Deadline.in(Duration.ofMillis(system.claims().recoveryMillis()))
               .poll(
                   () -> exited(nodes).isPresent() || last.updateAndGet(_ -> status(node)).serves());
       Optional<String> exited = exited(nodes);
@@ -55,7 +59,7 @@ public record NodeHealth(SystemUnderTest system) {
         return "%s is not serving after %d ms (%s)%s%s"
             .formatted(
                 node.name(),
-                system.recoveryMillis(),
+                system.claims().recoveryMillis(),
                 last.get().detail(),
                 life.leftItsProcess() ? LEFT : "",
                 withLog(node));
@@ -102,14 +106,14 @@ public record NodeHealth(SystemUnderTest system) {
       throws IOException, InterruptedException {
     AtomicReference<Started> found = new AtomicReference<>(Started.NOT);
     var _ =
-        Deadline.in(Duration.ofMillis(system.recoveryMillis()))
+        Deadline.in(Duration.ofMillis(system.claims().recoveryMillis()))
             .poll(() -> {
               if (stalled.test(node.name())) {
                 found.set(Started.STALLED);
                 return true;
               }
               boolean answers = life.running() && status(node).reachable();
-              boolean alone = !answers && !system.answersAlone() && !majority.holds();
+              boolean alone = !answers && !system.probe().answersAlone() && !majority.holds();
               if (!life.running()) {
                 return true;
               }

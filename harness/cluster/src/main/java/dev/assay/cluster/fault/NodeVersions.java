@@ -2,7 +2,7 @@ package dev.assay.cluster.fault;
 
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.ServerDefinition;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,7 +22,7 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
   }
 
   /** Splits the user's settings; throws {@code IllegalArgumentException} for a bare prefix. */
-  public static NodeVersions of(Map<String, String> settings, SystemUnderTest system) {
+  public static NodeVersions of(Map<String, String> settings, ServerDefinition system) {
     Map<String, String> present = new TreeMap<>();
     Map<String, String> named = new TreeMap<>();
     settings.forEach((name, value) -> {
@@ -33,15 +33,15 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
         present.put(name, value);
       }
     });
-    return new NodeVersions(present, named.isEmpty() ? system.olderVersion() : named);
+    return new NodeVersions(present, named.isEmpty() ? system.upgrade().olderVersion() : named);
   }
 
   /**
    * Throws {@code IllegalArgumentException} if an upgrade is planned and the user has set, for all
    * nodes, a setting by which the system selects its older version.
    */
-  public void requireApart(Set<ActionKind> planned, SystemUnderTest system) {
-    if (!planned.contains(ActionKind.UPGRADE) || !older.equals(system.olderVersion())) {
+  public void requireApart(Set<ActionKind> planned, ServerDefinition system) {
+    if (!planned.contains(ActionKind.UPGRADE) || !older.equals(system.upgrade().olderVersion())) {
       return;
     }
     for (String made : older.keySet()) {
@@ -58,11 +58,8 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
 
   /** The actions that a system with these settings does not support, with the reasons. */
   public static Map<ActionKind, String> unsupportedActions(
-      Map<String, String> settings, SystemUnderTest system) {
-    Map<ActionKind, String> unsupported = new TreeMap<>();
-    system
-        .unsupportedActions()
-        .forEach((word, why) -> ActionKind.of(word).ifPresent(kind -> unsupported.put(kind, why)));
+      Map<String, String> settings, ServerDefinition system) {
+    Map<ActionKind, String> unsupported = system.unsupportedActions();
     if (namedIn(settings)) {
       unsupported.remove(ActionKind.UPGRADE);
     }

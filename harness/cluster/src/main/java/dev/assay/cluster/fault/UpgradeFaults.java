@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * {@code upgrade}: kills a node that runs an older version and restarts it on the version under
  * test. As proof, its reported version or its running program must change.
  *
- * @param line the system's {@link SystemUnderTest#versionLine}
+ * @param line the prefix of the status line that has a node's version
  */
 public record UpgradeFaults(NodeFaults processes, NodeHealth health, String line)
     implements FaultFamily {

@@ -1,7 +1,7 @@
 package dev.assay.cluster.node;
 
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ public final class AddressedPlans {
 
   /** Creates the nodes' folders in {@code parent}; {@code address} takes node numbers from 1. */
   public static List<NodePlan> of(
-      SystemUnderTest system,
+      ServerDefinition system,
       int count,
       Path parent,
       Map<String, String> settings,
@@ -30,7 +30,7 @@ public final class AddressedPlans {
     Map<String, String> hosts = new TreeMap<>();
     Map<String, Map<String, Integer>> peers = new TreeMap<>();
     Map<String, Integer> listen = new TreeMap<>();
-    for (String port : system.peerPorts()) {
+    for (String port : system.launcher().ports().peers()) {
       listen.put(port, FIRST_PEER_PORT + listen.size());
     }
     for (int number = 1; number <= count; number++) {
@@ -38,7 +38,7 @@ public final class AddressedPlans {
       hosts.put("n" + number, address.apply(number));
       peers.put("n" + number, listen);
     }
-    int port = system.clientPort().orElse(CLIENT_PORT);
+    int port = system.launcher().ports().client().orElse(CLIENT_PORT);
     List<NodePlan> plans = new ArrayList<>();
     for (String name : numbers.keySet()) {
       Path folder = Files.createDirectories(parent.resolve(name));

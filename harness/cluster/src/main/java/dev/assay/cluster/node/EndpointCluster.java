@@ -12,7 +12,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.StillBroken;
 import dev.assay.core.spi.Cluster.NodeEvent;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -46,14 +46,14 @@ public final class EndpointCluster extends RealCluster {
   /** A port forwarder without a backend accepts a connection, and closes it within this time. */
   private static final int HANG_UP_MILLIS = 300;
 
-  private final SystemUnderTest system;
+  private final ServerDefinition system;
   private final CommandFaults commands;
   private final Map<String, Endpoint> nodes;
   private final RunRecord run;
   private final Consumer<List<StillBroken>> left;
 
   private EndpointCluster(
-      SystemUnderTest system,
+      ServerDefinition system,
       Map<String, Endpoint> nodes,
       LinkProxy proxy,
       RunRecord run,
@@ -76,7 +76,7 @@ public final class EndpointCluster extends RealCluster {
    * @param left called by {@link #close} with the faults that could not be healed, if any
    */
   public static EndpointCluster open(
-      SystemUnderTest system,
+      ServerDefinition system,
       List<Endpoint> endpoints,
       Path folder,
       FaultCommands commands,
@@ -183,7 +183,7 @@ public final class EndpointCluster extends RealCluster {
   @Override
   protected Supplier<NodeStatus> question(String node) {
     Endpoint endpoint = Arguments.found(nodes.get(node), "no such node: " + node);
-    return () -> system.statusOf(endpoint.host(), endpoint.port());
+    return () -> system.probe().statusOf(endpoint.host(), endpoint.port());
   }
 
   /** Heals what it can. The nodes keep running. */

@@ -17,7 +17,9 @@ import dev.assay.cluster.resource.ResourceLimiter;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.Cluster.NodeEvent;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.Membership;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,12 +43,14 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   protected final Map<String, N> nodes = new LinkedHashMap<>();
 
   protected final NodeHealth health;
-  private final SystemUnderTest system;
+  private final Topology topology;
+  private final ServerDefinition system;
   private volatile Consumer<NodeEvent> listener = _ -> {};
 
-  protected StartedCluster(SystemUnderTest system, LinkProxy proxy) {
+  protected StartedCluster(Topology topology, LinkProxy proxy) {
     super(proxy);
-    this.system = system;
+    this.topology = topology;
+    this.system = topology.main().server();
     this.health = new NodeHealth(system);
   }
 
@@ -62,10 +66,10 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     families.addAll(clocks.faults(processes));
     limiter.ifPresent(limits -> families.add(new ResourceFaults(processes, limits)));
     if (!versions.older().isEmpty()) {
-      families.add(new UpgradeFaults(processes, health, system.versionLine()));
+      families.add(new UpgradeFaults(processes, health, system.upgrade().versionLine()));
     }
     system
-        .membership()
+        .ability(Membership.class)
         .ifPresent(members -> families.add(new MembershipFaults(processes, members)));
     return families;
   }
@@ -147,7 +151,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
 
   @Override
   public final boolean clientsFollowLeader() {
-    return system.followsLeader();
+    return topology.clientsFollowLeader();
   }
 
   /** Starts the processes of all nodes. */

@@ -13,8 +13,8 @@ import dev.assay.cluster.packet.NetworkedNode;
 import dev.assay.cluster.packet.NodeNetworks;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ final class BridgeWiring implements Wiring {
   private @Nullable NodeNetworks network;
 
   BridgeWiring(
-      SystemUnderTest system,
+      ServerDefinition system,
       int count,
       Path parent,
       Map<String, String> settings,
@@ -61,7 +61,7 @@ final class BridgeWiring implements Wiring {
       throws IOException, InterruptedException {
     this.owner = owner;
     this.temporary = temporary;
-    this.knownPort = system.clientPort().isEmpty();
+    this.knownPort = system.launcher().ports().client().isEmpty();
     this.plans =
         AddressedPlans.of(
             system, count, parent, settings, number -> SUBNET + (FIRST_HOST + number));

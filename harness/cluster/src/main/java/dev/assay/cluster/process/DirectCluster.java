@@ -6,8 +6,8 @@ import dev.assay.cluster.linux.KernelText;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.cluster.resource.NodeCgroups;
 import dev.assay.core.spi.Cluster.NodeStatus;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,13 +22,14 @@ import java.util.concurrent.TimeUnit;
 public final class DirectCluster implements AutoCloseable {
   private static final long KILL_SECONDS = 30;
 
-  private final SystemUnderTest system;
+  private final ServerDefinition system;
   private final Ports ports;
   private final RunRecord run;
   private final Map<String, NodeProcess> nodes = new LinkedHashMap<>();
 
   /** Lays out the nodes in an existing folder, without starting them. */
-  public DirectCluster(SystemUnderTest system, int count, Path folder, Map<String, String> settings)
+  public DirectCluster(
+      ServerDefinition system, int count, Path folder, Map<String, String> settings)
       throws IOException {
     this.system = system;
     this.ports = Ports.anywhere();
@@ -54,7 +55,7 @@ public final class DirectCluster implements AutoCloseable {
   }
 
   public NodeStatus status(String node) {
-    return system.status(node(node).statusPlan());
+    return system.probe().status(node(node).statusPlan());
   }
 
   /** Starts a node's process without waiting for it to serve. */

@@ -14,6 +14,7 @@ import dev.assay.core.spi.CleanEnvironment;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ final class NodeProcess implements FaultyNode {
   /** The environment variable that distinguishes the processes of a run's nodes. */
   static final String NODE_VARIABLE = "ASSAY_NODE";
 
-  private final SystemUnderTest system;
+  private final ServerDefinition system;
   private final NodePlan plan;
 
   /** The plan for the next start. */
@@ -61,7 +62,7 @@ final class NodeProcess implements FaultyNode {
 
   /** Creates a node without starting it. {@code first} is its plan until it is upgraded. */
   NodeProcess(
-      SystemUnderTest system,
+      ServerDefinition system,
       NodePlan plan,
       NodePlan first,
       Map<String, String> environment,
@@ -141,7 +142,8 @@ final class NodeProcess implements FaultyNode {
     if (life != null && life.running()) {
       throw new IllegalStateException(name() + " is already running");
     }
-    SystemUnderTest.Command command = disks.configuring(name(), () -> system.command(version));
+    SystemUnderTest.Command command =
+        disks.configuring(name(), () -> system.launcher().command(version));
     Process process = launch(command);
     ServerLifetime started =
         new ServerLifetime(
@@ -165,7 +167,7 @@ final class NodeProcess implements FaultyNode {
     wired.addAll(command.words());
     words.addAll(groups.inside(name(), wired));
     ProcessBuilder builder = new ProcessBuilder(words);
-    if (!system.inheritsEnvironment()) {
+    if (!system.launcher().inheritsEnvironment()) {
       CleanEnvironment.clean(builder.environment());
     }
     builder.environment().putAll(command.environment());

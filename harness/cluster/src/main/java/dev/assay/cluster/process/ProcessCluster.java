@@ -26,6 +26,9 @@ import dev.assay.cluster.resource.NodeCgroups;
 import dev.assay.cluster.resource.ResourceLimiter;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.NodeGroup;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -60,13 +63,13 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   private Signal stopSignal = Signal.TERM;
 
   private ProcessCluster(
-      SystemUnderTest system,
+      Topology topology,
       Wiring wiring,
       RunRecord run,
       NodeVersions versions,
       Set<ActionKind> planned)
       throws IOException, InterruptedException {
-    super(system, wiring.proxy());
+    super(topology, wiring.proxy());
     this.wiring = wiring;
     this.run = run;
     List<SystemUnderTest.NodePlan> plans = wiring.plans();
@@ -77,7 +80,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
       nodes.put(
           plan.name(),
           new NodeProcess(
-              system,
+              topology.main().server(),
               plan,
               plan.withSettings(versions.first(planned)),
               clocks.environment(plan.name()),
@@ -107,27 +110,22 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   }
 
   /**
-   * Lays out a cluster of {@code count} nodes, creating the run's folder if necessary. Starts
-   * nothing yet.
+   * Lays out a cluster, creating the run's folder if necessary. Starts nothing yet.
    *
-   * @param settings the server's settings
    * @param planned the action kinds that the run will request
    * @param firstPort the first of the nodes' own ports; empty for any free ones
    * @throws EnvironmentException if a program is missing or a port is taken
    * @throws IOException if the folder cannot be written
    */
   public static ProcessCluster open(
-      SystemUnderTest system,
-      int count,
-      Path runFolder,
-      Map<String, String> settings,
-      Set<ActionKind> planned,
-      OptionalInt firstPort)
+      Topology topology, Path runFolder, Set<ActionKind> planned, OptionalInt firstPort)
       throws IOException {
     Path folder = Files.createDirectories(runFolder.toAbsolutePath().normalize());
     RunRecord run = RunRecord.open(folder);
     try {
-      return open(system, folder, settings, planned, run, ProxyWiring.of(system, count, firstPort));
+      NodeGroup main = topology.main();
+      return open(
+          topology, folder, planned, run, ProxyWiring.of(main.server(), main.count(), firstPort));
     } catch (IOException | RuntimeException e) {
       run.close();
       throw e;
@@ -140,10 +138,8 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
    * its own version of the {@code temporary} folders.
    */
   public static ProcessCluster bridged(
-      SystemUnderTest system,
-      int count,
+      Topology topology,
       Path runFolder,
-      Map<String, String> settings,
       Set<ActionKind> planned,
       String mark,
       Sandbox.Owner owner,
@@ -152,11 +148,15 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     Wiring.Factory bridge =
         (parent, present) ->
             new BridgeWiring(
-                system, count, parent, present, owner, new TemporaryFolders(temporary, mark));
+                topology.main().server(),
+                topology.main().count(),
+                parent,
+                present,
+                owner,
+                new TemporaryFolders(temporary, mark));
     return open(
-        system,
+        topology,
         runFolder.toAbsolutePath().normalize(),
-        settings,
         planned,
         RunRecord.keptOutside(mark),
         bridge);
@@ -167,7 +167,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
    * {@code nodes/<name>} in a run's folder; {@code majority} tests whether most of all nodes run.
    */
   public static ProcessCluster onHost(
-      SystemUnderTest system,
+      ServerDefinition system,
       SystemUnderTest.NodePlan plan,
       Set<ActionKind> planned,
       Deadline.Condition majority)
@@ -177,7 +177,9 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
         (_, present) ->
             new HostWiring(
                 LinkProxy.open(List.of()), List.of(plan.withSettings(present)), majority);
-    return open(system, folder, plan.settings(), planned, RunRecord.open(folder), alone);
+    NodeGroup node = new NodeGroup(system.name(), system, 1, plan.settings(), false);
+    return open(
+        new Topology(node, List.of(), false), folder, planned, RunRecord.open(folder), alone);
   }
 
   /** The cgroup in which a node starts, if a resource fault is planned. */
@@ -191,14 +193,15 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   }
 
   private static ProcessCluster open(
-      SystemUnderTest system,
+      Topology topology,
       Path folder,
-      Map<String, String> settings,
       Set<ActionKind> planned,
       RunRecord run,
       Wiring.Factory factory)
       throws IOException {
-    String missing = system.missing(settings);
+    ServerDefinition system = topology.main().server();
+    Map<String, String> settings = topology.main().settings();
+    String missing = system.launcher().missing(settings);
     EnvironmentException.refuse(!missing.isEmpty(), missing);
     EnvironmentException.refuse(
         !Program.isThere("setsid"),
@@ -207,7 +210,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     try {
       Wiring wiring = factory.open(folder.resolve("nodes"), versions.present());
       try {
-        return new ProcessCluster(system, wiring, run, versions, planned);
+        return new ProcessCluster(topology, wiring, run, versions, planned);
       } catch (IOException e) {
         wiring.close();
         throw e;

@@ -4,8 +4,9 @@ import dev.assay.cluster.Ports;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.core.fault.FaultAction.Link;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.NodePorts.Reach;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,15 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The ports of all nodes, and the routes of the proxy between them. */
 record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings) {
-  /** How the proxy learns which node a connection comes from. */
-  enum Reach {
-    /** Each ordered pair of nodes has its own proxy port. */
-    BY_PORT,
-    /** Each node has a SOCKS5 gateway. */
-    BY_GATEWAY,
-    /** Each node connects from its own address. */
-    BY_SOURCE
-  }
 
   /** A node's folder and its own ports. */
   record Node(String name, int number, Path folder, int clientPort, Map<String, Integer> listen) {
@@ -40,19 +32,16 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
   }
 
   static ProcessLayout of(
-      SystemUnderTest system, int count, Path parent, Map<String, String> settings, Ports ports)
+      ServerDefinition system, int count, Path parent, Map<String, String> settings, Ports ports)
       throws IOException {
-    Reach reach =
-        system.announcesAddresses()
-            ? Reach.BY_GATEWAY
-            : system.connectsFromOwnAddress() ? Reach.BY_SOURCE : Reach.BY_PORT;
+    Reach reach = system.launcher().ports().reach();
     List<Node> nodes = new ArrayList<>();
     for (int number = 1; number <= count; number++) {
       String name = "n" + number;
       Path folder = Files.createDirectories(parent.resolve(name));
       int clientPort = ports.take();
       Map<String, Integer> listen = new TreeMap<>();
-      for (String port : system.peerPorts()) {
+      for (String port : system.launcher().ports().peers()) {
         listen.put(port, ports.take());
       }
       if (reach == Reach.BY_SOURCE) {

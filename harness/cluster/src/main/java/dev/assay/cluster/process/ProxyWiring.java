@@ -8,8 +8,8 @@ import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /** Nodes on the loopback interface, whose links all lead through the proxy. */
 record ProxyWiring(Ports ports, LinkProxy proxy, List<NodePlan> plans) implements Wiring {
 
-  static Wiring.Factory of(SystemUnderTest system, int count, OptionalInt firstPort) {
+  static Wiring.Factory of(ServerDefinition system, int count, OptionalInt firstPort) {
     return (parent, settings) -> {
       Ports ports = firstPort.isPresent() ? Ports.from(firstPort.getAsInt()) : Ports.anywhere();
       try {

@@ -150,7 +150,10 @@ final class Agent implements AgentCalls {
     Path folder = Files.createDirectories(order.plan().folder());
     ProcessCluster cluster =
         ProcessCluster.onHost(
-            new RemoteSystem(order, harness), order.plan(), order.planned(), harness::majorityRuns);
+            new RemoteSystem(order, harness).definition(),
+            order.plan(),
+            order.planned(),
+            harness::majorityRuns);
     FaultyNode node = cluster.faultyNode(order.plan().name());
     NodeReporter reporter = new NodeReporter(harness, folder);
     cluster.listen(event -> reporter.report(event, node));

@@ -6,8 +6,9 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Claims;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Set;
 
 /** The calls of the harness to the agent on a host, which runs one node at a time. */
@@ -23,11 +24,10 @@ interface AgentCalls {
       Set<ActionKind> planned,
       HostStack.Access access,
       Set<String> bundles,
-      long recoveryMillis,
+      Claims claims,
       boolean answersAlone,
       boolean inheritsEnvironment,
-      String versionLine,
-      Map<String, String> olderVersion) {}
+      Abilities.Upgrade upgrade) {}
 
   /**
    * What the agent finds on its host.

@@ -15,8 +15,9 @@ import dev.assay.cluster.proxy.Route;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.HostClock;
 import dev.assay.core.spi.Cluster.NodeEvent;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,15 +68,16 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     }
   }
 
-  private HostCluster(SystemUnderTest system, Layout layout) throws IOException {
-    super(system, LinkProxy.open(layout.routes()));
+  private HostCluster(Topology topology, Layout layout) throws IOException {
+    super(topology, LinkProxy.open(layout.routes()));
     this.tunnels = layout.tunnels();
     RemoteNode.Peers peers = new RemoteNode.Peers(this::tell, this::majorityRuns, layout.user());
     for (NodePlan plan : layout.plans()) {
       int tunnel = layout.tunnel(plan.name());
       nodes.put(
           plan.name(),
-          new RemoteNode(layout.host(plan), system, plan, layout.shipment(), tunnel, peers));
+          new RemoteNode(
+              layout.host(plan), topology.main().server(), plan, layout.shipment(), tunnel, peers));
     }
     Set<ActionKind> ofNodes =
         new TreeSet<>(layout.hosts().getFirst().facts.capabilities().actions());
@@ -93,13 +95,14 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
    * @throws EnvironmentException if a host cannot run its node
    */
   public static HostCluster open(
-      SystemUnderTest system,
+      Topology topology,
       List<Host> names,
       Path runFolder,
-      Map<String, String> settings,
       Set<ActionKind> planned,
       Consumer<String> user)
       throws IOException, InterruptedException {
+    ServerDefinition system = topology.main().server();
+    Map<String, String> settings = topology.main().settings();
     List<HostConnection> hosts = Hosts.connect(names);
     hosts.forEach(host -> host.warn(host.facts.warning(), user));
     NodeVersions versions = NodeVersions.of(settings, system);
@@ -116,7 +119,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     HostCluster cluster = null;
     try {
       connect(layout, planned);
-      cluster = new HostCluster(system, layout);
+      cluster = new HostCluster(topology, layout);
       cluster.prepare(system, layout, settings, planned);
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -129,13 +132,14 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   }
 
   /** The folder in which a description's command starts; null for a built-in system. */
-  private static @Nullable String descriptionFolder(SystemUnderTest system, NodePlan plan) {
-    return system.command(plan).environment().get("ASSAY_HERE");
+  private static @Nullable String descriptionFolder(ServerDefinition system, NodePlan plan) {
+    return system.launcher().command(plan).environment().get("ASSAY_HERE");
   }
 
-  private static Shipment shipment(SystemUnderTest system, NodePlan plan, Map<String, String> first)
+  private static Shipment shipment(
+      ServerDefinition system, NodePlan plan, Map<String, String> first)
       throws IOException, InterruptedException {
-    String missing = system.missing(plan.settings());
+    String missing = system.launcher().missing(plan.settings());
     EnvironmentException.refuse(!missing.isEmpty(), missing);
     Shipment shipment = new Shipment();
     Path nodes = plan.folder().resolveSibling("");
@@ -145,11 +149,11 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
           Path.of(here),
           file -> nodes.startsWith(file) || ("" + file.getFileName()).matches("\\..*|results"));
     }
-    for (Path program : system.programs()) {
+    for (Path program : system.launcher().programs()) {
       shipment.addProgram(program);
     }
     for (Map<String, String> version : Stream.of(plan.settings(), first).distinct().toList()) {
-      shipment.addCommand(system.command(plan.withSettings(version)).words(), nodes);
+      shipment.addCommand(system.launcher().command(plan.withSettings(version)).words(), nodes);
     }
     return shipment;
   }
@@ -176,7 +180,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   }
 
   private void prepare(
-      SystemUnderTest system, Layout layout, Map<String, String> settings, Set<ActionKind> planned)
+      ServerDefinition system, Layout layout, Map<String, String> settings, Set<ActionKind> planned)
       throws IOException, InterruptedException {
     boolean direct = descriptionFolder(system, layout.plans().getFirst()) != null;
     Parallel.each(
@@ -192,11 +196,10 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
                   planned,
                   access(layout, plan, direct),
                   bundles,
-                  system.recoveryMillis(),
-                  system.answersAlone(),
-                  system.inheritsEnvironment(),
-                  system.versionLine(),
-                  system.olderVersion()));
+                  system.claims(),
+                  system.probe().answersAlone(),
+                  system.launcher().inheritsEnvironment(),
+                  system.upgrade()));
           node.host.onLoss(why -> lost(node, why, node.host.silent()));
         });
     network.applyAll();

@@ -8,6 +8,8 @@ import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +35,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   /** The number of faults that are being healed here, and so may restart the node. */
   final AtomicInteger healing = new AtomicInteger();
 
-  private final SystemUnderTest system;
+  private final ServerDefinition system;
   private final NodePlan plan;
   private final NodePlan statusPlan;
   private final NodeMirror mirror;
@@ -47,7 +49,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   /** {@code plan} has the node's local folder and its own client port. */
   RemoteNode(
       HostConnection host,
-      SystemUnderTest system,
+      ServerDefinition system,
       NodePlan plan,
       Shipment shipment,
       int tunnel,
@@ -84,7 +86,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
 
   @Override
   public Launch launch(Map<String, String> settings) throws IOException {
-    return mirror.launch(system.command(plan.withSettings(settings)), path);
+    return mirror.launch(system.launcher().command(plan.withSettings(settings)), path);
   }
 
   @Override
@@ -93,20 +95,20 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   }
 
   @Override
-  public NodeStatus status(SystemUnderTest asked) {
+  public NodeStatus status(ServerDefinition asked) {
     try {
-      for (String name : asked.statusFiles()) {
+      for (String name : asked.probe().statusFiles()) {
         mirror.replace(name, host.agent.read(name));
       }
     } catch (IOException e) {
       return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
     }
-    return asked.status(statusPlan);
+    return asked.probe().status(statusPlan);
   }
 
   @Override
   public SystemUnderTest.DurableFiles durableFiles(List<String> names) {
-    return system.durableFiles(names);
+    return system.ability(Abilities.CheckedFiles.class).orElseThrow().durableFiles(names);
   }
 
   @Override

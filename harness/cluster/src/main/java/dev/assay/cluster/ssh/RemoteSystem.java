@@ -1,8 +1,14 @@
 package dev.assay.cluster.ssh;
 
 import dev.assay.core.spi.Cluster.NodeStatus;
-import dev.assay.core.spi.Coordination;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.Command;
+import dev.assay.core.spi.SystemUnderTest.DurableFiles;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Launcher;
+import dev.assay.core.system.NodePorts;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.StatusProbe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,23 +18,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /** The system under test as an agent sees it. Its code and its clients stay in the harness. */
-record RemoteSystem(AgentCalls.Order order, HarnessCalls harness) implements SystemUnderTest {
-  @Override
-  public String name() {
-    return "the system";
+record RemoteSystem(AgentCalls.Order order, HarnessCalls harness)
+    implements Launcher, StatusProbe, Abilities.CheckedFiles {
+  ServerDefinition definition() {
+    return new ServerDefinition("the system", this, this, order.claims())
+        .with(Abilities.CheckedFiles.class, this)
+        .with(Abilities.Upgrade.class, order.upgrade());
   }
 
   @Override
-  public List<String> peerPorts() {
-    return List.copyOf(order.plan().listen().keySet());
-  }
-
-  @Override
-  public long recoveryMillis() {
-    return order.recoveryMillis();
+  public NodePorts ports() {
+    return new NodePorts(List.copyOf(order.plan().listen().keySet()), NodePorts.Reach.BY_PORT);
   }
 
   @Override
@@ -39,16 +41,6 @@ record RemoteSystem(AgentCalls.Order order, HarnessCalls harness) implements Sys
   @Override
   public boolean inheritsEnvironment() {
     return order.inheritsEnvironment();
-  }
-
-  @Override
-  public String versionLine() {
-    return order.versionLine();
-  }
-
-  @Override
-  public Map<String, String> olderVersion() {
-    return order.olderVersion();
   }
 
   @Override
@@ -104,10 +96,5 @@ record RemoteSystem(AgentCalls.Order order, HarnessCalls harness) implements Sys
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  @Override
-  public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
-    throw new UnsupportedOperationException("Assay bug: a client was opened on a remote host");
   }
 }

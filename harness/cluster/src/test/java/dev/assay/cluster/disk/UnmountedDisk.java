@@ -4,6 +4,7 @@ import dev.assay.cluster.disk.NodeDisk.DiskAccess;
 import dev.assay.cluster.disk.NodeDisks.DiskFaults;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.NodeFaults;
+import dev.assay.cluster.process.FakeSystem;
 import dev.assay.core.spi.SystemUnderTest;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -66,7 +67,9 @@ public final class UnmountedDisk implements DiskAccess {
 
     Map<String, NodeDisk> disks = new TreeMap<>();
     all.forEach((name, each) -> disks.put(name, each.disk));
-    return List.of(new DiskFaults(disks, processes), new DamageFaults(disks, processes, system));
+    return List.of(
+        new DiskFaults(disks, processes),
+        new DamageFaults(disks, processes, FakeSystem.server(system)));
   }
 
   private static int answer(int code) throws IOException {

@@ -13,6 +13,8 @@ import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemAdapter;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -130,14 +132,18 @@ final class OwnImagesIT {
 
   private DockerCluster open(String older) throws IOException, InterruptedException {
     return DockerCluster.open(
-        new Versioned(older), 1, folder.resolve("run"), Map.of(), Set.of(ActionKind.UPGRADE));
+        Topology.of(new SystemAdapter(new Versioned(older)), 1, Map.of()),
+        folder.resolve("run"),
+        Set.of(ActionKind.UPGRADE));
   }
 
   @Test
   void aCutBetweenNodesThatNeverTalkIsNotProvenByTheProbesOfAnEarlierOne() throws Exception {
     try (DockerCluster cluster =
         DockerCluster.open(
-            new Versioned(OLDER), 2, folder.resolve("run"), Map.of(), Set.of(ActionKind.CUT))) {
+            Topology.of(new SystemAdapter(new Versioned(OLDER)), 2, Map.of()),
+            folder.resolve("run"),
+            Set.of(ActionKind.CUT))) {
       assumeTrue(cluster.supportedActions().contains(ActionKind.CUT), "needs packet rules");
       assertThat(OwnImagesIT.<String>await(cluster::start)).isEmpty();
       List<Link> links = List.of(new Link("n1", "n2"), new Link("n2", "n1"));

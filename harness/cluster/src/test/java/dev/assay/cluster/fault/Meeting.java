@@ -4,6 +4,7 @@ import dev.assay.cluster.Deadline;
 import dev.assay.cluster.MonotonicClock;
 import dev.assay.cluster.clock.PretendedClocks;
 import dev.assay.cluster.disk.UnmountedDisk;
+import dev.assay.cluster.process.FakeSystem;
 import dev.assay.cluster.resource.PretendedGroup;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
@@ -74,7 +75,7 @@ final class Meeting implements AutoCloseable {
     }
     members.addAll(nodes.keySet());
     Served system = new Served();
-    NodeHealth health = new NodeHealth(system);
+    NodeHealth health = new NodeHealth(FakeSystem.server(system));
     this.processes = new NodeFaults(nodes, health, new ThreadGrip(), PATIENCE);
     this.clocks = new PretendedClocks(nodes, processes);
     this.links = new TalkedLinks(NODE, "n2");

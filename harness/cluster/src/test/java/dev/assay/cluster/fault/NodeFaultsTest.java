@@ -6,6 +6,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.cluster.disk.UnmountedDisk;
 import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.linux.Signal;
+import dev.assay.cluster.process.FakeSystem;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
@@ -36,7 +37,8 @@ class NodeFaultsTest {
   }
 
   private NodeFaults faults(Duration patience) {
-    return new NodeFaults(nodes, new NodeHealth(new PretendedNode.Always()), killing, patience);
+    return new NodeFaults(
+        nodes, new NodeHealth(FakeSystem.server(new PretendedNode.Always())), killing, patience);
   }
 
   private static FaultAction on(int id, ActionKind kind, String... names) {

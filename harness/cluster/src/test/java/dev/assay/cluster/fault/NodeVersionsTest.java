@@ -21,8 +21,8 @@ final class NodeVersionsTest {
             return older;
           }
         };
-    NodeVersions versions = NodeVersions.of(settings, system);
-    versions.requireApart(UPGRADE, system);
+    NodeVersions versions = NodeVersions.of(settings, FakeSystem.server(system));
+    versions.requireApart(UPGRADE, FakeSystem.server(system));
     return versions;
   }
 
@@ -55,9 +55,12 @@ final class NodeVersionsTest {
   @Test
   void aUserSuppliedOlderVersionEnablesUpgrades() {
     FakeSystem system = new FakeSystem();
-    assertThat(NodeVersions.unsupportedActions(Map.of("image", "mine:2"), system))
+    assertThat(
+            NodeVersions.unsupportedActions(Map.of("image", "mine:2"), FakeSystem.server(system)))
         .containsKey(ActionKind.UPGRADE);
-    assertThat(NodeVersions.unsupportedActions(Map.of("older.image", "mine:1"), system))
+    assertThat(
+            NodeVersions.unsupportedActions(
+                Map.of("older.image", "mine:1"), FakeSystem.server(system)))
         .doesNotContainKey(ActionKind.UPGRADE);
   }
 }

@@ -34,7 +34,7 @@ class EndpointTest {
     List<Endpoint> nodes = List.of(new Endpoint("127.0.0.1", 1));
     try (EndpointCluster _ =
         EndpointCluster.open(
-            new FakeSystem(),
+            FakeSystem.server(new FakeSystem()),
             nodes,
             run,
             new FaultCommands(Map.of()),
@@ -58,7 +58,7 @@ class EndpointTest {
     try (ServerSocket forwarder = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"));
         EndpointCluster cluster =
             EndpointCluster.open(
-                new FakeSystem(),
+                FakeSystem.server(new FakeSystem()),
                 List.of(new Endpoint("127.0.0.1", forwarder.getLocalPort())),
                 run,
                 commands,

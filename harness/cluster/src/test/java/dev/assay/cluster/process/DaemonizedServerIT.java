@@ -11,6 +11,8 @@ import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.system.SystemAdapter;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,7 +48,11 @@ final class DaemonizedServerIT {
   private ProcessCluster started(LeftServer server) throws IOException {
     assumeTrue(!server.needsPerl() || Program.isThere("perl"), "there is no perl");
     ProcessCluster cluster =
-        ProcessCluster.open(server, 1, folder, Map.of(), Set.of(), OptionalInt.empty());
+        ProcessCluster.open(
+            Topology.of(new SystemAdapter(server), 1, Map.of()),
+            folder,
+            Set.of(),
+            OptionalInt.empty());
     cluster.listen(events::add);
     assertThat(DaemonizedServerIT.<String>await(cluster::start)).isEmpty();
     return cluster;
@@ -151,7 +157,11 @@ final class DaemonizedServerIT {
         };
     Path run = folder.resolve("quits");
     try (ProcessCluster cluster =
-        ProcessCluster.open(quitting, 1, run, Map.of(), Set.of(), OptionalInt.empty())) {
+        ProcessCluster.open(
+            Topology.of(new SystemAdapter(quitting), 1, Map.of()),
+            run,
+            Set.of(),
+            OptionalInt.empty())) {
       assertThat(DaemonizedServerIT.<String>await(cluster::start))
           .contains("n1", "it had daemonized: run the server in the foreground");
     }

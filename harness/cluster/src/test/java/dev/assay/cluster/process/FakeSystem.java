@@ -3,6 +3,8 @@ package dev.assay.cluster.process;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.SystemAdapter;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -16,6 +18,10 @@ import java.util.function.Function;
 
 /** {@link FakeServer} as a system under test. */
 public class FakeSystem implements SystemUnderTest {
+  public static ServerDefinition server(SystemUnderTest system) {
+    return new SystemAdapter(system).define(Map.of()).server();
+  }
+
   @Override
   public String name() {
     return "fake";

@@ -1,5 +1,7 @@
 package dev.assay.cluster.process;
 
+import dev.assay.core.system.SystemAdapter;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -20,7 +22,11 @@ final class KilledHarness {
             ? new FakeSystem()
             : new LeftServer(LeftServer.Way.valueOf(arguments[1]));
     ProcessCluster cluster =
-        ProcessCluster.open(system, 2, folder, Map.of(), Set.of(), OptionalInt.empty());
+        ProcessCluster.open(
+            Topology.of(new SystemAdapter(system), 2, Map.of()),
+            folder,
+            Set.of(),
+            OptionalInt.empty());
     cluster.start(wrong -> System.out.println(wrong.isEmpty() ? "ready" : wrong));
     while (System.in.read() >= 0) {
       // It ends in order when nobody is at the other end any more.

@@ -14,6 +14,8 @@ import dev.assay.core.spi.CleanEnvironment;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemAdapter;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -49,7 +51,11 @@ final class ProcessClusterIT {
   @BeforeEach
   void start() throws IOException {
     cluster =
-        ProcessCluster.open(new FakeSystem(), 3, folder, Map.of(), Set.of(), OptionalInt.empty());
+        ProcessCluster.open(
+            Topology.of(new SystemAdapter(new FakeSystem()), 3, Map.of()),
+            folder,
+            Set.of(),
+            OptionalInt.empty());
     cluster.listen(events::add);
     assertThat(ProcessClusterIT.<String>await(cluster::start)).isEmpty();
   }
@@ -140,7 +146,12 @@ final class ProcessClusterIT {
             return false;
           }
         };
-    cluster = ProcessCluster.open(clean, 1, folder, Map.of(), Set.of(), OptionalInt.empty());
+    cluster =
+        ProcessCluster.open(
+            Topology.of(new SystemAdapter(clean), 1, Map.of()),
+            folder,
+            Set.of(),
+            OptionalInt.empty());
     assertThat(ProcessClusterIT.<String>await(cluster::start)).isEmpty();
     Map<String, String> left = new HashMap<>(System.getenv());
     CleanEnvironment.clean(left);
@@ -331,7 +342,12 @@ final class ProcessClusterIT {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
       OptionalInt first = OptionalInt.of(taken.getLocalPort());
       assertThatThrownBy(() ->
-              ProcessCluster.open(new FakeSystem(), 3, other, Map.of(), Set.of(), first).close())
+              ProcessCluster.open(
+                      Topology.of(new SystemAdapter(new FakeSystem()), 3, Map.of()),
+                      other,
+                      Set.of(),
+                      first)
+                  .close())
           .isInstanceOf(EnvironmentException.class)
           .hasMessageContaining("port " + taken.getLocalPort() + " of 127.0.0.1 is taken");
     }
@@ -347,7 +363,11 @@ final class ProcessClusterIT {
           }
         };
     try (ProcessCluster dead =
-        ProcessCluster.open(broken, 1, other, Map.of(), Set.of(), OptionalInt.empty())) {
+        ProcessCluster.open(
+            Topology.of(new SystemAdapter(broken), 1, Map.of()),
+            other,
+            Set.of(),
+            OptionalInt.empty())) {
       assertThat(ProcessClusterIT.<String>await(dead::start))
           .startsWith("n1 exited with status 7")
           .endsWith("no disk");
@@ -364,7 +384,11 @@ final class ProcessClusterIT {
           }
         };
     try (ProcessCluster dead =
-        ProcessCluster.open(absent, 1, other, Map.of(), Set.of(), OptionalInt.empty())) {
+        ProcessCluster.open(
+            Topology.of(new SystemAdapter(absent), 1, Map.of()),
+            other,
+            Set.of(),
+            OptionalInt.empty())) {
       assertThat(ProcessClusterIT.<String>await(dead::start)).contains("/nowhere/server");
     }
   }

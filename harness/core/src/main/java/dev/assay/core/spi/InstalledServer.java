@@ -51,7 +51,7 @@ public record InstalledServer(String name, String from) {
     return settings.containsKey(IMAGE) ? name : find(settings).map(Path::toString).orElse(name);
   }
 
-  /** As {@link SystemUnderTest#missing}. */
+  /** As {@code Launcher.missing}. */
   public String missing(Map<String, String> settings) {
     return settings.containsKey(PROGRAM) || find(settings).isPresent()
         ? ""

@@ -273,11 +273,6 @@ public interface SystemUnderTest {
     return "";
   }
 
-  /** Whether a node opens ports on all interfaces, whichever address it is given. */
-  default boolean listensOnAllInterfaces(Map<String, String> settings) {
-    return false;
-  }
-
   /**
    * Whether each node announces a single address to all others and connects through a SOCKS5 proxy.
    * With local processes, {@link NodePlan#gateway} is then the proxy, and {@link NodePlan#hosts}

@@ -8,7 +8,7 @@ import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RingRuns;
 import dev.assay.engine.Run;
@@ -46,7 +46,7 @@ public interface Backend {
    * A run that is ready to start. {@code spec} includes the settings that the backend draws, {@code
    * system} is null in the simulator, and the system's {@code version} is empty if unknown.
    */
-  record Prepared(RunSpec spec, @Nullable SystemUnderTest system, String version, Opener opener) {}
+  record Prepared(RunSpec spec, @Nullable SystemDefinition system, String version, Opener opener) {}
 
   /** Opens the cluster of one run. Called once. */
   interface Opener {
@@ -85,17 +85,17 @@ public interface Backend {
   }
 
   /** Whether the harness can break the links between a system's nodes. */
-  default boolean controlsLinks(@Nullable SystemUnderTest tested) {
-    return tested == null || !tested.peerPorts().isEmpty();
+  default boolean controlsLinks(@Nullable SystemDefinition tested) {
+    return tested == null || !tested.server().launcher().ports().peers().isEmpty();
   }
 
   /** Whether it can run a user-supplied system. */
-  default boolean runs(SystemUnderTest brought, Map<String, String> settings) {
+  default boolean runs(SystemDefinition brought, Map<String, String> settings) {
     return true;
   }
 
   /** What this machine lacks to start the system's nodes; empty if nothing. */
-  default String missing(SystemUnderTest system, Map<String, String> settings) {
+  default String missing(SystemDefinition system, Map<String, String> settings) {
     return "";
   }
 
@@ -113,24 +113,23 @@ public interface Backend {
 
   /** The faults available for a system here; null means the default reference server. */
   default FaultKinds.Means means(
-      @Nullable SystemUnderTest tested, Map<String, String> settings, RunSpec.Own own) {
+      @Nullable SystemDefinition tested, Map<String, String> settings, RunSpec.Own own) {
     Capabilities can =
         UsageException.unlessGiven(() -> RingRuns.capabilities(capabilities(own), settings));
     FaultPolicy usual = FaultPolicy.DEFAULT;
     if (tested != null) {
-      SystemUnderTest configured = UsageException.unlessGiven(() -> tested.configured(settings));
-      can = can.without(NodeVersions.unsupportedActions(settings, configured));
+      can = can.without(NodeVersions.unsupportedActions(settings, tested.server()));
       // Built-in systems' plans ignore their settings, so that seeds keep their meaning.
-      long failover = Systems.isBuiltIn(configured) ? 0 : configured.failoverMillis(settings);
-      usual = FaultFit.usual(failover, configured.keepsData());
+      long failover = Systems.isBuiltIn(tested) ? 0 : tested.claims().failoverMillis();
+      usual = FaultFit.usual(failover, tested.claims().keepsData());
     }
     boolean peers = controlsLinks(tested);
     return new FaultKinds.Means(
         can.actions(),
         can.lacking(),
         peers,
-        tested == null || tested.saysWhoLeads(),
-        tested == null || !tested.followsLeader(),
+        tested == null || tested.server().probe().reportsLeader(),
+        tested == null || !tested.clients().followsLeader(),
         usual);
   }
 }

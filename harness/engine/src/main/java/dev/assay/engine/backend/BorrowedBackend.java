@@ -6,11 +6,12 @@ import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
 import java.io.IOException;
+import java.util.Map;
 
 /** Containers that a user's test has started. */
 final class BorrowedBackend extends RealBackend {
@@ -24,12 +25,13 @@ final class BorrowedBackend extends RealBackend {
   }
 
   @Override
-  RealCluster open(SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
     UsersContainers users = chosen.brought() == null ? null : chosen.brought().containers();
     if (users == null) {
       throw new UsageException(notSelectable());
     }
-    return DockerCluster.borrow(system, users, files.folder());
+    return DockerCluster.borrow(
+        system.topology(chosen.spec().nodes(), Map.of()), users, files.folder());
   }
 }

@@ -6,7 +6,7 @@ import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NoInputException;
@@ -15,6 +15,7 @@ import dev.assay.engine.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The containers of a user's Compose file. */
@@ -43,15 +44,16 @@ public final class ComposeBackend extends RealBackend {
   }
 
   @Override
-  public boolean controlsLinks(@Nullable SystemUnderTest tested) {
+  public boolean controlsLinks(@Nullable SystemDefinition tested) {
     return true;
   }
 
   @Override
-  RealCluster open(SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
     try {
-      return read(chosen.spec().own()).open(system, files.folder(), listener::tell);
+      return read(chosen.spec().own())
+          .open(system.topology(chosen.spec().nodes(), Map.of()), files.folder(), listener::tell);
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     }

@@ -7,8 +7,8 @@ import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.Image;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
 import java.io.IOException;
@@ -38,23 +38,26 @@ final class DockerBackend extends RealBackend {
   }
 
   @Override
-  public boolean runs(SystemUnderTest brought, Map<String, String> settings) {
-    return brought.image(settings).isPresent();
+  public boolean runs(SystemDefinition brought, Map<String, String> settings) {
+    return brought.server().image(settings).isPresent();
   }
 
   @Override
-  String version(SystemUnderTest system, Map<String, String> settings) {
+  String version(SystemDefinition system, Map<String, String> settings) {
     Optional<String> image =
         Optional.ofNullable(settings.get("image"))
-            .or(() -> system.image(settings).filter(Image::there).map(Image::name));
-    return image.map(name -> "image " + name).orElseGet(() -> system.version(settings));
+            .or(() -> system.server().image(settings).filter(Image::there).map(Image::name));
+    return image
+        .map(name -> "image " + name)
+        .orElseGet(() -> system.server().launcher().version(settings));
   }
 
   @Override
-  RealCluster open(SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
     RunSpec spec = chosen.spec();
     Set<ActionKind> planned = planned(chosen);
-    return DockerCluster.open(system, spec.nodes(), files.folder(), settings(spec), planned);
+    return DockerCluster.open(
+        system.topology(spec.nodes(), settings(spec)), files.folder(), planned);
   }
 }

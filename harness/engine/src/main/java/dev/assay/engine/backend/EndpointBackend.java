@@ -13,7 +13,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StillBroken;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.RunningCluster;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
@@ -42,7 +42,7 @@ final class EndpointBackend extends RealBackend {
   }
 
   @Override
-  public boolean controlsLinks(@Nullable SystemUnderTest tested) {
+  public boolean controlsLinks(@Nullable SystemDefinition tested) {
     return false;
   }
 
@@ -53,7 +53,7 @@ final class EndpointBackend extends RealBackend {
 
   /** Checks the endpoints, the client, the credentials and the fault commands. */
   @Override
-  SystemUnderTest attach(SystemUnderTest system, RunSpec spec)
+  SystemDefinition attach(SystemDefinition system, RunSpec spec)
       throws IOException, InterruptedException {
     RunSpec.Own own = spec.own();
     List<Endpoint> endpoints = UserSystem.parsed(own.endpoints());
@@ -64,9 +64,12 @@ final class EndpointBackend extends RealBackend {
       nodes.put(
           "n" + (nodes.size() + 1), InetSocketAddress.createUnresolved(each.host(), each.port()));
     }
-    SystemUnderTest attached;
+    SystemDefinition attached;
     try {
-      attached = system.attached(new RunningCluster(nodes, security, !commanded(spec).isEmpty()));
+      attached =
+          system
+              .clients()
+              .attach(system, new RunningCluster(nodes, security, !commanded(spec).isEmpty()));
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     } catch (IOException refused) {
@@ -87,11 +90,11 @@ final class EndpointBackend extends RealBackend {
   }
 
   @Override
-  RealCluster open(SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException {
     RunSpec.Own own = chosen.spec().own();
     return EndpointCluster.open(
-        system,
+        system.server(),
         UserSystem.parsed(own.endpoints()),
         files.folder(),
         commands(own),

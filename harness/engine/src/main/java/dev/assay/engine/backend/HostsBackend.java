@@ -9,7 +9,7 @@ import dev.assay.cluster.ssh.Hosts;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Run;
@@ -56,17 +56,17 @@ final class HostsBackend extends RealBackend {
   }
 
   @Override
-  public boolean controlsLinks(@Nullable SystemUnderTest tested) {
+  public boolean controlsLinks(@Nullable SystemDefinition tested) {
     return true;
   }
 
   @Override
-  public String missing(SystemUnderTest system, Map<String, String> settings) {
-    return system.missing(settings);
+  public String missing(SystemDefinition system, Map<String, String> settings) {
+    return system.server().launcher().missing(settings);
   }
 
   @Override
-  SystemUnderTest attach(SystemUnderTest system, RunSpec spec) {
+  SystemDefinition attach(SystemDefinition system, RunSpec spec) {
     var _ = hosts(spec.own(), spec.nodes());
     return system;
   }
@@ -77,13 +77,17 @@ final class HostsBackend extends RealBackend {
   }
 
   @Override
-  RealCluster open(SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
     RunSpec spec = chosen.spec();
     List<Host> hosts = hosts(spec.own(), spec.nodes());
     try {
       return HostCluster.open(
-          system, hosts, files.folder(), settings(spec), planned(chosen), listener::tell);
+          system.topology(spec.nodes(), settings(spec)),
+          hosts,
+          files.folder(),
+          planned(chosen),
+          listener::tell);
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     }

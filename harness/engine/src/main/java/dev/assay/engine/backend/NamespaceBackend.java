@@ -11,7 +11,7 @@ import dev.assay.cluster.process.Sandbox;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
@@ -48,7 +48,7 @@ final class NamespaceBackend extends RealBackend {
   }
 
   @Override
-  public boolean controlsLinks(@Nullable SystemUnderTest tested) {
+  public boolean controlsLinks(@Nullable SystemDefinition tested) {
     return true;
   }
 
@@ -58,8 +58,8 @@ final class NamespaceBackend extends RealBackend {
   }
 
   @Override
-  public String missing(SystemUnderTest system, Map<String, String> settings) {
-    return unavailable().isEmpty() ? system.missing(settings) : unavailable();
+  public String missing(SystemDefinition system, Map<String, String> settings) {
+    return unavailable().isEmpty() ? system.server().launcher().missing(settings) : unavailable();
   }
 
   @Override
@@ -74,16 +74,14 @@ final class NamespaceBackend extends RealBackend {
   }
 
   @Override
-  RealCluster open(SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException {
     RunSpec spec = chosen.spec();
     SandboxedRecorder.Order inside = Objects.requireNonNull(order, "not in a sandbox");
     Set<ActionKind> planned = planned(chosen);
     return ProcessCluster.bridged(
-        system,
-        spec.nodes(),
+        system.topology(spec.nodes(), settings(spec)),
         files.folder(),
-        settings(spec),
         planned,
         inside.mark(),
         inside.owner(),
@@ -92,14 +90,14 @@ final class NamespaceBackend extends RealBackend {
 
   /** The temporary folders that the user's set-up does not depend on sharing. */
   private static List<Path> privateFolders(
-      SystemUnderTest system, RunSpec spec, RunListener listener) {
+      SystemDefinition system, RunSpec spec, RunListener listener) {
     RunSpec.Own own = spec.own();
     List<String> commands = new ArrayList<>(List.of(own.server(), own.client()));
     commands.addAll(spec.settings().values());
     NamedPaths named = NamedPaths.in(own.file(), commands);
     List<Path> folders = new ArrayList<>();
     for (Path folder : TemporaryFolders.ofMachine()) {
-      Optional<String> path = named.below(folder, system.clientPort());
+      Optional<String> path = named.below(folder, system.server().launcher().ports().client());
       if (path.isPresent()) {
         listener.tell(
             "the nodes share %s, because your set-up uses %s (docs/clusters.md)"

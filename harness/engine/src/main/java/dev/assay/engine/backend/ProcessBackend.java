@@ -7,7 +7,7 @@ import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
@@ -28,12 +28,12 @@ final class ProcessBackend extends RealBackend {
   }
 
   @Override
-  public String missing(SystemUnderTest system, Map<String, String> settings) {
-    return system.missing(settings);
+  public String missing(SystemDefinition system, Map<String, String> settings) {
+    return system.server().launcher().missing(settings);
   }
 
   @Override
-  RealCluster open(SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
     RunSpec spec = chosen.spec();
     Map<String, String> settings = settings(spec);
@@ -43,12 +43,16 @@ final class ProcessBackend extends RealBackend {
         "--set firstPort must be a port number, not " + port);
     OptionalInt first = port == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(port));
     Set<ActionKind> planned = planned(chosen);
-    if (system.listensOnAllInterfaces(NodeVersions.of(settings, system).first(planned))) {
+    if (system
+        .server()
+        .launcher()
+        .listensOnAllInterfaces(NodeVersions.of(settings, system.server()).first(planned))) {
       listener.tell(
           "warning: this version of "
               + system.name()
               + " opens ports to other machines; use a firewall or --cluster namespace");
     }
-    return ProcessCluster.open(system, spec.nodes(), files.folder(), settings, planned, first);
+    return ProcessCluster.open(
+        system.topology(spec.nodes(), settings), files.folder(), planned, first);
   }
 }

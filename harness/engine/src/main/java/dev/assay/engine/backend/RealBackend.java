@@ -9,7 +9,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
@@ -46,7 +46,7 @@ abstract class RealBackend implements Backend {
 
   /** Creates the cluster; its nodes are not started yet. */
   abstract RealCluster open(
-      SystemUnderTest system, ChosenRun chosen, RunFiles files, RunListener listener)
+      SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException, InterruptedException;
 
   /** Whether data may outlive a run, as in every cluster that the user supplies. */
@@ -55,7 +55,7 @@ abstract class RealBackend implements Backend {
   }
 
   /** The system as a client of this cluster. May contact the nodes. */
-  SystemUnderTest attach(SystemUnderTest system, RunSpec spec)
+  SystemDefinition attach(SystemDefinition system, RunSpec spec)
       throws IOException, InterruptedException {
     return system;
   }
@@ -66,8 +66,8 @@ abstract class RealBackend implements Backend {
   }
 
   /** The version of one node. */
-  String version(SystemUnderTest system, Map<String, String> settings) {
-    return system.version(settings);
+  String version(SystemDefinition system, Map<String, String> settings) {
+    return system.server().launcher().version(settings);
   }
 
   /** The message for nodes that did not serve. */
@@ -80,17 +80,17 @@ abstract class RealBackend implements Backend {
   public final Prepared prepare(ChosenRun chosen, Path out, RunListener listener)
       throws IOException, InterruptedException {
     RunSpec spec = chosen.spec();
-    SystemUnderTest configured = Systems.of(chosen);
+    SystemDefinition configured = Systems.of(chosen);
     String version = UsageException.unlessGiven(() -> versions(configured, spec));
     var _ = UserSystem.claimed(spec, configured);
-    SystemUnderTest system = attach(configured, spec);
+    SystemDefinition system = attach(configured, spec);
     Reaper.clean(out).forEach(listener::tell);
     ContainerReaper.clean(this instanceof DockerBackend).forEach(listener::tell);
     return prepared(chosen, system, version, listener);
   }
 
   final Prepared prepared(
-      ChosenRun chosen, SystemUnderTest system, String version, RunListener listener) {
+      ChosenRun chosen, SystemDefinition system, String version, RunListener listener) {
     return new Prepared(
         chosen.spec(),
         system,
@@ -98,10 +98,10 @@ abstract class RealBackend implements Backend {
         (files, clock) -> new RealStage(this, chosen, system, files, clock, listener));
   }
 
-  private String versions(SystemUnderTest system, RunSpec spec) {
+  private String versions(SystemDefinition system, RunSpec spec) {
     Set<ActionKind> planned = FaultKinds.actions(spec.faults());
-    NodeVersions nodes = NodeVersions.of(spec.settings(), system);
-    nodes.requireApart(planned, system);
+    NodeVersions nodes = NodeVersions.of(spec.settings(), system.server());
+    nodes.requireApart(planned, system.server());
     if (outlivesRuns()) {
       return "";
     }

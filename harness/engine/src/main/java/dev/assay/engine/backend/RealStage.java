@@ -15,9 +15,9 @@ import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
-import dev.assay.core.spi.Coordination;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.Workload;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.InterruptedRunException;
@@ -62,13 +62,13 @@ final class RealStage implements Stage {
   private final Interruption interruption = Interruption.watch();
   private final RealTimeDriver driver;
   private final RealCluster cluster;
-  private final SystemUnderTest system;
+  private final SystemDefinition system;
   private final String scope;
 
   RealStage(
       RealBackend backend,
       ChosenRun chosen,
-      SystemUnderTest system,
+      SystemDefinition system,
       RunFiles files,
       Stopwatch clock,
       RunListener listener)
@@ -109,20 +109,15 @@ final class RealStage implements Stage {
   public Parts parts() {
     Workload workload = RingRuns.workload(spec, scope);
     Client.Factory clients =
-        system
-            .clients(workload.name(), cluster::address, scope, SESSION_MILLIS)
-            .orElseGet(() -> {
-              Coordination.Factory sessions = system.sessions(cluster::address, SESSION_MILLIS);
-              return (_, node) -> workload.client(sessions.open(node));
-            });
+        system.clients().clients(workload, cluster::address, scope, SESSION_MILLIS);
     long limit = spec.timeLimitMillis();
     long grace = Math.min(3 * limit, MOST_GRACE_MILLIS);
-    long failover = system.failoverMillis(spec.settings());
+    long failover = system.claims().failoverMillis();
     // Healing a fault waits for a restarted node for as long as recovery may take.
-    long slowStart = Math.max(0, system.recoveryMillis() - USUAL_RECOVERY_MILLIS);
+    long slowStart = Math.max(0, system.claims().recoveryMillis() - USUAL_RECOVERY_MILLIS);
     RunnerSettings settings =
-        RunnerSettings.of(limit, grace, system.recoveryMillis(), failover)
-            .withInit(system.initMillis() * 1_000_000)
+        RunnerSettings.of(limit, grace, system.claims().recoveryMillis(), failover)
+            .withInit(initMillis() * 1_000_000)
             .withSlowerNemesis(
                 backend.faultTime(spec).plusMillis(slowStart + SLOW_PROOF_MILLIS).toNanos());
     Cluster faulty = RingRuns.around(cluster, driver, spec.settings());
@@ -140,6 +135,14 @@ final class RealStage implements Stage {
       checked.append(entry);
       MissedTraffic.in(entry).filter(reported::add).ifPresent(listener::tell);
     };
+  }
+
+  private long initMillis() {
+    return system
+        .server()
+        .ability(Abilities.Bootstrap.class)
+        .map(Abilities.Bootstrap::initMillis)
+        .orElse(0L);
   }
 
   private void stopEarly(Guarantee guarantee) {
@@ -177,8 +180,8 @@ final class RealStage implements Stage {
       long limit =
           spec.timeLimitMillis()
               + runner.mostOvertimeNanos() / 1_000_000
-              + 2 * system.initMillis()
-              + 5 * system.recoveryMillis()
+              + 2 * initMillis()
+              + 5 * system.claims().recoveryMillis()
               + ALLOWANCE.plus(backend.faultTime(spec)).toMillis();
       return end.get(limit, TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {

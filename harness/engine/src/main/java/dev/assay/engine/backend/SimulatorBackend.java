@@ -3,7 +3,7 @@ package dev.assay.engine.backend;
 import dev.assay.cluster.Capabilities;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
@@ -34,7 +34,7 @@ final class SimulatorBackend implements Backend {
   }
 
   @Override
-  public boolean runs(SystemUnderTest brought, Map<String, String> settings) {
+  public boolean runs(SystemDefinition brought, Map<String, String> settings) {
     return false;
   }
 

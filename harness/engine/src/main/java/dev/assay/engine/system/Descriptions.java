@@ -1,7 +1,7 @@
 package dev.assay.engine.system;
 
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
@@ -33,7 +33,7 @@ public final class Descriptions {
     }
   }
 
-  static SystemUnderTest system(String file) throws IOException {
+  static SystemProvider system(String file) throws IOException {
     Description description = read(file);
     Optional<String> protocol = description.protocol();
     return new DescribedSystem(

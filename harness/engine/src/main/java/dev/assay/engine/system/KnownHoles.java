@@ -15,6 +15,7 @@ import dev.assay.engine.backend.Backends;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -34,7 +35,11 @@ public final class KnownHoles {
     boolean here =
         ours && !Backends.of(spec).simulated() && Systems.names().contains(spec.system());
     return here
-        ? explained(judgement, run, history, Systems.named(spec.system())::knownCause)
+        ? explained(
+            judgement,
+            run,
+            history,
+            Systems.named(spec.system()).define(Map.of()).server()::knownCause)
         : judgement;
   }
 

@@ -5,6 +5,9 @@ import static dev.assay.engine.UsageException.refuse;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemAdapter;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;
@@ -39,7 +42,7 @@ public final class Systems {
   private Systems() {}
 
   /** Throws {@link UsageException}, with the known names, if there is no such system. */
-  public static synchronized SystemUnderTest named(String name) throws IOException {
+  public static synchronized SystemProvider named(String name) throws IOException {
     Path folder = distribution().resolve("systems").resolve(name);
     if (!name.matches("[a-z0-9-]+") || !Files.isDirectory(folder)) {
       throw UsageException.unknown("system", name, names());
@@ -50,9 +53,12 @@ public final class Systems {
         .orElseThrow(() -> new IOException(folder + " contains no system named " + name));
   }
 
-  private static Optional<SystemUnderTest> find(String name, ClassLoader loader) {
-    return ServiceLoader.load(SystemUnderTest.class, loader).stream()
-        .map(ServiceLoader.Provider::get)
+  private static Optional<SystemProvider> find(String name, ClassLoader loader) {
+    return Stream.concat(
+            ServiceLoader.load(SystemProvider.class, loader).stream()
+                .map(ServiceLoader.Provider::get),
+            ServiceLoader.load(SystemUnderTest.class, loader).stream()
+                .map(released -> new SystemAdapter(released.get())))
         .filter(system -> system.name().equals(name))
         .findFirst();
   }
@@ -66,51 +72,56 @@ public final class Systems {
     if (Backends.of(spec).simulated()) {
       return;
     }
-    SystemUnderTest system = of(chosen);
+    SystemDefinition system = of(chosen);
     requireServed(system, spec.workload());
     String missing = Backends.of(spec).missing(system, spec.settings());
     EnvironmentException.refuse(!missing.isEmpty(), missing);
   }
 
   /** Loads a system for client use only; the class path suffices, without a distribution. */
-  public static SystemUnderTest client(String name) throws IOException {
-    Optional<SystemUnderTest> found = find(name, Thread.currentThread().getContextClassLoader());
+  public static SystemProvider client(String name) throws IOException {
+    Optional<SystemProvider> found = find(name, Thread.currentThread().getContextClassLoader());
     return found.isPresent() ? found.get() : named(name);
   }
 
   /** Whether a system is one of Assay's own modules. */
-  public static boolean isBuiltIn(SystemUnderTest system) {
-    return system.getClass().getName().startsWith("dev.assay.systems.");
+  public static boolean isBuiltIn(SystemDefinition system) {
+    return system.server().launcher().getClass().getName().startsWith("dev.assay.systems.");
   }
 
-  public static SystemUnderTest of(ChosenRun chosen) throws IOException {
-    SystemUnderTest system =
+  public static SystemDefinition of(ChosenRun chosen) throws IOException {
+    SystemProvider system =
         chosen.brought() != null
             ? chosen.brought().system()
             : of(chosen.spec().own(), chosen.spec().system());
-    return UsageException.unlessGiven(() -> system.configured(chosen.spec().settings()));
+    return define(system, chosen.spec().settings());
+  }
+
+  /** Throws {@link UsageException} for an invalid setting. */
+  public static SystemDefinition define(SystemProvider system, Map<String, String> settings) {
+    return UsageException.unlessGiven(() -> system.define(settings));
   }
 
   /** The user's system, or else the named one. Throws {@link UsageException} if there is none. */
-  public static SystemUnderTest of(RunSpec.Own own, String name) throws IOException {
-    SystemUnderTest brought = brought(own, name);
+  public static SystemProvider of(RunSpec.Own own, String name) throws IOException {
+    SystemProvider brought = brought(own, name);
     return brought == null ? named(name) : brought;
   }
 
   /** The user's system, picked by {@code name} if there are several; null for a built-in one. */
-  public static @Nullable SystemUnderTest brought(RunSpec.Own own, @Nullable String name)
+  public static @Nullable SystemProvider brought(RunSpec.Own own, @Nullable String name)
       throws IOException {
     if (!own.file().isEmpty()) {
       return Descriptions.system(own.file());
     }
     if (!own.client().isEmpty()) {
-      return OwnSystem.ofPrograms(own.server(), own.client());
+      return new SystemAdapter(OwnSystem.ofPrograms(own.server(), own.client()));
     }
     return own.plugin().isEmpty() ? null : plugin(Path.of(own.plugin()), name);
   }
 
   /** Throws {@link UsageException}, with reason and alternatives, for an unsupported workload. */
-  public static void requireServed(SystemUnderTest system, String workload) {
+  public static void requireServed(SystemDefinition system, String workload) {
     Map<String, String> unsupported = unserved(system);
     String why = unsupported.get(workload);
     List<String> served = new ArrayList<>(Workloads.all());
@@ -122,17 +133,17 @@ public final class Systems {
   }
 
   /** The workloads that cannot be run on a system, each with the reason; null is the simulator. */
-  public static Map<String, String> unserved(@Nullable SystemUnderTest system) {
+  public static Map<String, String> unserved(@Nullable SystemDefinition system) {
     Map<String, String> unserved = new TreeMap<>();
     try {
-      unserved.putAll(system == null ? Map.of() : system.unsupportedWorkloads());
+      unserved.putAll(system == null ? Map.of() : system.clients().unsupportedWorkloads());
     } catch (UncheckedIOException e) {
       // A client program that cannot start is not a bug in Assay.
       IOException cause = Objects.requireNonNull(e.getCause());
       throw new UncheckedIOException(
           new EnvironmentException(String.valueOf(cause.getMessage()), cause));
     }
-    if (system == null || system.consistency().isEmpty()) {
+    if (system == null || system.claims().transactions().isEmpty()) {
       Workloads.transactional()
           .forEach(name -> unserved.put(name, "the client has no transactions with reads"));
     }
@@ -229,7 +240,7 @@ public final class Systems {
   }
 
   /** The system of a user's jar; {@code name} picks one of several. */
-  private static SystemUnderTest plugin(Path jar, @Nullable String name) throws IOException {
+  private static SystemProvider plugin(Path jar, @Nullable String name) throws IOException {
     if (!Files.isRegularFile(jar)) {
       String why = Files.exists(jar) ? "it is not a file" : "it does not exist";
       throw NoInputException.of(jar, new IOException(why));
@@ -256,6 +267,6 @@ public final class Systems {
     refuse(
         name != null && !names.contains(name),
         "the plugin has no system " + name + "; it has " + all);
-    return found.get(name == null ? 0 : names.indexOf(name));
+    return new SystemAdapter(found.get(name == null ? 0 : names.indexOf(name)));
   }
 }

@@ -4,7 +4,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.RepeatCommand;
@@ -51,7 +51,7 @@ public record Target(
             || (!backend.notSelectable().isEmpty() && place.own().hosts().isEmpty()),
         "explore must start and kill real nodes itself: use --cluster process, namespace or docker,"
             + " or use --hosts");
-    SystemUnderTest system = Systems.of(new ChosenRun(place, faults));
+    SystemDefinition system = Systems.of(new ChosenRun(place, faults));
     List<String> workloads = new ArrayList<>(Descriptions.workloads(asked, place.own()));
     if (workloads.isEmpty()) {
       workloads.addAll(Workloads.strict());
@@ -69,7 +69,8 @@ public record Target(
         UsageException.unlessGiven(() -> FaultKinds.expand(faults, place.nodes(), means));
     UsageException.refuse(
         !kinds.contains(FaultKind.KILL.word()), "explore needs the fault kill: add it to --faults");
-    return new Target(place, List.copyOf(workloads), kinds, system.saysWhoLeads());
+    return new Target(
+        place, List.copyOf(workloads), kinds, system.server().probe().reportsLeader());
   }
 
   boolean can(FaultKind kind) {

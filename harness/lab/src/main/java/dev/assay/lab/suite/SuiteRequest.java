@@ -1,7 +1,8 @@
 package dev.assay.lab.suite;
 
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.engine.ChosenRun;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Systems;
@@ -42,7 +43,8 @@ public record SuiteRequest(
     /** The system and the cluster of a run. */
     public static Tested of(RunSpec base) throws IOException {
       Backend backend = Backends.of(base);
-      SystemUnderTest system = backend.simulated() ? null : Systems.of(base.own(), base.system());
+      SystemDefinition system =
+          backend.simulated() ? null : Systems.of(new ChosenRun(base, List.of()));
       FaultKinds.Means means = backend.means(system, base.settings(), base.own());
       return new Tested(base.system(), means, Systems.unserved(system));
     }

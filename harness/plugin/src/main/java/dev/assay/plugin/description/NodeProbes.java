@@ -1,8 +1,8 @@
 package dev.assay.plugin.description;
 
 import dev.assay.core.spi.Cluster.NodeStatus;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.StatusProbe;
 import dev.assay.plugin.ProgramClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a node's status: from its port, the hooks, and the protocol or the client program. */
-final class NodeProbes {
+final class NodeProbes implements StatusProbe {
   private static final int CONNECT_MILLIS = 500;
   private static final Duration WAIT = Duration.ofMillis(800);
   private static final Duration RESTART_PAUSE = Duration.ofSeconds(1);
@@ -27,7 +27,7 @@ final class NodeProbes {
 
   private final int port;
   private final NodeHooks hooks;
-  private final @Nullable SystemUnderTest protocol;
+  private final @Nullable StatusProbe protocol;
   private final ClientProgram program;
   private final StatusCache cache = new StatusCache(MonotonicClock::nanos, WAIT);
 
@@ -36,18 +36,26 @@ final class NodeProbes {
 
   private record Idle(ProgramClient client, long since) {}
 
-  NodeProbes(int port, NodeHooks hooks, @Nullable SystemUnderTest protocol, ClientProgram program) {
+  NodeProbes(int port, NodeHooks hooks, @Nullable StatusProbe protocol, ClientProgram program) {
     this.port = port;
     this.hooks = hooks;
     this.protocol = protocol;
     this.program = program;
   }
 
-  boolean knowsLeader() {
+  /** An unknown server may open its port only when it has found a majority. */
+  @Override
+  public boolean answersAlone() {
+    return false;
+  }
+
+  @Override
+  public boolean reportsLeader() {
     return hooks.has("leader") || protocol != null || program.operations().contains("leads");
   }
 
-  NodeStatus status(NodePlan node) {
+  @Override
+  public NodeStatus status(NodePlan node) {
     String host = node.hosts().getOrDefault(node.name(), "127.0.0.1");
     if (protocol != null && !hooks.has("ready") && !hooks.has("leader")) {
       return protocol.statusOf("127.0.0.1", node.clientPort());
@@ -80,14 +88,15 @@ final class NodeProbes {
 
   private NodeStatus role(NodePlan node) throws IOException, InterruptedException {
     if (hooks.has("leader")) {
-      Hook.Result said = hooks.call("leader", node);
+      Hook.Result result = hooks.call("leader", node);
       return open(
-          said.status() == 0 ? "leader" : said.status() == 1 ? "follower" : "looking", said.text());
+          result.status() == 0 ? "leader" : result.status() == 1 ? "follower" : "looking",
+          result.text());
     }
     if (protocol != null) {
       return protocol.statusOf("127.0.0.1", node.clientPort());
     }
-    if (!knowsLeader()) {
+    if (!reportsLeader()) {
       return open("serving", "ready");
     }
     try {

@@ -11,6 +11,9 @@ import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -56,11 +59,11 @@ final class DescribedSystemTest {
     port.close();
   }
 
-  private SystemUnderTest system(String yaml) throws IOException {
+  private SystemDefinition system(String yaml) throws IOException {
     String head =
         "name: a\nsettings: {mode: [strong, weak], text: ''}\nport: " + port.getLocalPort();
     Path file = Files.writeString(folder.resolve("assay.yaml"), head + "\n" + yaml);
-    return new DescribedSystem(Description.read(file), null).configured(settings);
+    return new DescribedSystem(Description.read(file), null).define(settings);
   }
 
   private NodePlan node(int number) throws IOException {
@@ -79,7 +82,10 @@ final class DescribedSystemTest {
 
   private String output(String command) throws IOException {
     SystemUnderTest.Command start =
-        system("client: {program: a}\ncommand: |\n" + command.indent(2)).command(node(2));
+        system("client: {program: a}\ncommand: |\n" + command.indent(2))
+            .server()
+            .launcher()
+            .command(node(2));
     ProcessBuilder builder = new ProcessBuilder(start.words()).redirectErrorStream(true);
     builder.environment().putAll(start.environment());
     return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -112,7 +118,7 @@ final class DescribedSystemTest {
   @Test
   void templatesGetListsAndSettingsAndAreNotWrittenOverTheServersChanges() throws IOException {
     settings = Map.of("mode", "weak");
-    SystemUnderTest system =
+    SystemDefinition system =
         system(
             PLAIN
                 + """
@@ -121,28 +127,33 @@ final class DescribedSystemTest {
                   others: {each: "{{name}}", separator: "\\n", self: false}
                 files: {conf/a: "{{list.all}} {{set.mode}}\\n{{list.others}}"}
                 """);
-    var _ = system.command(node(2));
+    var _ = system.server().launcher().command(node(2));
     Path file = node(2).folder().resolve("conf/a");
     assertThat(file).hasContent("1@127.0.0.1,2@127.0.0.2,3@127.0.0.3 weak\nn1\nn3");
     Files.writeString(file, "rewritten");
-    var _ = system.command(node(2));
+    var _ = system.server().launcher().command(node(2));
     assertThat(file).hasContent("rewritten");
   }
 
   @Test
   void undeclaredSettingsAndChoicesAreRefused() throws IOException {
-    SystemUnderTest system = system(PLAIN);
+
+    settings = Map.of("mod", "weak");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> system.configured(Map.of("mod", "weak")))
+        .isThrownBy(() -> system(PLAIN))
         .withMessageContaining("did you mean mode?");
+    settings = Map.of("older.mode", "waek");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> system.configured(Map.of("older.mode", "waek")))
+        .isThrownBy(() -> system(PLAIN))
         .withMessageContaining("did you mean weak?");
   }
 
   @Test
   void initIsRepeatedUntilItSucceeds() throws Exception {
     system(PLAIN + "hooks: {init: 'echo {{name}} >> calls; test $(wc -l < calls) = 3'}")
+        .server()
+        .ability(Abilities.Bootstrap.class)
+        .orElseThrow()
         .initialize(List.of(node(1), node(2)), () -> true);
     assertThat(folder.resolve("calls")).hasContent("n1\nn1\nn1");
     assertThat(folder.resolve("run/hooks.log"))
@@ -151,34 +162,44 @@ final class DescribedSystemTest {
 
   @Test
   void aFailedInitNamesNodeStatusAndOutput() throws IOException {
-    SystemUnderTest system = system(PLAIN + "hooks: {init: 'echo no quorum >&2; exit 3'}");
+    SystemDefinition system = system(PLAIN + "hooks: {init: 'echo no quorum >&2; exit 3'}");
     assertThatIOException()
-        .isThrownBy(() -> system.initialize(List.of(node(1)), () -> false))
+        .isThrownBy(() ->
+            system
+                .server()
+                .ability(Abilities.Bootstrap.class)
+                .orElseThrow()
+                .initialize(List.of(node(1)), () -> false))
         .withMessageStartingWith("n1: hook init exited with 3: no quorum");
   }
 
   @Test
   void aHookIsKilledAtItsTimeout() throws IOException {
-    SystemUnderTest system = system(PLAIN + "hooks: {init: {run: yes again, timeout: 300ms}}");
+    SystemDefinition system = system(PLAIN + "hooks: {init: {run: yes again, timeout: 300ms}}");
     assertThatIOException()
-        .isThrownBy(() -> system.initialize(List.of(node(1)), () -> true))
+        .isThrownBy(() ->
+            system
+                .server()
+                .ability(Abilities.Bootstrap.class)
+                .orElseThrow()
+                .initialize(List.of(node(1)), () -> true))
         .withMessageStartingWith("n1: hook init timed out and was killed");
   }
 
   @Test
   void aClientProgramThatCannotStartIsReportedRatherThanItsMissingOperations() throws IOException {
-    SystemUnderTest system = system("command: a\nclient: {program: echo no module; exit 2}");
+    SystemDefinition system = system("command: a\nclient: {program: echo no module; exit 2}");
     assertThatExceptionOfType(UncheckedIOException.class)
-        .isThrownBy(system::unsupportedWorkloads)
+        .isThrownBy(system.clients()::unsupportedWorkloads)
         .withMessageContaining("wrote no greeting")
         .withMessageContaining("exited with 2: no module");
   }
 
   /** Asks until the first probe has ended; each question waits for it for a while. */
-  private NodeStatus status(SystemUnderTest system) throws IOException {
-    NodeStatus status = system.status(node(1));
+  private NodeStatus status(SystemDefinition system) throws IOException {
+    NodeStatus status = system.server().probe().status(node(1));
     while (!status.reachable() && !Thread.currentThread().isInterrupted()) {
-      status = system.status(node(1));
+      status = system.server().probe().status(node(1));
     }
     return status;
   }
@@ -191,28 +212,36 @@ final class DescribedSystemTest {
     assertThat(status(system(PLAIN + "hooks: {leader: exit 2}")).serves()).isFalse();
     assertThat(status(system(PLAIN + "hooks: {leader: exit 0, ready: 'echo busy; exit 1'}")))
         .isEqualTo(new NodeStatus(true, "looking", -1, "hook ready exited with 1: busy"));
-    SystemUnderTest leading = system(PLAIN + "hooks: {leader: exit 0}");
+    SystemDefinition leading = system(PLAIN + "hooks: {leader: exit 0}");
     assertThat(status(leading).leads()).isTrue();
     port.close();
-    assertThat(leading.status(node(1)).detail()).startsWith("cannot connect to 127.0.0.1:");
+    assertThat(leading.server().probe().status(node(1)).detail())
+        .startsWith("cannot connect to 127.0.0.1:");
   }
 
   @Test
   void aSlowClientProgramReportsTheLeader() throws IOException {
     Files.writeString(folder.resolve("client.sh"), "sleep 1.5\n" + CLIENT.formatted("true"));
-    SystemUnderTest system = system("command: a\nclient: {program: sh client.sh}");
-    assertThat(system.saysWhoLeads()).isTrue();
+    SystemDefinition system = system("command: a\nclient: {program: sh client.sh}");
+    assertThat(system.server().probe().reportsLeader()).isTrue();
     assertThat(status(system).mode()).isEqualTo("leader");
   }
 
   private Outcome firstRead(String follows) throws Exception {
     String value = "\\\"$ASSAY_SET_MODE $ASSAY_ADDRESS $ASSAY_ADDRESSES\\\"";
     Files.writeString(folder.resolve("client.sh"), CLIENT.formatted(value));
-    SystemUnderTest system =
+    SystemDefinition system =
         system("command: a\nclient: {program: sh client.sh, follows: %s}".formatted(follows));
-    system.initialize(List.of(node(1), node(2), node(3)), () -> true);
+    system
+        .server()
+        .ability(Abilities.Bootstrap.class)
+        .orElseThrow()
+        .initialize(List.of(node(1), node(2), node(3)), () -> true);
     try (Client client =
-        system.clients("register", _ -> "proxy:1", "run", 1).orElseThrow().open(0, "n2")) {
+        system
+            .clients()
+            .clients(Workloads.named("register"), _ -> "proxy:1", "run", 1)
+            .open(0, "n2")) {
       CompletableFuture<Outcome> outcome = new CompletableFuture<>();
       client.invoke(new Operation("read", "r", null), outcome::complete);
       return outcome.get();
@@ -231,7 +260,7 @@ final class DescribedSystemTest {
   @Test
   void membersLeaveAndJoinByHooks() throws Exception {
     Files.writeString(folder.resolve("members"), "n1\n127.0.0.2:7\n127.0.0.33\n");
-    SystemUnderTest system =
+    SystemDefinition system =
         system(
             PLAIN
                 + """
@@ -241,19 +270,22 @@ final class DescribedSystemTest {
                   leave: sed -i /{{member.host}}:/d members
                   join: echo {{member.name}} >> members
                 """);
-    SystemUnderTest.Membership members = system.membership().orElseThrow();
+    SystemUnderTest.Membership members =
+        system.server().ability(SystemUnderTest.Membership.class).orElseThrow();
     assertThat(members.members(node(1))).containsExactlyInAnyOrder("n1", "n2");
     members.leave(node(2), node(1));
     assertThat(members.members(node(1))).containsExactly("n1");
     members.join(node(2), node(1));
     assertThat(members.members(node(1))).containsExactlyInAnyOrder("n1", "n2");
-    assertThat(system.command(node(2)).environment()).containsEntry("JOINED", "true");
-    assertThat(system.command(node(1)).environment()).containsEntry("JOINED", "false");
+    assertThat(system.server().launcher().command(node(2)).environment())
+        .containsEntry("JOINED", "true");
+    assertThat(system.server().launcher().command(node(1)).environment())
+        .containsEntry("JOINED", "false");
   }
 
   @Test
   void claimsAndTheVersionReachTheSystem() throws IOException {
-    SystemUnderTest system =
+    SystemDefinition system =
         system(
             PLAIN
                 + """
@@ -262,15 +294,22 @@ final class DescribedSystemTest {
                 claims: {registers: sequential, failover: none, recovery: 2m, keeps-data: false,
                          checked-files: "*.wal"}
                 """);
-    assertThat(system.version(settings)).isEqualTo("1.2.3");
-    assertThat(system.missing(settings)).contains("no-such-program");
-    assertThat(system.unsupportedWorkloads())
+    assertThat(system.server().launcher().version(settings)).isEqualTo("1.2.3");
+    assertThat(system.server().launcher().missing(settings)).contains("no-such-program");
+    assertThat(system.clients().unsupportedWorkloads())
         .containsKey("register")
         .doesNotContainKey("register-local");
-    assertThat(system.failoverMillis(settings)).isZero();
-    assertThat(system.recoveryMillis()).isEqualTo(Duration.ofMinutes(2).toMillis());
-    assertThat(system.keepsData()).isFalse();
-    assertThat(system.durableFiles(List.of("1.wal", "lock")).log()).containsExactly("1.wal");
+    assertThat(system.claims().failoverMillis()).isZero();
+    assertThat(system.claims().recoveryMillis()).isEqualTo(Duration.ofMinutes(2).toMillis());
+    assertThat(system.claims().keepsData()).isFalse();
+    assertThat(
+            system
+                .server()
+                .ability(Abilities.CheckedFiles.class)
+                .orElseThrow()
+                .durableFiles(List.of("1.wal", "lock"))
+                .log())
+        .containsExactly("1.wal");
   }
 
   /** A client of n2 whose program logs each request and completes it with these fields. */
@@ -285,9 +324,17 @@ final class DescribedSystemTest {
         done
         """
             .formatted(operation, fields.replace('`', '"')));
-    SystemUnderTest system = system("command: a\nclient: {program: sh client.sh, follows: leader}");
-    system.initialize(List.of(node(1), node(2), node(3)), () -> true);
-    return system.clients(workload, _ -> "proxy:1", "run", 1).orElseThrow().open(0, "n2");
+    SystemDefinition system =
+        system("command: a\nclient: {program: sh client.sh, follows: leader}");
+    system
+        .server()
+        .ability(Abilities.Bootstrap.class)
+        .orElseThrow()
+        .initialize(List.of(node(1), node(2), node(3)), () -> true);
+    return system
+        .clients()
+        .clients(Workloads.named(workload), _ -> "proxy:1", "run", 1)
+        .open(0, "n2");
   }
 
   /** On a slow machine, the first operations fail while the program starts. */

@@ -1,13 +1,24 @@
 package dev.assay.systems.etcd;
 
-import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.InstalledServer;
 import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.spi.SettingNumber;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.Command;
+import dev.assay.core.spi.SystemUnderTest.Image;
+import dev.assay.core.spi.SystemUnderTest.Membership;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Claims;
+import dev.assay.core.system.Clients;
+import dev.assay.core.system.Launcher;
+import dev.assay.core.system.NodePorts;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.StatusProbe;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.core.system.SystemProvider;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
 import java.io.IOException;
@@ -28,7 +39,13 @@ import org.jspecify.annotations.Nullable;
  * The released etcd server. Each member advertises one address, which the others reach through
  * {@code HTTP_PROXY}, so that every link can be cut.
  */
-public final class EtcdSystem implements SystemUnderTest {
+public final class EtcdSystem
+    implements SystemProvider,
+        Launcher,
+        StatusProbe,
+        Clients.Sessions,
+        Abilities.Containers,
+        Abilities.KnownIssues {
   private static final String PEER = "peer";
   private static final String LOOPBACK = "127.0.0.1";
   private static final long RECOVERY_MILLIS = 20_000;
@@ -66,46 +83,21 @@ public final class EtcdSystem implements SystemUnderTest {
   }
 
   @Override
-  public List<String> peerPorts() {
-    return List.of(PEER);
+  public NodePorts ports() {
+    return new NodePorts(List.of(PEER), NodePorts.Reach.BY_GATEWAY);
   }
 
   @Override
-  public boolean announcesAddresses() {
-    return true;
-  }
-
-  /** Go programs read the clock without libc, so clock faults cannot be injected. */
-  @Override
-  public Map<String, String> unsupportedActions() {
-    Map<String, String> unsupported = new TreeMap<>(SystemUnderTest.super.unsupportedActions());
-    unsupported.remove(ActionKind.MEMBERSHIP.word());
-    for (ActionKind clock :
-        List.of(ActionKind.CLOCK_JUMP, ActionKind.CLOCK_SKEW, ActionKind.CLOCK_DRIFT)) {
-      unsupported.put(clock.word(), "etcd is written in Go, which bypasses libfaketime");
-    }
-    return unsupported;
-  }
-
-  @Override
-  public Optional<Membership> membership() {
-    return Optional.of(new Members());
-  }
-
-  @Override
-  public boolean inheritsEnvironment() {
-    return false;
-  }
-
-  @Override
-  public long recoveryMillis() {
-    return RECOVERY_MILLIS;
-  }
-
-  @Override
-  public long failoverMillis(Map<String, String> settings) {
+  public SystemDefinition define(Map<String, String> settings) {
     long election = SettingNumber.highest(settings, "election-timeout", 500);
-    return Math.max(FAILOVER_MILLIS, ELECTIONS * election);
+    Claims claims = new Claims(RECOVERY_MILLIS, Math.max(FAILOVER_MILLIS, ELECTIONS * election));
+    return new SystemDefinition(
+        new ServerDefinition(name(), this, this, claims)
+            .with(Abilities.Containers.class, this)
+            .with(Abilities.KnownIssues.class, this)
+            .with(Membership.class, new Members())
+            .withoutClocks("etcd is written in Go, which bypasses libfaketime"),
+        this);
   }
 
   @Override
@@ -131,8 +123,8 @@ public final class EtcdSystem implements SystemUnderTest {
   }
 
   /** Parses {@code etcd Version: 3.4.23}. */
-  static String version(String said) {
-    Matcher version = VERSION.matcher(said);
+  static String version(String output) {
+    Matcher version = VERSION.matcher(output);
     return version.find() ? version.group(1) : "";
   }
 
@@ -155,13 +147,14 @@ public final class EtcdSystem implements SystemUnderTest {
   }
 
   @Override
-  public SystemUnderTest attached(RunningCluster cluster) throws IOException {
+  public SystemDefinition attach(SystemDefinition system, RunningCluster cluster)
+      throws IOException {
     if (!cluster.security().none()) {
       SecuredMembers members = new SecuredMembers(cluster);
       members.check();
       secured = members;
     }
-    return this;
+    return system;
   }
 
   @Override
@@ -353,8 +346,8 @@ public final class EtcdSystem implements SystemUnderTest {
       if (range == null) {
         return minor == 7 && patch == 0 && early;
       }
-      int mended = range.getLast();
-      return patch >= range.getFirst() && (patch < mended || (early && patch == mended));
+      int fixed = range.getLast();
+      return patch >= range.getFirst() && (patch < fixed || (early && patch == fixed));
     }
   }
 }

@@ -18,6 +18,7 @@ import dev.assay.core.spi.Coordination.Notice;
 import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
@@ -61,7 +62,9 @@ final class EtcdSystemIT {
   void start() throws IOException, InterruptedException {
     EtcdSystem system = new EtcdSystem();
     assumeTrue(system.missing(Map.of()).isEmpty(), system.missing(Map.of()));
-    started = ProcessCluster.open(system, 3, folder, Map.of(), Set.of(), OptionalInt.empty());
+    started =
+        ProcessCluster.open(
+            Topology.of(system, 3, Map.of()), folder, Set.of(), OptionalInt.empty());
     cluster().listen(events::add);
     assertThat(EtcdSystemIT.<String>await(cluster()::start)).isEmpty();
     sessions = system.sessions(cluster()::address, 2_000);

@@ -5,9 +5,12 @@ import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.InstalledServer;
 import dev.assay.core.spi.RunningCluster;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
+import dev.assay.core.system.Claims;
+import dev.assay.core.system.NodePorts;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.plugin.InstalledSystem;
 import dev.assay.plugin.OperationClient;
 import java.io.IOException;
@@ -57,7 +60,6 @@ public final class NatsSystem extends InstalledSystem {
   /** One per node; on a running cluster 3, or 1 if the server is not clustered. */
   private volatile int replicas = 3;
 
-  private volatile boolean syncsAlways;
   private volatile @Nullable RunningCluster running;
 
   /** The stream that the workload uses. */
@@ -73,39 +75,22 @@ public final class NatsSystem extends InstalledSystem {
   }
 
   @Override
-  public List<String> peerPorts() {
-    return List.of(ROUTE);
+  public NodePorts ports() {
+    return new NodePorts(List.of(ROUTE), NodePorts.Reach.BY_PORT);
   }
 
   @Override
-  public long recoveryMillis() {
-    return 60_000;
-  }
-
-  /** An election begins after 4 to 9 s, which cannot be set, and may need several rounds. */
-  @Override
-  public long failoverMillis(Map<String, String> settings) {
-    return 30_000;
-  }
-
-  @Override
-  public Map<String, String> unsupportedActions() {
-    Map<String, String> unsupported =
-        withoutClocks("NATS is written in Go, which bypasses libfaketime");
-    if (!syncsAlways) {
-      unsupported.put(
-          ActionKind.DISK_ERROR.word(),
-          "it can make fsync fail, but JetStream rarely calls fsync unless you add --set "
-              + SYNC_INTERVAL
-              + "=always");
-    }
-    return unsupported;
-  }
-
-  @Override
-  public SystemUnderTest configured(Map<String, String> settings) {
-    syncsAlways = syncsAlways(settings);
-    return this;
+  public SystemDefinition define(Map<String, String> settings) {
+    // An election begins after 4 to 9 s, which cannot be set, and may need several rounds.
+    ServerDefinition server =
+        server(new Claims(60_000, 30_000))
+            .withoutClocks("NATS is written in Go, which bypasses libfaketime");
+    String why =
+        "it can make fsync fail, but JetStream rarely calls fsync unless you add --set "
+            + SYNC_INTERVAL
+            + "=always";
+    return new SystemDefinition(
+        syncsAlways(settings) ? server : server.without(why, ActionKind.DISK_ERROR), this);
   }
 
   private static boolean syncsAlways(Map<String, String> settings) {
@@ -139,7 +124,8 @@ public final class NatsSystem extends InstalledSystem {
   }
 
   @Override
-  public SystemUnderTest attached(RunningCluster cluster) throws IOException {
+  public SystemDefinition attach(SystemDefinition system, RunningCluster cluster)
+      throws IOException {
     for (Map.Entry<String, InetSocketAddress> node : cluster.nodes().entrySet()) {
       String host = cluster.host(node.getKey());
       try {
@@ -151,7 +137,7 @@ public final class NatsSystem extends InstalledSystem {
       }
     }
     running = cluster;
-    return this;
+    return system;
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Violation;
 import dev.assay.plugin.NotDoneException;
 import io.nats.client.JetStreamApiException;
@@ -58,10 +59,10 @@ class NatsSystemTest {
 
   @Test
   void diskErrorsArePossibleWhenEveryWriteIsSynced() {
-    assertThat(new NatsSystem().configured(Map.of()).unsupportedActions())
-        .containsKey("disk-error");
-    assertThat(new NatsSystem().configured(ALWAYS).unsupportedActions())
-        .doesNotContainKey("disk-error");
+    assertThat(new NatsSystem().define(Map.of()).server().unsupportedActions())
+        .containsKey(ActionKind.DISK_ERROR);
+    assertThat(new NatsSystem().define(ALWAYS).server().unsupportedActions())
+        .doesNotContainKey(ActionKind.DISK_ERROR);
   }
 
   private static String cause(

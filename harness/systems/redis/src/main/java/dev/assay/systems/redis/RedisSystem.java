@@ -5,10 +5,12 @@ import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.InstalledServer;
 import dev.assay.core.spi.RunningCluster;
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
+import dev.assay.core.system.Claims;
+import dev.assay.core.system.NodePorts;
+import dev.assay.core.system.SystemDefinition;
 import dev.assay.plugin.InstalledSystem;
 import dev.assay.plugin.OperationClient;
 import java.io.IOException;
@@ -69,35 +71,19 @@ public final class RedisSystem extends InstalledSystem {
   }
 
   @Override
-  public List<String> peerPorts() {
-    return List.of(SENTINEL);
+  public NodePorts ports() {
+    return new NodePorts(List.of(SENTINEL), NodePorts.Reach.BY_SOURCE);
   }
 
+  /**
+   * A Sentinel that was paused does nothing for 30 s. Failover has no bound: clients need the
+   * master itself, so a reachable majority may not serve them.
+   */
   @Override
-  public boolean connectsFromOwnAddress() {
-    return true;
-  }
-
-  /** A Sentinel that was paused does nothing for 30 s. */
-  @Override
-  public long recoveryMillis() {
-    return 75_000;
-  }
-
-  /** No bound: clients need the master itself, so a reachable majority may not serve them. */
-  @Override
-  public long failoverMillis(Map<String, String> settings) {
-    return 0;
-  }
-
-  @Override
-  public Map<String, String> unsupportedActions() {
-    return withoutClocks("redis-server hangs at startup when libfaketime is loaded");
-  }
-
-  @Override
-  public String consistency() {
-    return Consistency.STRICT_SERIALIZABLE.word();
+  public SystemDefinition define(Map<String, String> settings) {
+    Claims claims = new Claims(75_000, 0, true, Consistency.STRICT_SERIALIZABLE.word());
+    String why = "redis-server hangs at startup when libfaketime is loaded";
+    return new SystemDefinition(server(claims).withoutClocks(why), this);
   }
 
   @Override
@@ -134,12 +120,13 @@ public final class RedisSystem extends InstalledSystem {
 
   /** Clients wait for a majority of the endpoints, as they do on nodes that Assay starts. */
   @Override
-  public SystemUnderTest attached(RunningCluster cluster) throws IOException {
+  public SystemDefinition attach(SystemDefinition system, RunningCluster cluster)
+      throws IOException {
     RunningRedis found = new RunningRedis(cluster);
     found.check();
     running = found;
     awaited = cluster.nodes().size() / 2;
-    return this;
+    return system;
   }
 
   /** Server and Sentinel record the master in their files, so these are written only once. */
@@ -210,12 +197,12 @@ public final class RedisSystem extends InstalledSystem {
     ClientSecurity security = outside == null ? ClientSecurity.NONE : outside.cluster().security();
     try (Jedis server =
         RedisClient.connect(new HostAndPort(host, port), STATUS_MILLIS, security, host)) {
-      String said = server.info("replication");
+      String info = server.info("replication");
       String mode =
-          said.contains("role:master")
+          info.contains("role:master")
               ? "leader"
-              : said.contains("master_link_status:up") ? "follower" : "looking";
-      return new NodeStatus(true, mode, -1, said.strip().replaceAll("\\s+", " "));
+              : info.contains("master_link_status:up") ? "follower" : "looking";
+      return new NodeStatus(true, mode, -1, info.strip().replaceAll("\\s+", " "));
     } catch (JedisException e) {
       return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
     }

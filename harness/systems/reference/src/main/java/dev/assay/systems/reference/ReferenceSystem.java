@@ -5,7 +5,19 @@ import dev.assay.core.run.Arguments;
 import dev.assay.core.run.JvmFlags;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.Command;
+import dev.assay.core.spi.SystemUnderTest.DurableFiles;
+import dev.assay.core.spi.SystemUnderTest.Image;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Claims;
+import dev.assay.core.system.Clients;
+import dev.assay.core.system.Launcher;
+import dev.assay.core.system.NodePorts;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.StatusProbe;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.core.system.SystemProvider;
 import dev.assay.systems.zookeeper.client.ServerJvm;
 import dev.assay.systems.zookeeper.client.ServerWord;
 import dev.assay.systems.zookeeper.client.ZooCfgWriter;
@@ -27,7 +39,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The reference server, one JVM for each node, as a local process or in a container. */
-public final class ReferenceSystem implements SystemUnderTest {
+public final class ReferenceSystem
+    implements SystemProvider, Launcher, StatusProbe, Clients.Sessions, Abilities.Containers {
   /** The system property with the server's class path; set by the launcher. */
   public static final String CLASS_PATH_PROPERTY = "assay.server.classpath";
 
@@ -39,6 +52,7 @@ public final class ReferenceSystem implements SystemUnderTest {
   private static final String CLASSES = "/opt/assay/server.aot";
   private static final String LEVEL = "assay.featureLevel=";
 
+  private static final String VERSION_LINE = "Feature level: ";
   static final String QUORUM = "quorum";
   static final String ELECTION = "election";
   private static final String LOOPBACK = "127.0.0.1";
@@ -87,11 +101,21 @@ public final class ReferenceSystem implements SystemUnderTest {
   }
 
   @Override
-  public SystemUnderTest configured(Map<String, String> settings) {
+  public SystemDefinition define(Map<String, String> settings) {
     var _ = ServerJvm.options(settings);
     String ensembles = settings.get(RingLayout.ENSEMBLES);
-    return new ReferenceSystem(
-        classPath, ensembles == null ? null : new RingLayout(Integer.parseInt(ensembles)));
+    RingLayout layout = ensembles == null ? null : new RingLayout(Integer.parseInt(ensembles));
+    ReferenceSystem system = new ReferenceSystem(classPath, layout);
+    long routers = layout == null ? 0 : RingLayout.ROUTER_MILLIS;
+    Claims claims = new Claims(RECOVERY_MILLIS, ZooCfgWriter.failoverMillis(settings) + routers);
+    var upgrade = new Abilities.Upgrade(Map.of("featureLevel", "1"), VERSION_LINE);
+    return new SystemDefinition(
+        new ServerDefinition(name(), system, system, claims)
+            .with(Abilities.Containers.class, system)
+            .with(Abilities.CheckedFiles.class, ReferenceSystem::durableFiles)
+            .with(Abilities.Upgrade.class, upgrade)
+            .without("the reference server has a fixed membership", ActionKind.MEMBERSHIP),
+        system);
   }
 
   @Override
@@ -107,29 +131,13 @@ public final class ReferenceSystem implements SystemUnderTest {
   }
 
   @Override
-  public List<String> peerPorts() {
-    return ring == null ? List.of(QUORUM, ELECTION) : ring.ports();
-  }
-
-  @Override
-  public Map<String, String> unsupportedActions() {
-    return Map.of(ActionKind.MEMBERSHIP.word(), "the reference server has a fixed membership");
-  }
-
-  /** A server limited to feature level 1. */
-  @Override
-  public Map<String, String> olderVersion() {
-    return Map.of("featureLevel", "1");
-  }
-
-  @Override
-  public String versionLine() {
-    return "Feature level: ";
+  public NodePorts ports() {
+    return new NodePorts(
+        ring == null ? List.of(QUORUM, ELECTION) : ring.ports(), NodePorts.Reach.BY_PORT);
   }
 
   /** The segments that recovery reads, and the newest snapshot. */
-  @Override
-  public DurableFiles durableFiles(List<String> names) {
+  static DurableFiles durableFiles(List<String> names) {
     List<String> log = new ArrayList<>();
     List<String> snapshot = List.of();
     long before = -1;
@@ -150,23 +158,8 @@ public final class ReferenceSystem implements SystemUnderTest {
   }
 
   @Override
-  public boolean inheritsEnvironment() {
-    return false;
-  }
-
-  @Override
-  public long recoveryMillis() {
-    return RECOVERY_MILLIS;
-  }
-
-  @Override
-  public long failoverMillis(Map<String, String> settings) {
-    return ZooCfgWriter.failoverMillis(settings) + (ring == null ? 0 : RingLayout.ROUTER_MILLIS);
-  }
-
-  @Override
   public Command command(NodePlan plan) {
-    List<String> options = new ArrayList<>(linkedClasses(classPath));
+    List<String> options = new ArrayList<>(aotCacheOptions(classPath));
     if (!plan.settings().getOrDefault(ServerJvm.HEAP, "").isEmpty()) {
       options.addAll(largePages(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")));
     }
@@ -187,7 +180,7 @@ public final class ReferenceSystem implements SystemUnderTest {
    * The launcher's options for its AOT cache beside the jars' folder. Empty if the cache is missing
    * or older than a jar, since the JVM would not notice and would run the old classes.
    */
-  static List<String> linkedClasses(String classPath) {
+  static List<String> aotCacheOptions(String classPath) {
     List<File> jars = Stream.of(classPath.split(File.pathSeparator, -1)).map(File::new).toList();
     File classes = jars.getFirst().toPath().resolve("../../server.aot").normalize().toFile();
     return classes.isFile()
@@ -285,7 +278,7 @@ public final class ReferenceSystem implements SystemUnderTest {
     NodeStatus status = ServerWord.ask(LOOPBACK, plan.clientPort());
     if (ring != null
         || !status.mode().equals("looking")
-        || status.detail().contains(versionLine())) {
+        || status.detail().contains(VERSION_LINE)) {
       return status;
     }
     try {
@@ -293,7 +286,7 @@ public final class ReferenceSystem implements SystemUnderTest {
           ServerWord.send(LOOPBACK, plan.clientPort(), "envi")
               .lines()
               .filter(line -> line.startsWith(LEVEL))
-              .map(line -> "\n" + versionLine() + line.substring(LEVEL.length()))
+              .map(line -> "\n" + VERSION_LINE + line.substring(LEVEL.length()))
               .findFirst()
               .orElse("");
       return new NodeStatus(true, status.mode(), status.epoch(), status.detail() + level);

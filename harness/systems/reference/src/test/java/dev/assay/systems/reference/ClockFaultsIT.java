@@ -8,6 +8,7 @@ import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,7 +80,7 @@ final class ClockFaultsIT {
     ReferenceSystem system = new ReferenceSystem();
     try (ProcessCluster cluster =
         ProcessCluster.open(
-            system, 1, folder, Map.of(), NodeClocks.actions(), OptionalInt.empty())) {
+            Topology.of(system, 1, Map.of()), folder, NodeClocks.actions(), OptionalInt.empty())) {
       assertThat(ClockFaultsIT.<String>await(cluster::start)).isEmpty();
       FaultAction jump = of(0, "clock-jump", "offsetMillis", HOUR.toMillis());
       proven("jump", await(done -> cluster.inject(jump, done)));

@@ -15,6 +15,7 @@ import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,7 +98,7 @@ final class DiskFaultsIT {
     Map<String, String> settings = Map.of("txnLogSizeLimitInKb", "8");
     try (ProcessCluster cluster =
         ProcessCluster.open(
-            system, 3, folder, settings, NodeDisks.actions(), OptionalInt.empty())) {
+            Topology.of(system, 3, settings), folder, NodeDisks.actions(), OptionalInt.empty())) {
       cluster.listen(events::add);
       assertThat(DiskFaultsIT.<String>await(cluster::start)).isEmpty();
       Coordination.Factory sessions = system.sessions(cluster::address, 4_000);

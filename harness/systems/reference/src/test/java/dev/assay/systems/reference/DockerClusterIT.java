@@ -18,6 +18,7 @@ import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
+import dev.assay.core.system.Topology;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -195,7 +196,7 @@ final class DockerClusterIT {
     needsAnEngine();
     ReferenceSystem system = system();
     try (DockerCluster cluster =
-        DockerCluster.open(system, 3, folder.resolve("run"), Map.of(), planned())) {
+        DockerCluster.open(Topology.of(system, 3, Map.of()), folder.resolve("run"), planned())) {
       long began = System.nanoTime();
       assertThat(DockerClusterIT.<String>await(cluster::start)).isEmpty();
       Coordination.Factory sessions = system.sessions(cluster::address, 4_000);
@@ -249,7 +250,7 @@ final class DockerClusterIT {
     needsAnEngine();
     ReferenceSystem system = system();
     try (DockerCluster cluster =
-        DockerCluster.open(system, 3, folder.resolve("run"), Map.of(), Set.of())) {
+        DockerCluster.open(Topology.of(system, 3, Map.of()), folder.resolve("run"), Set.of())) {
       assertThat(DockerClusterIT.<String>await(cluster::start)).isEmpty();
       Coordination.Factory sessions = system.sessions(cluster::address, 4_000);
       for (ActionKind kind : List.of(ActionKind.DELAY, ActionKind.LOSS, ActionKind.BANDWIDTH)) {

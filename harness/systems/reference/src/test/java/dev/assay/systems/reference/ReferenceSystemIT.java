@@ -15,6 +15,7 @@ import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -52,7 +53,9 @@ final class ReferenceSystemIT {
   @BeforeEach
   void start() throws IOException {
     ReferenceSystem system = new ReferenceSystem();
-    cluster = ProcessCluster.open(system, 3, folder, Map.of(), Set.of(), OptionalInt.empty());
+    cluster =
+        ProcessCluster.open(
+            Topology.of(system, 3, Map.of()), folder, Set.of(), OptionalInt.empty());
     cluster.listen(events::add);
     long began = System.nanoTime();
     assertThat(ReferenceSystemIT.<String>await(cluster::start)).isEmpty();

@@ -3,8 +3,8 @@ package dev.assay.systems.reference;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.SystemProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,28 +45,28 @@ final class ReferenceSystemTest {
   @Test
   void theAotCacheIsUsedOnlyWhileNoJarIsNewer(@TempDir Path dist) throws IOException {
     Path jar = Files.createFile(Files.createDirectory(dist.resolve("server")).resolve("a.jar"));
-    assertThat(ReferenceSystem.linkedClasses(jar.toString())).isEmpty();
+    assertThat(ReferenceSystem.aotCacheOptions(jar.toString())).isEmpty();
 
     Path classes = Files.createFile(dist.resolve("server.aot"));
     Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000));
-    assertThat(ReferenceSystem.linkedClasses(jar.toString()))
+    assertThat(ReferenceSystem.aotCacheOptions(jar.toString()))
         .contains("-XX:AOTCache=" + classes, "-XX:-AOTAdapterCaching");
 
     Files.setLastModifiedTime(classes, FileTime.fromMillis(0));
-    assertThat(ReferenceSystem.linkedClasses(jar.toString())).isEmpty();
+    assertThat(ReferenceSystem.aotCacheOptions(jar.toString())).isEmpty();
   }
 
   @Test
   void anInvalidHeapSizeIsRefusedBeforeANodeStarts() {
-    assertThatThrownBy(() -> new ReferenceSystem().configured(Map.of("heap", "much")))
+    assertThatThrownBy(() -> new ReferenceSystem().define(Map.of("heap", "much")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("heap must be a size such as 1g");
   }
 
   @Test
   void isFoundByItsName() {
-    assertThat(ServiceLoader.load(SystemUnderTest.class))
-        .extracting(SystemUnderTest::name)
+    assertThat(ServiceLoader.load(SystemProvider.class))
+        .extracting(SystemProvider::name)
         .containsExactly("reference");
   }
 

@@ -9,6 +9,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ final class ResourceFaultsIT {
   private ProcessCluster open(Set<ActionKind> planned) throws IOException {
     ProcessCluster cluster =
         ProcessCluster.open(
-            new ReferenceSystem(), 1, folder, Map.of(), planned, OptionalInt.empty());
+            Topology.of(new ReferenceSystem(), 1, Map.of()), folder, planned, OptionalInt.empty());
     cluster.listen(events::add);
     assertThat(ResourceFaultsIT.<String>await(cluster::start)).isEmpty();
     return cluster;
@@ -100,7 +101,10 @@ final class ResourceFaultsIT {
     Set<ActionKind> planned = Set.of(ActionKind.UPGRADE, ActionKind.KILL);
     try (ProcessCluster cluster =
         ProcessCluster.open(
-            new ReferenceSystem(), 2, folder, Map.of(), planned, OptionalInt.empty())) {
+            Topology.of(new ReferenceSystem(), 2, Map.of()),
+            folder,
+            planned,
+            OptionalInt.empty())) {
       assertThat(ResourceFaultsIT.<String>await(cluster::start)).isEmpty();
       FaultAction kill = new FaultAction(0, ActionKind.KILL, List.of("n2"), List.of(), Map.of());
       proven("kill", await(done -> cluster.inject(kill, done)));

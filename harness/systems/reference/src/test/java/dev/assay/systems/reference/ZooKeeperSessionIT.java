@@ -15,6 +15,7 @@ import dev.assay.core.spi.Coordination.Notice;
 import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -59,7 +60,9 @@ final class ZooKeeperSessionIT {
   void start() throws IOException, InterruptedException {
     ReferenceSystem system = new ReferenceSystem();
     Map<String, String> settings = Map.of("tickTime", "400");
-    cluster = ProcessCluster.open(system, 3, folder, settings, Set.of(), OptionalInt.empty());
+    cluster =
+        ProcessCluster.open(
+            Topology.of(system, 3, settings), folder, Set.of(), OptionalInt.empty());
     assertThat(ZooKeeperSessionIT.<String>await(cluster::start)).isEmpty();
     Coordination.Factory sessions = system.sessions(cluster::address, TIMEOUT_MILLIS);
     session = sessions.open("n1");

@@ -2,8 +2,19 @@ package dev.assay.systems.zookeeper;
 
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
-import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.spi.SystemUnderTest.Command;
+import dev.assay.core.spi.SystemUnderTest.Image;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Claims;
+import dev.assay.core.system.Clients;
+import dev.assay.core.system.Launcher;
+import dev.assay.core.system.NodePorts;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.StatusProbe;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.core.system.SystemProvider;
 import dev.assay.systems.zookeeper.client.ServerJvm;
 import dev.assay.systems.zookeeper.client.ServerWord;
 import dev.assay.systems.zookeeper.client.ZooCfgWriter;
@@ -22,9 +33,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /** ZooKeeper's released server, one JVM for each node. */
-public final class ZooKeeperSystem implements SystemUnderTest {
+public final class ZooKeeperSystem
+    implements SystemProvider,
+        Launcher,
+        StatusProbe,
+        Clients.Sessions,
+        Abilities.Containers,
+        Abilities.KnownIssues {
   private static final String EPOCH_FILE = "data/version-2/currentEpoch";
   private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+  private static final String VERSION_LINE = "Zookeeper version: ";
   private static final String QUORUM = "quorum";
   private static final String ELECTION = "election";
   private static final String LOOPBACK = "127.0.0.1";
@@ -73,14 +91,15 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   }
 
   @Override
-  public SystemUnderTest configured(Map<String, String> settings) {
+  public SystemDefinition define(Map<String, String> settings) {
     var _ = ServerJvm.options(settings);
-    return this;
-  }
-
-  @Override
-  public List<String> peerPorts() {
-    return List.of(QUORUM, ELECTION);
+    long failover = Math.max(FAILOVER_MILLIS, ZooCfgWriter.failoverMillis(settings));
+    return new SystemDefinition(
+        new ServerDefinition(name(), this, this, new Claims(RECOVERY_MILLIS, failover))
+            .with(Abilities.Containers.class, this)
+            .with(Abilities.KnownIssues.class, this)
+            .with(Abilities.Upgrade.class, new Abilities.Upgrade(Map.of(), VERSION_LINE)),
+        this);
   }
 
   /**
@@ -88,23 +107,8 @@ public final class ZooKeeperSystem implements SystemUnderTest {
    * back there. Only a gateway leads that call through the proxy.
    */
   @Override
-  public boolean announcesAddresses() {
-    return true;
-  }
-
-  @Override
-  public boolean inheritsEnvironment() {
-    return false;
-  }
-
-  @Override
-  public long recoveryMillis() {
-    return RECOVERY_MILLIS;
-  }
-
-  @Override
-  public long failoverMillis(Map<String, String> settings) {
-    return Math.max(FAILOVER_MILLIS, ZooCfgWriter.failoverMillis(settings));
+  public NodePorts ports() {
+    return new NodePorts(List.of(QUORUM, ELECTION), NodePorts.Reach.BY_GATEWAY);
   }
 
   @Override
@@ -152,12 +156,6 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   @Override
   public boolean listensOnAllInterfaces(Map<String, String> settings) {
     return version(settings).matches("3\\.([0-3]\\.\\d+|4\\.[0-5])(\\D.*)?");
-  }
-
-  /** The start of the response to {@code srvr}. */
-  @Override
-  public String versionLine() {
-    return "Zookeeper version: ";
   }
 
   @Override
@@ -231,9 +229,9 @@ public final class ZooKeeperSystem implements SystemUnderTest {
    */
   @Override
   public NodeStatus status(NodePlan plan) {
-    NodeStatus said = ServerWord.ask(LOOPBACK, plan.clientPort());
-    long epoch = said.serves() ? epoch(plan, said.epoch()) : said.epoch();
-    return new NodeStatus(said.reachable(), said.mode(), epoch, said.detail());
+    NodeStatus status = ServerWord.ask(LOOPBACK, plan.clientPort());
+    long epoch = status.serves() ? epoch(plan, status.epoch()) : status.epoch();
+    return new NodeStatus(status.reachable(), status.mode(), epoch, status.detail());
   }
 
   @Override
@@ -254,8 +252,8 @@ public final class ZooKeeperSystem implements SystemUnderTest {
   /** Omits the epoch, since {@code srvr} may report that of the last change. */
   @Override
   public NodeStatus statusOf(String host, int port) {
-    NodeStatus said = ServerWord.ask(host, port);
-    return new NodeStatus(said.reachable(), said.mode(), -1, said.detail());
+    NodeStatus status = ServerWord.ask(host, port);
+    return new NodeStatus(status.reachable(), status.mode(), -1, status.detail());
   }
 
   @Override
@@ -270,11 +268,11 @@ public final class ZooKeeperSystem implements SystemUnderTest {
     };
   }
 
-  private boolean isBefore35(String address) {
+  private static boolean isBefore35(String address) {
     int colon = address.lastIndexOf(':');
     int port = Integer.parseInt(address.substring(colon + 1));
     return ServerWord.ask(address.substring(0, colon), port)
         .detail()
-        .startsWith(versionLine() + "3.4.");
+        .startsWith(VERSION_LINE + "3.4.");
   }
 }

@@ -6,6 +6,7 @@ import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,10 +61,8 @@ final class UpgradeIT {
     assertThat(before).isNotEmpty().isNotEqualTo(now);
     try (ProcessCluster cluster =
         ProcessCluster.open(
-            system,
-            3,
+            Topology.of(system, 3, Map.of("older." + ServerJars.SETTING, older.toString())),
             folder.resolve("run"),
-            Map.of("older." + ServerJars.SETTING, older.toString()),
             Set.of(ActionKind.UPGRADE),
             OptionalInt.empty())) {
       assertThat(UpgradeIT.<String>await(cluster::start)).isEmpty();

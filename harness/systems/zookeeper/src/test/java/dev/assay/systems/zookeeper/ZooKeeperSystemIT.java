@@ -14,6 +14,7 @@ import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -52,7 +53,9 @@ final class ZooKeeperSystemIT {
   @BeforeEach
   void start() throws IOException, InterruptedException {
     ZooKeeperSystem system = new ZooKeeperSystem();
-    cluster = ProcessCluster.open(system, 3, folder, Map.of(), Set.of(), OptionalInt.empty());
+    cluster =
+        ProcessCluster.open(
+            Topology.of(system, 3, Map.of()), folder, Set.of(), OptionalInt.empty());
     cluster.listen(events::add);
     assertThat(ZooKeeperSystemIT.<String>await(cluster::start)).isEmpty();
     sessions = system.sessions(cluster::address, 4_000);

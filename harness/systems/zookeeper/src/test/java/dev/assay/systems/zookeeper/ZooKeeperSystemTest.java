@@ -3,8 +3,8 @@ package dev.assay.systems.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.SystemProvider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,8 +82,8 @@ final class ZooKeeperSystemTest {
 
   @Test
   void isFoundByItsName() {
-    assertThat(ServiceLoader.load(SystemUnderTest.class))
-        .extracting(SystemUnderTest::name)
+    assertThat(ServiceLoader.load(SystemProvider.class))
+        .extracting(SystemProvider::name)
         .containsExactly("zookeeper");
   }
 

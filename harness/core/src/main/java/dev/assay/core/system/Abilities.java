@@ -1,0 +1,63 @@
+package dev.assay.core.system;
+
+import dev.assay.core.spi.SystemUnderTest.Command;
+import dev.assay.core.spi.SystemUnderTest.DurableFiles;
+import dev.assay.core.spi.SystemUnderTest.Image;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.spi.Violation;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** The optional parts of a {@link ServerDefinition}. */
+public final class Abilities {
+  private Abilities() {}
+
+  /** Runs in containers. */
+  public interface Containers {
+    /** Empty if these settings have no image. */
+    Optional<Image> image(Map<String, String> settings);
+
+    /** Like {@link Launcher#command}, in a container that mounts the node's folder. */
+    Command commandInImage(NodePlan plan);
+
+    /** The user's scripts, mounted read-only; the command then replaces the entry point. */
+    default Optional<Path> scriptFolder() {
+      return Optional.empty();
+    }
+  }
+
+  /** Needs a step that makes a cluster of new nodes. */
+  public interface Bootstrap {
+    /** Called once, before any status query. Should give up once {@code allRun} is false. */
+    void initialize(List<NodePlan> nodes, BooleanSupplier allRun)
+        throws IOException, InterruptedException;
+
+    /** How long {@link #initialize} may block. */
+    long initMillis();
+  }
+
+  /** Has known bugs. */
+  public interface KnownIssues {
+    /** The bug that can explain a violation, or empty. It does not change the verdict. */
+    String knownCause(Violation violation);
+  }
+
+  /** Detects damage to some of its files when it starts. */
+  public interface CheckedFiles {
+    /** Selects them from all files in a stopped node's {@code data} folder. */
+    DurableFiles durableFiles(List<String> names);
+  }
+
+  /**
+   * Supports rolling upgrades.
+   *
+   * @param olderVersion the settings of the version to start from; empty if the user must name one
+   * @param versionLine the prefix of the status line with the version; if empty, the running
+   *     program proves an upgrade
+   */
+  public record Upgrade(Map<String, String> olderVersion, String versionLine) {}
+}

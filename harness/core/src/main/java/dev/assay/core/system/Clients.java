@@ -1,0 +1,58 @@
+package dev.assay.core.system;
+
+import dev.assay.core.run.Arguments;
+import dev.assay.core.spi.Client;
+import dev.assay.core.spi.Coordination;
+import dev.assay.core.spi.RunningCluster;
+import dev.assay.core.spi.Workload;
+import java.io.IOException;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Connects a workload to a system. */
+public interface Clients {
+  /**
+   * The clients of one run.
+   *
+   * @param address maps a node to its {@code host:port} on the fault proxy
+   * @param scope a name of letters, digits and dashes that no other run on the cluster uses
+   */
+  Client.Factory clients(
+      Workload workload, Function<String, String> address, String scope, long timeoutMillis);
+
+  /** The workloads that these clients cannot run, each with the reason. May block. */
+  default Map<String, String> unsupportedWorkloads() {
+    return Map.of();
+  }
+
+  /** Whether clients choose among the nodes' own addresses, and so bypass client link faults. */
+  default boolean followsLeader() {
+    return false;
+  }
+
+  /**
+   * Adapts their system to a running cluster, before the first operation. May block for seconds.
+   *
+   * @throws IllegalArgumentException if the options do not fit
+   * @throws IOException if a node refuses the connection or the credentials
+   */
+  default SystemDefinition attach(SystemDefinition system, RunningCluster cluster)
+      throws IOException {
+    Arguments.refuse(
+        !cluster.security().none(),
+        "the system %s supports no TLS or credentials: omit --connect".formatted(system.name()));
+    return system;
+  }
+
+  /** Clients with sessions on a tree like ZooKeeper's. */
+  interface Sessions extends Clients {
+    Coordination.Factory sessions(Function<String, String> address, long timeoutMillis);
+
+    @Override
+    default Client.Factory clients(
+        Workload workload, Function<String, String> address, String scope, long timeoutMillis) {
+      Coordination.Factory sessions = sessions(address, timeoutMillis);
+      return (_, node) -> workload.client(sessions.open(node));
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package dev.assay.core.system;
+
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.spi.SystemUnderTest.Image;
+import dev.assay.core.spi.SystemUnderTest.Membership;
+import dev.assay.core.spi.Violation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the nodes of one group are started and observed.
+ *
+ * @param abilities the optional parts by type: those in {@link Abilities}, and {@link Membership}
+ * @param excluded the actions that do not work on this server whatever its abilities, with reasons
+ */
+public record ServerDefinition(
+    String name,
+    Launcher launcher,
+    StatusProbe probe,
+    Claims claims,
+    Map<Class<?>, Object> abilities,
+    Map<ActionKind, String> excluded) {
+  public ServerDefinition {
+    abilities = Map.copyOf(abilities);
+    excluded = Map.copyOf(excluded);
+  }
+
+  public ServerDefinition(String name, Launcher launcher, StatusProbe probe, Claims claims) {
+    this(name, launcher, probe, claims, Map.of(), Map.of());
+  }
+
+  /** Adds an ability, unless it is null. */
+  public <T> ServerDefinition with(Class<T> type, @Nullable T ability) {
+    Map<Class<?>, Object> all = new HashMap<>(abilities);
+    if (ability != null) {
+      all.put(type, ability);
+    }
+    return new ServerDefinition(name, launcher, probe, claims, all, excluded);
+  }
+
+  public ServerDefinition without(String reason, ActionKind... actions) {
+    Map<ActionKind, String> all = new TreeMap<>(excluded);
+    List.of(actions).forEach(action -> all.put(action, reason));
+    return new ServerDefinition(name, launcher, probe, claims, abilities, all);
+  }
+
+  public ServerDefinition withoutClocks(String reason) {
+    return without(reason, ActionKind.CLOCK_JUMP, ActionKind.CLOCK_SKEW, ActionKind.CLOCK_DRIFT);
+  }
+
+  public <T> Optional<T> ability(Class<T> type) {
+    return Optional.ofNullable(type.cast(abilities.get(type)));
+  }
+
+  /** Any server can be upgraded if the user names its older version. */
+  public Abilities.Upgrade upgrade() {
+    return ability(Abilities.Upgrade.class).orElse(new Abilities.Upgrade(Map.of(), ""));
+  }
+
+  public Optional<Image> image(Map<String, String> settings) {
+    return ability(Abilities.Containers.class).flatMap(containers -> containers.image(settings));
+  }
+
+  public String knownCause(Violation violation) {
+    return ability(Abilities.KnownIssues.class)
+        .map(known -> known.knownCause(violation))
+        .orElse("");
+  }
+
+  /** The actions that no cluster can apply to this server, with the reasons. */
+  public Map<ActionKind, String> unsupportedActions() {
+    Map<ActionKind, String> all = new TreeMap<>();
+    if (ability(Abilities.CheckedFiles.class).isEmpty()) {
+      String why = "Assay does not know which files " + name + " checks for corruption";
+      all.putAll(Map.of(ActionKind.BIT_FLIP, why, ActionKind.TRUNCATE, why));
+    }
+    if (upgrade().olderVersion().isEmpty()) {
+      String advice = "select an older one with --set older.KEY=VALUE";
+      all.put(ActionKind.UPGRADE, "only one version of " + name + " is available; " + advice);
+    }
+    if (ability(Membership.class).isEmpty()) {
+      String why = "Assay does not know how to remove and add a member of " + name;
+      all.put(ActionKind.MEMBERSHIP, why);
+    }
+    all.putAll(excluded);
+    return all;
+  }
+}

@@ -1,0 +1,153 @@
+package dev.assay.plugin.description;
+
+import dev.assay.core.spi.Client;
+import dev.assay.core.spi.ClientSecurity;
+import dev.assay.core.spi.RunningCluster;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.spi.Workload;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Clients;
+import dev.assay.core.system.SystemAdapter;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.plugin.OwnSystem;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Bootstraps the cluster of a description, and connects the clients to it. Serves one run. */
+final class DescribedClients implements Clients, Abilities.Bootstrap {
+  private static final Duration INIT_PAUSE = Duration.ofMillis(500);
+
+  private final Description description;
+  private final @Nullable SystemDefinition protocol;
+  private final Map<String, String> settings;
+  private final NodeHooks hooks;
+  private final Map<String, NodePlan> nodes = new ConcurrentHashMap<>();
+  private final Map<String, String> namesByAddress = new ConcurrentHashMap<>();
+
+  DescribedClients(
+      Description description,
+      @Nullable SystemDefinition protocol,
+      Map<String, String> settings,
+      NodeHooks hooks) {
+    this.description = description;
+    this.protocol = protocol;
+    this.settings = Map.copyOf(settings);
+    this.hooks = hooks;
+  }
+
+  @Override
+  public long initMillis() {
+    return (hooks.has("init") ? hooks.hook("init").timeout().toMillis() : 0)
+        + (protocol == null ? 0 : description.claims.recovery().toMillis());
+  }
+
+  @Override
+  public void initialize(List<NodePlan> plans, BooleanSupplier allRun)
+      throws IOException, InterruptedException {
+    Map<String, InetSocketAddress> addresses = new TreeMap<>();
+    for (NodePlan plan : plans) {
+      nodes.put(plan.name(), plan);
+      String host = plan.hosts().getOrDefault(plan.name(), "127.0.0.1");
+      namesByAddress.put(host + ":" + description.port, plan.name());
+      addresses.put(plan.name(), InetSocketAddress.createUnresolved(host, description.port));
+    }
+    NodePlan first = plans.getFirst();
+    if (hooks.has("init")) {
+      Attempt init = left -> NodeHooks.succeeded(first, hooks.call("init", first, left));
+      repeat(init, hooks.hook("init").timeout(), allRun);
+    }
+    SystemDefinition builtIn = protocol;
+    if (builtIn != null) {
+      // Redis finds its master and NATS its number of replicas, as on a running cluster.
+      RunningCluster cluster = new RunningCluster(addresses, ClientSecurity.NONE, false);
+      repeat(
+          _ -> builtIn.clients().attach(builtIn, cluster), description.claims.recovery(), allRun);
+    }
+  }
+
+  private interface Attempt {
+    void make(Duration left) throws IOException, InterruptedException;
+  }
+
+  /** The last attempt may be cut short by the deadline, so the error before it is reported too. */
+  private static void repeat(Attempt attempt, Duration limit, BooleanSupplier allRun)
+      throws IOException, InterruptedException {
+    long deadline = MonotonicClock.nanos() + limit.toNanos();
+    String before = "";
+    for (long left = limit.toNanos(); ; left = deadline - MonotonicClock.nanos()) {
+      try {
+        attempt.make(Duration.ofNanos(Math.max(0, left)));
+        return;
+      } catch (IOException e) {
+        String error = String.valueOf(e.getMessage());
+        if (deadline - MonotonicClock.nanos() <= INIT_PAUSE.toNanos() || !allRun.getAsBoolean()) {
+          String earlier = before.isEmpty() || before.equals(error) ? "" : "; earlier: " + before;
+          throw new IOException(
+              "%s (tried for up to %d ms%s)".formatted(error, limit.toMillis(), earlier), e);
+        }
+        before = error;
+        MonotonicClock.pause(INIT_PAUSE);
+      }
+    }
+  }
+
+  @Override
+  public Map<String, String> unsupportedWorkloads() {
+    if (protocol == null) {
+      program(_ -> "").requireStartable();
+    }
+    Map<String, String> unsupported = new TreeMap<>(delegate(_ -> "").unsupportedWorkloads());
+    String why = "the description sets claims.registers to " + description.claims.registers();
+    if (!description.claims.registers().equals("linearizable")) {
+      unsupported.put("register", why);
+    }
+    if (description.claims.registers().equals("none")) {
+      unsupported.put("register-local", why);
+    }
+    return unsupported;
+  }
+
+  @Override
+  public boolean followsLeader() {
+    return description.followsLeader;
+  }
+
+  @Override
+  public Client.Factory clients(
+      Workload workload, Function<String, String> address, String scope, long timeoutMillis) {
+    return delegate(address)
+        .clients(workload, protocol == null ? node -> node : address, scope, timeoutMillis);
+  }
+
+  private Clients delegate(Function<String, String> proxy) {
+    return protocol == null ? new SystemAdapter(new OwnSystem(program(proxy))) : protocol.clients();
+  }
+
+  ClientProgram program(Function<String, String> proxy) {
+    return new ClientProgram(
+        description,
+        settings,
+        node -> clientValues(node, proxy),
+        address -> namesByAddress.getOrDefault(address, address));
+  }
+
+  private Map<String, String> clientValues(String node, Function<String, String> proxy) {
+    Map<String, String> values = hooks.values(Objects.requireNonNull(nodes.get(node)));
+    if (!followsLeader()) {
+      String address = proxy.apply(node);
+      String[] parts = address.split(":", 2);
+      values.putAll(
+          Map.of("address", address, "addresses", address, "host", parts[0], "port", parts[1]));
+    }
+    return values;
+  }
+}
