@@ -274,7 +274,7 @@ public final class LinkFaults implements FaultFamily {
   /**
    * {@code loss} ({@code lossPercent}, {@code lifeMillis}) on proxied links. As proof, the harness
    * sends tokens over each link until one is as late as a retransmission or the connection is
-   * reset. After healing, more tokens must arrive in time than a lossy link would allow.
+   * reset. After healing, a link must carry more tokens without a drop than a lossy link could.
    */
   private final class LossyLinks {
     /** Even at 5 % loss, a link loses one of this many tokens with a probability of 95 %. */
@@ -315,10 +315,9 @@ public final class LinkFaults implements FaultFamily {
       List<Link> sound = open.stream().filter(link -> !proxy.gate(link).lossy()).toList();
       List<LinkProbes.Trial> tried = trials.of(sound, LIMIT);
       long lostBefore = lostSegments(sound);
-      List<LinkProbes.Watch> seen = Parallel.map(tried, this::watchUntilCalm);
-      // A lossy link could pass one of several watches by chance, but not without counting losses.
-      boolean calm =
-          seen.stream().allMatch(LossyLinks::isCalm) && lostSegments(sound) == lostBefore;
+      List<Boolean> seen = Parallel.map(tried, this::delivers);
+      // A busy machine makes tokens late too; the drop counter distinguishes that from loss.
+      boolean calm = !seen.contains(false) && lostSegments(sound) == lostBefore;
       String proof =
           "%s; while active, the fault dropped %d TCP segments (connections reset: %d)"
               .formatted(
@@ -338,17 +337,15 @@ public final class LinkFaults implements FaultFamily {
       return links.stream().mapToLong(link -> proxy.gate(link).lostSegments()).sum();
     }
 
-    private LinkProbes.Watch watchUntilCalm(LinkProbes.Trial trial) throws InterruptedException {
-      Deadline deadline = Deadline.in(HEALTHY_LIMIT);
-      LinkProbes.Watch watch;
-      do {
-        watch = trials.watch(trial, late(trial), CALM, Deadline.in(HEALTHY_LIMIT));
-      } while (!isCalm(watch) && !deadline.passed());
-      return watch;
-    }
-
-    private static boolean isCalm(LinkProbes.Watch watch) {
-      return !watch.lost() && watch.tokens() == CALM;
+    /** Whether enough tokens arrive in time, without a reset. */
+    private boolean delivers(LinkProbes.Trial trial) throws InterruptedException {
+      Deadline deadline = Deadline.in(HEALTHY_LIMIT.multipliedBy(3));
+      int timely = 0;
+      while (timely < CALM && !deadline.passed()) {
+        LinkProbes.Watch watch = trials.watch(trial, late(trial), CALM - timely, deadline);
+        timely = watch.reset() ? 0 : timely + watch.tokens() - (watch.late() ? 1 : 0);
+      }
+      return timely == CALM;
     }
 
     /** The latency above which a token counts as retransmitted. */
@@ -363,49 +360,59 @@ public final class LinkFaults implements FaultFamily {
 
   /**
    * {@code bandwidth} ({@code bytesPerSecond}) on proxied links. The proof times a transfer of 50
-   * ms worth of bytes alongside the other traffic.
+   * ms worth of bytes alongside the other traffic. On a machine that is too busy to beat that time
+   * without the fault, it sends more.
    */
   private final class NarrowLinks {
     private static final int ROUNDS = 2;
     private static final int SIZES_PER_SECOND = 20;
+    private static final int MOST_SCALE = 8;
 
-    private static int size(FaultAction action) {
-      return Math.clamp(rate(action) / SIZES_PER_SECOND, 64, 1 << 16);
+    private static int size(FaultAction action, int scale) {
+      return Math.clamp(scale * rate(action) / SIZES_PER_SECOND, 64, 1 << 16);
     }
 
     /** The minimum transfer time in nanoseconds, allowing for the initial burst. */
-    private static long least(FaultAction action) {
-      return TokenBucket.nanos(size(action) - LinkGate.slice(rate(action)), rate(action));
+    private static long least(FaultAction action, int size) {
+      return TokenBucket.nanos(size - LinkGate.slice(rate(action)), rate(action));
     }
 
-    private List<LinkProbes.Trial> trials(FaultAction action, List<Link> links) {
-      return trials.of(links, LIMIT).stream().map(trial -> trial.padded(size(action))).toList();
+    private List<LinkProbes.Trial> trials(int size, List<Link> links) {
+      return trials.of(links, HEALTHY_LIMIT).stream().map(trial -> trial.padded(size)).toList();
     }
 
     Evidence inject(FaultAction action, List<Link> open) throws IOException, InterruptedException {
-      List<LinkProbes.Trial> tried = trials(action, open);
-      ToLongFunction<LinkProbes.Trial> most = trial -> trials.mostDelayNanos(trial) + least(action);
-      List<LinkProbes.Result> before = trials.tryUntilBelow(tried, ROUNDS, most, HEALTHY_LIMIT);
+      ToLongFunction<LinkProbes.Trial> most =
+          trial -> trials.mostDelayNanos(trial) + least(action, trial.padding());
+      int scale = 1;
+      List<LinkProbes.Result> before = trials.tryAll(trials(size(action, scale), open), ROUNDS);
+      while (!LinkProbes.below(before, most) && scale < MOST_SCALE) {
+        scale *= 2;
+        Duration limit = scale == MOST_SCALE ? HEALTHY_LIMIT : Duration.ofSeconds(1);
+        before = trials.tryUntilBelow(trials(size(action, scale), open), ROUNDS, most, limit);
+      }
+      int size = size(action, scale);
+      List<LinkProbes.Trial> tried = trials(size, open);
       proxy.narrow(action.id(), action.links(), rate(action));
       List<LinkProbes.Result> after = trials.tryAll(tried, ROUNDS);
       long fastest = after.stream().mapToLong(LinkProbes.Result::nanos).min().orElse(-1);
       String proof =
           "%s (message size: %d bytes; bandwidth limit: %d bytes/s)"
-              .formatted(
-                  EvidenceText.times(open, before, after, "during it"), size(action), rate(action));
+              .formatted(EvidenceText.times(open, before, after, "during it"), size, rate(action));
       long delayed =
           open.stream().mapToLong(link -> proxy.gate(link).leastDelayNanos()).min().orElse(0);
-      boolean proven = fastest >= least(action) + delayed && LinkProbes.below(before, most);
+      boolean proven = fastest >= least(action, size) + delayed && LinkProbes.below(before, most);
       return new Evidence(proven, proof, EvidenceText.matrix(after));
     }
 
     /** Checks that the links are no longer throttled. */
     Evidence wide(FaultAction action, List<Link> open) throws IOException, InterruptedException {
       List<Link> wide = open.stream().filter(link -> !proxy.gate(link).narrow()).toList();
-      long own = Math.max(least(action), TimeUnit.MILLISECONDS.toNanos(2));
+      int size = size(action, MOST_SCALE);
+      long own = Math.max(least(action, size), TimeUnit.MILLISECONDS.toNanos(2));
       ToLongFunction<LinkProbes.Trial> bound = trial -> trials.mostDelayNanos(trial) + own;
       List<LinkProbes.Result> results =
-          trials.tryUntilBelow(trials(action, wide), ROUNDS, bound, HEALTHY_LIMIT);
+          trials.tryUntilBelow(trials(size, wide), ROUNDS, bound, HEALTHY_LIMIT);
       boolean fast = LinkProbes.below(results, bound);
       String proof =
           wide.isEmpty()
@@ -414,7 +421,7 @@ public final class LinkFaults implements FaultFamily {
                   .formatted(
                       EvidenceText.links(wide),
                       fast ? "fast again" : "still slow",
-                      size(action),
+                      size,
                       EvidenceText.slowest(results));
       return new Evidence(fast, proof, EvidenceText.matrix(results));
     }

@@ -90,21 +90,22 @@ record LinkProbes(LinkProxy proxy) {
   }
 
   /**
-   * Repeats all trials until each was below its bound once or time runs out, since a busy machine
-   * is late at times. Returns the shortest result of each.
+   * Repeats each trial until it was below its bound once or time runs out, since a busy machine is
+   * late at times. Returns the shortest result of each.
    */
   List<Result> tryUntilBelow(
       List<Trial> trials, int rounds, ToLongFunction<Trial> nanos, Duration limit)
       throws IOException, InterruptedException {
     Deadline deadline = Deadline.in(limit);
-    List<Result> best = tryAll(trials, rounds);
-    while (!below(best, nanos) && !deadline.passed()) {
-      List<Result> again = tryAll(trials, rounds);
-      for (int i = 0; i < again.size(); i++) {
-        best.set(i, shorter(best.get(i), again.get(i)));
-      }
-    }
-    return best;
+    return Parallel.map(
+        trials,
+        trial -> {
+          Result best = attempt(trial, rounds);
+          while (!below(List.of(best), nanos) && !deadline.passed()) {
+            best = shorter(best, attempt(trial, rounds));
+          }
+          return best;
+        });
   }
 
   private static Result shorter(Result one, Result other) {
