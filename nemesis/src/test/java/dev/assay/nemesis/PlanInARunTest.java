@@ -2,6 +2,7 @@ package dev.assay.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.Checker;
 import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
@@ -19,7 +20,6 @@ import dev.assay.core.runner.Runner.RunParts;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Client;
-import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
@@ -47,7 +47,7 @@ class PlanInARunTest {
     }
 
     @Override
-    public List<String> kinds() {
+    public List<String> operations() {
       return List.of("read");
     }
 
@@ -62,8 +62,13 @@ class PlanInARunTest {
     }
 
     @Override
-    public Client client(Coordination session) {
-      throw new UnsupportedOperationException();
+    public Operation probe() {
+      return Operation.PROBE;
+    }
+
+    @Override
+    public List<Checker> checkers() {
+      return List.of();
     }
   }
 

@@ -30,22 +30,23 @@ import java.util.random.RandomGenerator;
  * others, and watches all changes. The nodes are in boxes (container nodes), which are deleted
  * automatically when empty.
  */
-record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class AccessWorkload extends BuiltInWorkload {
+  public AccessWorkload() {
+    super("access", "enter", "write", "leave", "pry", "listen");
+    description =
+        "Use ACL-protected znodes, and try to read other clients' znodes; checks that the "
+            + "ACLs are enforced";
+  }
+
   @Override
   public Generator main(Seed seed, int concurrency) {
     return new AccessGenerator(new Dice(seed), 0, Map.of(), List.of(), new TreeSet<>());
   }
 
-  /** Executes an operation on a session that has not yet authenticated. */
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
-    new AccessOperations(paths).carryOut(operation, conversation);
-  }
-
-  @Override
-  public Client client(Coordination session) {
+  Client client(Coordination session, NodePaths paths) {
     AccessOperations operations = new AccessOperations(paths);
-    return new SessionClient(session, paths, operations::carryOut, operations::told);
+    return new SessionClient(session, paths, operations::execute, operations::told);
   }
 
   /**
@@ -62,7 +63,7 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
       Map<Integer, String> inside,
       List<String> recent,
       SortedSet<Integer> listening)
-      implements Eager {
+      implements EagerGenerator {
     private static final int MOST_RECENT = 12;
     private static final long GENERATION = 80;
     private static final int BOXES = 2;
@@ -183,23 +184,23 @@ record AccessWorkload(String name, NodePaths paths) implements TreeWorkload {
       proven &= !(notice instanceof Notice.Expired || notice instanceof Notice.GivenUp);
     }
 
-    void carryOut(Operation operation, Conversation conversation) {
+    void execute(Operation operation, Conversation conversation) {
       if (!(operation.value() instanceof Map<?, ?> value)) {
         throw new IllegalArgumentException("the operation names no user: " + operation);
       }
       if (proven) {
-        carryOut(operation, value, conversation);
+        execute(operation, value, conversation);
         return;
       }
       conversation.look(
           new Request.Prove(String.valueOf(value.get("user")), "secret"),
           _ -> {
             proven = true;
-            carryOut(operation, value, conversation);
+            execute(operation, value, conversation);
           });
     }
 
-    private void carryOut(Operation operation, Map<?, ?> value, Conversation conversation) {
+    private void execute(Operation operation, Map<?, ?> value, Conversation conversation) {
       String key = operation.key();
       if (key == null) {
         Request listen = new Request.Listen(paths.root());

@@ -1,5 +1,6 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
@@ -20,11 +21,20 @@ import java.util.random.RandomGenerator;
  * <p>A list is a node with space-separated decimal elements; an absent node is an empty list.
  * {@code append} is a {@code Conversation.update}, and {@code read} is {@code sync} + read.
  */
-record AppendWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class AppendWorkload extends BuiltInWorkload {
   static final String APPEND = "append";
   static final String READ = "read";
   private static final int CLIENTS_PER_LIST = 2;
   private static final Keys KEYS = new Keys("a", 150);
+
+  public AppendWorkload() {
+    super("append", APPEND, READ);
+    description = "Append unique elements to lists by compare-and-set, and read the lists";
+    calls = Calls.DATA;
+    independentKeys = true;
+    needs = List.of("list", "append");
+    suiteFaults = List.of(FaultKind.KILL_LEADER, FaultKind.PARTITION, FaultKind.POWER_LOSS);
+  }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -34,15 +44,15 @@ record AppendWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   @Override
   public Generator finalReads(List<String> keys) {
-    return TreeWorkload.onEachNode(keys, READ, null);
+    return onEachNode(keys, READ, null);
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
-    String path = paths.of(TreeWorkload.key(operation, "a list"));
+  void execute(Operation operation, Conversation conversation) {
+    String path = conversation.paths.of(key(operation, "a list"));
     switch (operation.f()) {
       case APPEND -> {
-        long element = TreeWorkload.value(operation, "an element must be a number");
+        long element = value(operation, "an element must be a number");
         Function<String, Optional<String>> next = list -> Optional.of(list + " " + element);
         conversation.update(path, "the append", "reading the list returned", "" + element, next);
       }
@@ -59,7 +69,7 @@ record AppendWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /** Appends unique numbers to one list, and reads it. */
-  record AppendGenerator(Dice dice, long nextElement) implements Eager {
+  record AppendGenerator(Dice dice, long nextElement) implements EagerGenerator {
     private static final double READS = 0.4;
 
     @Override

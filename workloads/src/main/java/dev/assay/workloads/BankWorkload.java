@@ -38,7 +38,7 @@ import java.util.random.RandomGenerator;
  * repeated after a {@code sync}. Accounts are opened together and never closed, so it then finds
  * all, or none (an empty map) if the bank is not open yet.
  */
-record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class BankWorkload extends BuiltInWorkload {
   static final String OPEN = "open";
   static final String TRANSFER = "transfer";
   static final String READ = "read";
@@ -51,6 +51,12 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   private static final int CLIENTS_PER_BANK = 2;
   private static final Keys KEYS = new Keys("bank", 300);
+
+  public BankWorkload() {
+    super("bank", OPEN, TRANSFER, READ);
+    description =
+        "Transfer money in transactions, and read all accounts; the total must not change";
+  }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -65,14 +71,14 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
   @Override
   public Generator finalReads(List<String> keys) {
     Operation read = BankGenerator.read();
-    return TreeWorkload.onEachNode(keys, read.f(), read.value());
+    return onEachNode(keys, read.f(), read.value());
   }
 
   private record Account(long balance, int version) {}
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
-    String bank = TreeWorkload.key(operation, "a bank");
+  void execute(Operation operation, Conversation conversation) {
+    String bank = key(operation, "a bank");
     switch (operation.f()) {
       case OPEN -> open(bank, operation, conversation);
       case TRANSFER -> transfer(bank, operation, conversation);
@@ -81,8 +87,8 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
     }
   }
 
-  private String path(String bank, Object account) {
-    return paths.of(bank + "-" + account);
+  private static String path(Conversation conversation, String bank, Object account) {
+    return conversation.paths.of(bank + "-" + account);
   }
 
   private static Object field(Operation operation, String name) {
@@ -99,12 +105,10 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   private void open(String bank, Operation operation, Conversation conversation) {
-    byte[] data =
-        NumberText.of(
-            TreeWorkload.number(operation, "balance"), TreeWorkload.number(operation, "id"));
+    byte[] data = NumberText.of(number(operation, "balance"), number(operation, "id"));
     List<Request.Single> creations = new ArrayList<>();
     for (String account : accounts(operation)) {
-      creations.add(new Request.Create(path(bank, account), data, Mode.PERSISTENT));
+      creations.add(new Request.Create(path(conversation, bank, account), data, Mode.PERSISTENT));
     }
     conversation.change(
         new Request.Multi(creations),
@@ -115,8 +119,8 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
   private void transfer(String bank, Operation operation, Conversation conversation) {
     String from = field(operation, "from").toString();
     String to = field(operation, "to").toString();
-    long amount = TreeWorkload.number(operation, "amount");
-    long id = TreeWorkload.number(operation, "id");
+    long amount = number(operation, "amount");
+    long id = number(operation, "id");
     boolean doomed = operation.value() instanceof Map<?, ?> value && value.containsKey(DOOMED);
     collect(
         bank,
@@ -134,8 +138,9 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
             byte[] less = NumberText.of(giver.balance() - amount, id);
             byte[] more = NumberText.of(taker.balance() + amount, id);
             int version = taker.version() + (doomed ? FAR_AHEAD : 0);
-            Request.Single give = new Request.SetData(path(bank, from), less, giver.version());
-            Request.Single take = new Request.SetData(path(bank, to), more, version);
+            Request.Single give =
+                new Request.SetData(path(conversation, bank, from), less, giver.version());
+            Request.Single take = new Request.SetData(path(conversation, bank, to), more, version);
             conversation.change(
                 new Request.Multi(List.of(give, take)), "the transfer", moved(conversation));
           }
@@ -155,7 +160,8 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
         conversation,
         found -> {
           if (found.size() < accounts.size() && mayBeOvertaken) {
-            conversation.sync(paths.root(), () -> read(bank, accounts, false, conversation));
+            conversation.sync(
+                conversation.paths.root(), () -> read(bank, accounts, false, conversation));
           } else if (found.isEmpty()) {
             conversation.ok(Map.of(), null);
           } else {
@@ -178,7 +184,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
     String error = "reading an account returned";
     Runnable rest = () -> collect(bank, left.subList(1, left.size()), found, conversation, next);
     conversation.read(
-        path(bank, left.getFirst()),
+        path(conversation, bank, left.getFirst()),
         error,
         data -> {
           OptionalLong balance = NumberText.first(data.data());
@@ -196,7 +202,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
     List<Request.Single> checks = new ArrayList<>();
     Map<String, Object> balances = new LinkedHashMap<>();
     found.forEach((name, account) -> {
-      checks.add(new Request.Check(path(bank, name), account.version()));
+      checks.add(new Request.Check(path(conversation, bank, name), account.version()));
       balances.put(name, account.balance());
     });
     conversation.look(
@@ -212,7 +218,8 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
    * Opens a bank until a result shows that it is open, then transfers and reads. Every fourth
    * transfer is doomed. {@code nextId} is the next unique mark.
    */
-  record BankGenerator(Dice dice, long nextId, State state, long transfers) implements Eager {
+  record BankGenerator(Dice dice, long nextId, State state, long transfers)
+      implements EagerGenerator {
     static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e");
 
     private static final long BALANCE = 100;
@@ -230,7 +237,7 @@ record BankWorkload(String name, NodePaths paths) implements TreeWorkload {
     public Next next(Context context) {
       return state == State.OPENING
           ? new Next.Pending(Long.MAX_VALUE, this)
-          : Eager.super.next(context);
+          : EagerGenerator.super.next(context);
     }
 
     @Override

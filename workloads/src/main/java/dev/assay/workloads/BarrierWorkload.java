@@ -1,5 +1,6 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
@@ -28,7 +29,7 @@ import java.util.stream.IntStream;
  *
  * <p>Nothing blocks: {@code pass} and {@code exit} fail with {@value #WAITS}, and are retried.
  */
-record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class BarrierWorkload extends BuiltInWorkload {
   static final String ENTER = "enter";
   static final String PASS = "pass";
   static final String LEAVE = "leave";
@@ -40,19 +41,27 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   private static final String PARTIES_ERROR = "listing the participants returned";
 
+  public BarrierWorkload() {
+    super("barrier", ENTER, PASS, LEAVE, EXIT);
+    description =
+        "Enter and leave a barrier in groups, again and again; clients wait for their group "
+            + "at both steps";
+    suiteFaults = List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER, FaultKind.PAUSE);
+  }
+
   @Override
   public Generator main(Seed seed, int concurrency) {
     return new BarrierGenerator(new Dice(seed), Map.of(), Map.of(), ClientPauses.NONE);
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
-    String folder = paths.of(TreeWorkload.key(operation, "a round"));
-    long party = TreeWorkload.number(operation, PARTY);
+  void execute(Operation operation, Conversation conversation) {
+    String folder = conversation.paths.of(key(operation, "a round"));
+    long party = number(operation, PARTY);
     switch (operation.f()) {
       case ENTER -> EphemeralWorkload.own(folder, party, conversation);
       case PASS -> {
-        long parties = TreeWorkload.number(operation, PARTIES);
+        long parties = number(operation, PARTIES);
         conversation.sync(folder, () -> pass(folder, parties, conversation));
       }
       case LEAVE -> MembershipWorkload.quit(folder, party, conversation);
@@ -98,7 +107,7 @@ record BarrierWorkload(String name, NodePaths paths) implements TreeWorkload {
    */
   record BarrierGenerator(
       Dice dice, Map<Integer, Round> rounds, Map<Integer, Party> parties, ClientPauses rests)
-      implements OfClients {
+      implements ClientGenerator {
     static final long ROUND_NANOS = 3_000_000_000L;
     private static final int GROUP = 3;
     private static final long POLL_NANOS = 25_000_000;

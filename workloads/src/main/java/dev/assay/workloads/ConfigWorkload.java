@@ -1,5 +1,6 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
@@ -20,7 +21,14 @@ import org.jspecify.annotations.Nullable;
  * phase reads each key on every node, changes it once more, and reads it again after a sync in the
  * same session, which must then have been notified and must see the last value.
  */
-record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class ConfigWorkload extends BuiltInWorkload {
+
+  public ConfigWorkload() {
+    super("config", "write", "observe");
+    description =
+        "Change keys that all clients watch; a client reads a key again when its watch fires";
+    suiteFaults = List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.RESET, FaultKind.ROLLING_RESTART);
+  }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -33,13 +41,13 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
     for (String key : keys) {
       changes.add(new Operation(WatchWorkload.WRITE, key, -1L - changes.size()));
     }
-    Generator looks = TreeWorkload.onEachNode(keys, WatchWorkload.OBSERVE, WatchWorkload.SYNCED);
+    Generator looks = onEachNode(keys, WatchWorkload.OBSERVE, WatchWorkload.SYNCED);
     return Generators.phases(looks, Generators.sequence(changes), looks);
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
-    new WatchWorkload(name, paths).carryOut(operation, conversation);
+  void execute(Operation operation, Conversation conversation) {
+    new WatchWorkload().execute(operation, conversation);
   }
 
   /**
@@ -53,7 +61,7 @@ record ConfigWorkload(String name, NodePaths paths) implements TreeWorkload {
    */
   record ConfigGenerator(
       Dice dice, long changes, Map<Integer, Watcher> watchers, ClientPauses rests)
-      implements OfClients {
+      implements ClientGenerator {
     private static final List<String> KEYS = List.of("k0", "k1", "k2");
     private static final long PATIENCE_NANOS = 1_500_000_000;
     private static final long FAILURE_PAUSE_NANOS = 50_000_000;

@@ -34,10 +34,12 @@ final class Conversation {
   /** The data of nodes that matter only for their name or their children. */
   static final byte[] NOTHING = {};
 
+  final NodePaths paths;
   private final Coordination session;
   private final Consumer<Outcome> completion;
 
-  Conversation(Coordination session, Consumer<Outcome> completion) {
+  Conversation(Coordination session, NodePaths paths, Consumer<Outcome> completion) {
+    this.paths = paths;
     this.session = session;
     this.completion = completion;
   }
@@ -135,7 +137,7 @@ final class Conversation {
 
   /** Deletes a node and completes the operation, which fails with {@code gone} if it is absent. */
   void delete(String path, String what, String gone) {
-    Request delete = new Request.Delete(path, TreeWorkload.ANY_VERSION);
+    Request delete = new Request.Delete(path, BuiltInWorkload.ANY_VERSION);
     change(delete, what, Map.of(Refusal.NO_NODE, () -> fail(gone)));
   }
 
@@ -154,7 +156,7 @@ final class Conversation {
                 "the first " + what,
                 done,
                 attempts > 1 ? Map.of(Refusal.NODE_EXISTS, again) : Map.of());
-    Request set = new Request.SetData(path, data, TreeWorkload.ANY_VERSION);
+    Request set = new Request.SetData(path, data, BuiltInWorkload.ANY_VERSION);
     change(set, "the " + what, done, Map.of(Refusal.NO_NODE, create));
   }
 

@@ -1,5 +1,6 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Generator;
@@ -15,12 +16,21 @@ import java.util.random.RandomGenerator;
  * <p>A counter is a node with the count in decimal; an absent node is 0. {@code increase} is a
  * {@code Conversation.update}, and {@code read} is {@code sync} + read.
  */
-record CounterWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class CounterWorkload extends BuiltInWorkload {
   static final String INCREASE = "increase";
   static final String READ = "read";
   private static final int CLIENTS_PER_COUNTER = 2;
   private static final Keys KEYS = new Keys("c", 300);
   private static final double READS = 0.3;
+
+  public CounterWorkload() {
+    super("counter", INCREASE, READ);
+    description = "Increment counters by compare-and-set, and read them";
+    calls = Calls.DATA;
+    independentKeys = true;
+    needs = List.of("count", "increase");
+    suiteFaults = List.of(FaultKind.RESET, FaultKind.KILL_LEADER, FaultKind.LOSS);
+  }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -37,12 +47,12 @@ record CounterWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   @Override
   public Generator finalReads(List<String> keys) {
-    return TreeWorkload.onEachNode(keys, READ, null);
+    return onEachNode(keys, READ, null);
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
-    String path = paths.of(TreeWorkload.key(operation, "a counter"));
+  void execute(Operation operation, Conversation conversation) {
+    String path = conversation.paths.of(key(operation, "a counter"));
     switch (operation.f()) {
       case INCREASE ->
           conversation.update(

@@ -1,16 +1,17 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
+import dev.assay.core.runner.WorkloadTracker;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
-import dev.assay.core.spi.RequiredCoverage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *       so it never deletes another candidate's node, whichever session sends it.
  * </ul>
  */
-record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class ElectionWorkload extends BuiltInWorkload {
   static final String CAMPAIGN = "campaign";
   static final String LEAD = "lead";
   static final String PUBLISH = "publish";
@@ -48,8 +49,23 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String GONE = "the candidate is gone";
   private static final int CLIENTS_PER_ELECTION = 4;
 
+  public ElectionWorkload() {
+    super("election", CAMPAIGN, LEAD, PUBLISH, RESIGN);
+    description =
+        "Elect leaders with ephemeral sequential znodes; each leader tags its writes with its"
+            + " epoch (term)";
+    calls = Calls.LOCKS;
+    needs = List.of("campaign", "lead", "alive", "fence", "resign");
+    suiteFaults =
+        List.of(
+            FaultKind.PAUSE_LEADER,
+            FaultKind.ISOLATE_CLIENTS,
+            FaultKind.PARTITION_ONE,
+            FaultKind.CLOCK_JUMP);
+  }
+
   @Override
-  public RequiredCoverage showing() {
+  public WorkloadTracker tracker() {
     return new SecondHolderSeen(PUBLISH, EPOCH);
   }
 
@@ -74,30 +90,29 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
-    String key = TreeWorkload.key(operation, "an election");
-    String folder = paths.of(key);
+  void execute(Operation operation, Conversation conversation) {
+    String key = key(operation, "an election");
+    String folder = conversation.paths.of(key);
     switch (operation.f()) {
       case CAMPAIGN -> {
-        long candidate = TreeWorkload.number(operation, CANDIDATE);
+        long candidate = number(operation, CANDIDATE);
         String path = folder + "/" + name(candidate);
         Consumer<Reply.Done> done = reply -> stands(candidate, reply, conversation);
         conversation.create(
             path, NumberText.of(candidate), Mode.EPHEMERAL_SEQUENTIAL, "the candidacy", done);
       }
       case LEAD ->
-          conversation.sync(
-              folder, () -> lead(folder, TreeWorkload.number(operation, CANDIDATE), conversation));
+          conversation.sync(folder, () -> lead(folder, number(operation, CANDIDATE), conversation));
       case PUBLISH -> {
-        long epoch = TreeWorkload.number(operation, EPOCH);
-        long item = TreeWorkload.number(operation, ITEM);
-        new FencedResource(paths.of(key + "-resource")).write(epoch, item, conversation);
+        long epoch = number(operation, EPOCH);
+        long item = number(operation, ITEM);
+        new FencedResource(conversation.paths.of(key + "-resource"))
+            .write(epoch, item, conversation);
       }
       case RESIGN -> {
-        long epoch = TreeWorkload.number(operation, EPOCH);
+        long epoch = number(operation, EPOCH);
         String name =
-            name(TreeWorkload.number(operation, CANDIDATE))
-                + String.format(Locale.ROOT, "%010d", epoch);
+            name(number(operation, CANDIDATE)) + String.format(Locale.ROOT, "%010d", epoch);
         conversation.delete(folder + "/" + name, "the resignation", GONE);
       }
       default -> throw new IllegalArgumentException("unknown election operation: " + operation);
@@ -156,7 +171,7 @@ record ElectionWorkload(String name, NodePaths paths) implements TreeWorkload {
       long nextItem,
       Map<Integer, Candidate> candidates,
       ClientPauses rests)
-      implements Eager {
+      implements EagerGenerator {
     private static final double RESIGNS = 0.15;
     private static final double GIVES_UP = 0.02;
     private static final long PAUSE_NANOS = 30_000_000;

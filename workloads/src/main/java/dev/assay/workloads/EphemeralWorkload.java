@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * session and returns its id; {@code move} resumes the session on another server; {@code list}
  * returns all numbers, sorted, after a {@code sync}.
  */
-record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class EphemeralWorkload extends BuiltInWorkload {
   static final String OWN = "own";
   static final String TOUCH = "touch";
   static final String LEAVE = "leave";
@@ -35,6 +35,11 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
   static final String MOVE = "move";
   private static final String PREFIX = "o";
 
+  public EphemeralWorkload() {
+    super("ephemeral", OWN, TOUCH, LEAVE, DIE, MOVE, LIST);
+    description = "Create ephemeral znodes, and end the sessions that own them";
+  }
+
   @Override
   public Generator main(Seed seed, int concurrency) {
     return new EphemeralGenerator(new Dice(seed), 0, Map.of(), ClientPauses.NONE);
@@ -42,26 +47,26 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   @Override
   public Generator finalReads(List<String> keys) {
-    Generator untilOk = TreeWorkload.untilOk(new Operation(LIST, null, null));
+    Generator untilOk = Generators.untilOk(new Operation(LIST, null, null));
     return Generators.eachNode(TwiceWithPause.of(untilOk, untilOk));
   }
 
-  private String folder() {
-    return paths.of("owned");
+  private static String folder(Conversation conversation) {
+    return conversation.paths.of("owned");
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
+  void execute(Operation operation, Conversation conversation) {
     switch (operation.f()) {
       case OWN -> {
-        long number = TreeWorkload.value(operation, "an ephemeral node's name must be a number");
-        own(folder(), number, conversation);
+        long number = value(operation, "an ephemeral node's name must be a number");
+        own(folder(conversation), number, conversation);
       }
       case TOUCH -> touch(conversation);
       case LEAVE -> end(true, conversation);
       case DIE -> end(false, conversation);
       case MOVE -> move(String.valueOf(operation.value()), conversation);
-      case LIST -> list(folder(), conversation);
+      case LIST -> list(folder(conversation), conversation);
       default -> throw new IllegalArgumentException("unknown ephemeral operation: " + operation);
     }
   }
@@ -78,7 +83,7 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   private void touch(Conversation conversation) {
     conversation.look(
-        new Request.Exists(folder()),
+        new Request.Exists(folder(conversation)),
         reply -> {
           switch (reply) {
             case Reply.Done _, Reply.Refused _ -> conversation.ok(null, null);
@@ -132,7 +137,7 @@ record EphemeralWorkload(String name, NodePaths paths) implements TreeWorkload {
    */
   record EphemeralGenerator(
       Dice dice, long nextNumber, Map<Integer, Integer> owned, ClientPauses rests)
-      implements Eager {
+      implements EagerGenerator {
     static final int MOST_OWNED = 3;
     static final long LONGEST_PAUSE_NANOS = 4_000_000_000L;
     private static final int QUIET = 3;

@@ -1,11 +1,13 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.run.Seed;
+import dev.assay.core.runner.WorkloadTracker;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
@@ -14,7 +16,6 @@ import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
-import dev.assay.core.spi.RequiredCoverage;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * and deleted with the lock node: if it is gone, the session has changed and the release is
  * refused. That outcome is recorded as unknown, so that the client starts over.
  */
-record LockWorkload(String name, NodePaths paths, boolean fenced) implements TreeWorkload {
+public class LockWorkload extends BuiltInWorkload {
   static final String ACQUIRE = "acquire";
   static final String WORK = "work";
   static final String RELEASE = "release";
@@ -49,8 +50,45 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
   static final String HELD = "held";
   private static final int CLIENTS_PER_LOCK = 3;
 
+  private final boolean fenced;
+
+  public LockWorkload() {
+    this("lock", false);
+    description = "Acquire and release locks; checks mutual exclusion";
+    needs = List.of("acquire", "alive", RELEASE);
+    suiteFaults =
+        List.of(
+            FaultKind.PAUSE,
+            FaultKind.ISOLATE_CLIENTS,
+            FaultKind.PARTITION_LEADER,
+            FaultKind.CLOCK_JUMP);
+  }
+
+  private LockWorkload(String name, boolean fenced) {
+    super(name, ACQUIRE, WORK, "release");
+    this.fenced = fenced;
+    calls = Calls.LOCKS;
+  }
+
+  /** The workload {@code lock-fenced}. */
+  public static final class Fenced extends LockWorkload {
+    public Fenced() {
+      super("lock-fenced", true);
+      description =
+          "Like lock, but a lock's holder also writes to a resource that rejects old fencing "
+              + "tokens";
+      needs = List.of("acquire", "alive", "release", "fence");
+      suiteFaults =
+          List.of(
+              FaultKind.PAUSE,
+              FaultKind.PARTITION_LEADER,
+              FaultKind.KILL_LEADER,
+              FaultKind.CLOCK_DRIFT);
+    }
+  }
+
   @Override
-  public RequiredCoverage showing() {
+  public WorkloadTracker tracker() {
     return new SecondHolderSeen(WORK, TOKEN);
   }
 
@@ -61,15 +99,15 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
-    String lock = TreeWorkload.key(operation, "a lock");
-    long item = TreeWorkload.number(operation, ITEM);
+  void execute(Operation operation, Conversation conversation) {
+    String lock = key(operation, "a lock");
+    long item = number(operation, ITEM);
     switch (operation.f()) {
       case ACQUIRE -> acquire(lock, item, conversation);
       case WORK -> {
-        String resource = paths.of(lock + "-resource");
+        String resource = conversation.paths.of(lock + "-resource");
         if (fenced) {
-          long token = TreeWorkload.number(operation, TOKEN);
+          long token = number(operation, TOKEN);
           new FencedResource(resource).write(token, item, conversation);
         } else {
           conversation.put(resource, NumberText.of(item), "work");
@@ -80,16 +118,18 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
     }
   }
 
-  private String witness(long item) {
-    return paths.of("witness" + item);
+  private static String witness(long item, Conversation conversation) {
+    return conversation.paths.of("witness" + item);
   }
 
   private void acquire(String lock, long item, Conversation conversation) {
     conversation.change(
         new Request.Multi(
             List.of(
-                new Request.Create(witness(item), Conversation.NOTHING, Mode.EPHEMERAL),
-                new Request.Create(paths.of(lock), NumberText.of(item), Mode.EPHEMERAL))),
+                new Request.Create(
+                    witness(item, conversation), Conversation.NOTHING, Mode.EPHEMERAL),
+                new Request.Create(
+                    conversation.paths.of(lock), NumberText.of(item), Mode.EPHEMERAL))),
         "the acquisition",
         _ -> acquired(lock, item, conversation),
         Map.of(Refusal.NODE_EXISTS, () -> conversation.fail(HELD)));
@@ -100,12 +140,12 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
    * run's folder, which a move preserves.
    */
   private void acquired(String lock, long item, Conversation conversation) {
-    if (!paths.moving()) {
+    if (!conversation.paths.moving()) {
       token(lock, item, Coordination.Stat::czxid, conversation);
       return;
     }
     conversation.confirm(
-        new Request.GetData(paths.root()),
+        new Request.GetData(conversation.paths.root()),
         reply -> {
           if (reply instanceof Reply.Data folder) {
             token(lock, item, _ -> folder.stat().childVersion(), conversation);
@@ -119,7 +159,7 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
   private void token(
       String lock, long item, ToLongFunction<Coordination.Stat> token, Conversation conversation) {
     conversation.confirm(
-        new Request.GetData(paths.of(lock)),
+        new Request.GetData(conversation.paths.of(lock)),
         reply -> {
           if (reply instanceof Reply.Data data && NumberText.shown(data.data()).equals(item)) {
             Object value = Maps.fields(TOKEN, token.applyAsLong(data.stat()), ITEM, item);
@@ -134,8 +174,8 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
     conversation.change(
         new Request.Multi(
             List.of(
-                new Request.Delete(witness(item), ANY_VERSION),
-                new Request.Delete(paths.of(lock), ANY_VERSION))),
+                new Request.Delete(witness(item, conversation), ANY_VERSION),
+                new Request.Delete(conversation.paths.of(lock), ANY_VERSION))),
         "the release",
         Map.of(Refusal.NO_NODE, () -> conversation.unknown("the lock holder's session has ended")));
   }
@@ -147,7 +187,7 @@ record LockWorkload(String name, NodePaths paths, boolean fenced) implements Tre
    * is keyed by slot.
    */
   record LockGenerator(Dice dice, int locks, long nextItem, Map<Integer, Holder> holders)
-      implements Eager {
+      implements EagerGenerator {
     private static final double RELEASES = 0.3;
 
     /**

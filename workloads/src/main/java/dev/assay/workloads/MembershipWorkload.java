@@ -1,5 +1,6 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.generator.Dice;
@@ -25,13 +26,19 @@ import java.util.random.RandomGenerator;
  * EphemeralWorkload}, and with it all its memberships. {@code members} returns a group's numbers,
  * sorted, after a {@code sync}.
  */
-record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class MembershipWorkload extends BuiltInWorkload {
   static final String JOIN = "join";
   static final String QUIT = "quit";
   static final String LEAVE = EphemeralWorkload.LEAVE;
   static final String DIE = EphemeralWorkload.DIE;
   static final String MEMBERS = "members";
   static final String GONE = "the member is gone";
+
+  public MembershipWorkload() {
+    super("membership", JOIN, QUIT, "leave", "die", MEMBERS);
+    description = "Join groups by creating ephemeral znodes, leave the groups, and end sessions";
+    suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
+  }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -40,28 +47,29 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
 
   @Override
   public Generator finalReads(List<String> keys) {
-    Generator all = TreeWorkload.onEach(MembershipGenerator.GROUPS, MEMBERS, null);
+    Generator all = Generators.eachKey(MembershipGenerator.GROUPS, MEMBERS, null);
     return Generators.eachNode(TwiceWithPause.of(all, all));
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
+  void execute(Operation operation, Conversation conversation) {
     switch (operation.f()) {
-      case JOIN -> EphemeralWorkload.own(group(operation), number(operation), conversation);
-      case QUIT -> quit(group(operation), number(operation), conversation);
+      case JOIN ->
+          EphemeralWorkload.own(group(operation, conversation), number(operation), conversation);
+      case QUIT -> quit(group(operation, conversation), number(operation), conversation);
       case LEAVE -> EphemeralWorkload.end(true, conversation);
       case DIE -> EphemeralWorkload.end(false, conversation);
-      case MEMBERS -> EphemeralWorkload.list(group(operation), conversation);
+      case MEMBERS -> EphemeralWorkload.list(group(operation, conversation), conversation);
       default -> throw new IllegalArgumentException("unknown membership operation: " + operation);
     }
   }
 
-  private String group(Operation operation) {
-    return paths.of(TreeWorkload.key(operation, "a group"));
+  private static String group(Operation operation, Conversation conversation) {
+    return conversation.paths.of(key(operation, "a group"));
   }
 
   private static long number(Operation operation) {
-    return TreeWorkload.value(operation, "a member's name must be a number");
+    return value(operation, "a member's name must be a number");
   }
 
   static void quit(String group, long number, Conversation conversation) {
@@ -75,7 +83,7 @@ record MembershipWorkload(String name, NodePaths paths) implements TreeWorkload 
    */
   record MembershipGenerator(
       Dice dice, long nextNumber, Map<Integer, List<Membership>> memberships, ClientPauses rests)
-      implements Eager {
+      implements EagerGenerator {
     static final List<String> GROUPS = List.of("g0", "g1", "g2");
     static final int MOST_MEMBERSHIPS = 3;
     private static final int LISTS = 50;

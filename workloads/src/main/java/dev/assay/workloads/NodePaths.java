@@ -32,6 +32,11 @@ record NodePaths(String root, String prefix, List<String> folders, boolean movin
     return prefix + name;
   }
 
+  /** The full form of a path that takes the run's folder as its root. */
+  String absolute(String path) {
+    return path.equals("/") ? root : root + path;
+  }
+
   /** The inverse of {@link #of}; other paths are returned unchanged. */
   String key(String path) {
     return path.startsWith(prefix) ? path.substring(prefix.length()) : path;

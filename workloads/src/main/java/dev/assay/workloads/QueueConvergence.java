@@ -3,7 +3,7 @@ package dev.assay.workloads;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
-import dev.assay.core.spi.Convergence;
+import dev.assay.core.runner.WorkloadTracker;
 import dev.assay.core.spi.Generator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Drains the queues through each node until every acknowledged element is accounted for. */
-final class QueueConvergence implements Convergence {
+final class QueueConvergence implements WorkloadTracker {
   private final Map<String, Backlog> queues = new LinkedHashMap<>();
 
   private static final class Backlog {
@@ -42,11 +42,15 @@ final class QueueConvergence implements Convergence {
   }
 
   @Override
-  public Generator finalReads(List<String> keys, long waitNanos) {
-    return Rounds.onEachNode(
-        QueueWorkload.drains(keys),
-        _ -> Optional.of(incomplete()).filter(left -> !left.isEmpty()).map(QueueWorkload::drains),
-        waitNanos);
+  public Optional<Generator> finalReads(List<String> keys, long waitNanos) {
+    return Optional.of(
+        Rounds.onEachNode(
+            QueueWorkload.drains(keys),
+            _ ->
+                Optional.of(incomplete())
+                    .filter(left -> !left.isEmpty())
+                    .map(QueueWorkload::drains),
+            waitNanos));
   }
 
   private List<String> incomplete() {

@@ -1,13 +1,14 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
+import dev.assay.core.runner.WorkloadTracker;
 import dev.assay.core.spi.Context;
-import dev.assay.core.spi.Convergence;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
@@ -18,7 +19,6 @@ import dev.assay.core.spi.Operation;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * ZooKeeper's queue recipe with unique elements: a queue is a folder of sequential nodes, and
  * deleting a node takes its element. About one queue per three clients is active. The final phase
- * drains the queues through every node. If {@code eventual} ({@code total-queue}), elements may be
+ * drains the queues through every node. If {@code relaxed} ({@code total-queue}), elements may be
  * delivered late.
  *
  * <ul>
@@ -40,13 +40,35 @@ import java.util.stream.Stream;
  * <p>After an indefinite deletion, the outcome names the element that may have been taken. All
  * earlier deletions were definitely refused.
  */
-record QueueWorkload(String name, NodePaths paths, boolean eventual) implements TreeWorkload {
+public class QueueWorkload extends BuiltInWorkload {
   static final String ENQUEUE = "enqueue";
   static final String DEQUEUE = "dequeue";
   private static final String PREFIX = "n";
   private static final int MOST_LISTS = 3;
   private static final int CLIENTS_PER_QUEUE = 3;
   private static final Keys KEYS = new Keys("q", 600);
+
+  public QueueWorkload() {
+    this("queue");
+    description = "Pass unique elements through FIFO queues, and drain them at the end";
+    suiteFaults = List.of(FaultKind.RESET, FaultKind.KILL_ALL, FaultKind.PARTITION_LEADER);
+  }
+
+  private QueueWorkload(String name) {
+    super(name, ENQUEUE, DEQUEUE);
+    calls = Calls.DATA;
+    needs = List.of("dequeue", "enqueue");
+  }
+
+  /** The workload {@code total-queue}. */
+  public static final class Total extends QueueWorkload {
+    public Total() {
+      super("total-queue");
+      description =
+          "Like queue, but for queues that deliver each element at least once and in any order";
+      relaxed = true;
+    }
+  }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -67,17 +89,16 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
   }
 
   @Override
-  public Optional<Convergence> convergence() {
-    return eventual ? Optional.of(new QueueConvergence()) : Optional.empty();
+  public WorkloadTracker tracker() {
+    return relaxed ? new QueueConvergence() : WorkloadTracker.NONE;
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
-    String folder = paths.of(TreeWorkload.key(operation, "a queue"));
+  void execute(Operation operation, Conversation conversation) {
+    String folder = conversation.paths.of(key(operation, "a queue"));
     switch (operation.f()) {
       case ENQUEUE -> {
-        byte[] element =
-            NumberText.of(TreeWorkload.value(operation, "an element must be a number"));
+        byte[] element = NumberText.of(value(operation, "an element must be a number"));
         conversation.create(
             folder + "/" + PREFIX, element, Mode.PERSISTENT_SEQUENTIAL, "the creation");
       }
@@ -131,7 +152,7 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
    * Enqueues unique numbers and dequeues, in a ratio that keeps the queue short and sometimes
    * empty. {@code length} is estimated from acknowledgements.
    */
-  record QueueGenerator(Dice dice, long nextElement, long length) implements Eager {
+  record QueueGenerator(Dice dice, long nextElement, long length) implements EagerGenerator {
     private static final long LONG = 15;
     private static final double PUTS = 0.55;
     private static final double PUTS_WHEN_LONG = 0.25;
@@ -162,7 +183,7 @@ record QueueWorkload(String name, NodePaths paths, boolean eventual) implements 
    * Dequeues until the queue is empty, one operation at a time, pausing after each failure. {@code
    * process} is that of the open operation, {@link #NONE} or {@link #DONE}.
    */
-  record Drain(String key, int process, long notBeforeNanos) implements OfClients {
+  record Drain(String key, int process, long notBeforeNanos) implements ClientGenerator {
     private static final int NONE = -1;
     private static final int DONE = -2;
     private static final long PAUSE_NANOS = 50_000_000;

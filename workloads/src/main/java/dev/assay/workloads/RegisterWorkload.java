@@ -1,5 +1,6 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
@@ -36,16 +37,41 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Other failures (not connected, ...) have other errors and imply nothing about the value.
  *
- * @param linearizable whether reads follow a {@code sync}; if not, operations are only sequentially
- *     consistent, and there is no compare-and-set
+ * <p>Reads follow a {@code sync}, except in {@link Local}. There, operations are only sequentially
+ * consistent, and there is no compare-and-set.
  */
-record RegisterWorkload(String name, NodePaths paths, boolean linearizable)
-    implements TreeWorkload {
+public class RegisterWorkload extends BuiltInWorkload {
   /** The error of a compare-and-set that found another value. */
   static final String MISMATCH = "mismatch";
 
   private static final int ACTIVE_KEYS = 5;
   private static final Keys KEYS = new Keys("r", 200);
+
+  private final boolean linearizable;
+
+  public RegisterWorkload() {
+    this("register", true, "read", "write", "cas");
+    description = "Read, write and compare-and-set registers; checks linearizability (the default)";
+  }
+
+  private RegisterWorkload(String name, boolean linearizable, String... operations) {
+    super(name, operations);
+    this.linearizable = linearizable;
+    needs = List.of(operations);
+    calls = Calls.DATA;
+    independentKeys = true;
+  }
+
+  /** The workload {@code register-local}. */
+  public static final class Local extends RegisterWorkload {
+    public Local() {
+      super("register-local", false, "read", "write");
+      description =
+          "Like register, but a node may answer a read from its local copy; checks sequential "
+              + "consistency";
+      suiteFaults = List.of(FaultKind.PARTITION_ONEWAY, FaultKind.PARTITION_ONE, FaultKind.DELAY);
+    }
+  }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -57,12 +83,12 @@ record RegisterWorkload(String name, NodePaths paths, boolean linearizable)
 
   @Override
   public Generator finalReads(List<String> keys) {
-    return TreeWorkload.onEachNode(keys, "read", null);
+    return onEachNode(keys, "read", null);
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
-    String path = paths.of(TreeWorkload.key(operation, "an operation on a register"));
+  void execute(Operation operation, Conversation conversation) {
+    String path = conversation.paths.of(key(operation, "an operation on a register"));
     switch (operation.f()) {
       case "read" -> {
         Runnable read = () -> conversation.value(path, NumberText::shown, Nil.NIL);
@@ -115,7 +141,7 @@ record RegisterWorkload(String name, NodePaths paths, boolean linearizable)
    * acknowledged operation wrote or read, initially {@link #NONE}.
    */
   record RegisterGenerator(Dice dice, boolean compareAndSets, long nextValue, long lastSeen)
-      implements Eager {
+      implements EagerGenerator {
     static final long NONE = -1;
 
     private static final double READS = 0.5;

@@ -41,11 +41,18 @@ import org.jspecify.annotations.Nullable;
  *       data. Nodes that are deleted meanwhile are left out.
  * </ul>
  */
-record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class ReplicaWorkload extends BuiltInWorkload {
   static final String CHANGE = "change";
   static final String LOOK = "look";
   static final String INSPECT = "inspect";
   static final String CREATED = "created";
+
+  public ReplicaWorkload() {
+    super("replicas", CHANGE, LOOK);
+    description =
+        "Apply every kind of write to a small znode tree, and compare the nodes' copies of it"
+            + " at the end";
+  }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -55,16 +62,16 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
   @Override
   public Generator finalReads(List<String> keys) {
     Operation inspect = new Operation(INSPECT, null, null);
-    Generator each = Generators.eachNode(TreeWorkload.untilOk(inspect));
+    Generator each = Generators.eachNode(Generators.untilOk(inspect));
     return Generators.phases(each, each);
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
+  void execute(Operation operation, Conversation conversation) {
     switch (operation.f()) {
       case CHANGE -> change(map(operation.value()), conversation);
       case LOOK -> look(text(map(operation.value()), "path"), conversation);
-      case INSPECT -> conversation.sync(paths.root(), new Walk(conversation)::go);
+      case INSPECT -> conversation.sync(conversation.paths.root(), new Walk(conversation)::go);
       default -> throw new IllegalArgumentException("unknown tree operation: " + operation);
     }
   }
@@ -83,24 +90,16 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
     throw new IllegalArgumentException("the field %s is missing in %s".formatted(field, value));
   }
 
-  private String path(String path) {
-    return path.equals("/") ? paths.root() : paths.root() + path;
-  }
-
-  private String ownPath(String path) {
-    return path.substring(paths.root().length());
-  }
-
-  private Request request(Map<?, ?> change) {
+  private static Request request(Map<?, ?> change, NodePaths paths) {
     if (!"multi".equals(change.get("op"))) {
-      return single(change);
+      return single(change, paths);
     }
     List<?> parts = change.get("parts") instanceof List<?> asked ? asked : List.of();
-    return new Request.Multi(parts.stream().map(part -> single(map(part))).toList());
+    return new Request.Multi(parts.stream().map(part -> single(map(part), paths)).toList());
   }
 
-  private Request.Single single(Map<?, ?> change) {
-    String path = path(text(change, "path"));
+  private static Request.Single single(Map<?, ?> change, NodePaths paths) {
+    String path = paths.absolute(text(change, "path"));
     return switch (text(change, "op")) {
       case "create" -> new Request.Create(path, data(change), mode(text(change, "mode")));
       case "set" -> new Request.SetData(path, data(change), ANY_VERSION);
@@ -127,25 +126,25 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
       refused.put(why, () -> conversation.fail("the change was refused: " + why));
     }
     conversation.change(
-        request(change),
+        request(change, conversation.paths),
         "the change",
-        done -> conversation.ok(changed(change, done), done.zxid()),
+        done -> conversation.ok(changed(change, done, conversation.paths), done.zxid()),
         refused);
   }
 
-  private @Nullable Object changed(Map<?, ?> change, Reply.Done done) {
+  private @Nullable Object changed(Map<?, ?> change, Reply.Done done, NodePaths paths) {
     @Nullable String created = done.path();
     if (!"create".equals(change.get("op")) || created == null) {
       return null;
     }
     Map<Object, Object> value = new LinkedHashMap<>(change);
-    value.put(CREATED, ownPath(created));
+    value.put(CREATED, created.substring(paths.root().length()));
     return value;
   }
 
   private void look(String path, Conversation conversation) {
     conversation.look(
-        new Request.Exists(path(path)),
+        new Request.Exists(conversation.paths.absolute(path)),
         reply -> {
           if (reply instanceof Reply.Done(String _, Stat stat, String _) && stat != null) {
             conversation.ok(shown(path, stat), null);
@@ -171,7 +170,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   /** An inspection in progress, used by one conversation: the paths left and the nodes seen. */
-  private final class Walk {
+  private static final class Walk {
     private final Conversation conversation;
     private final Deque<String> left = new ArrayDeque<>(List.of("/"));
     private final List<Object> nodes = new ArrayList<>();
@@ -187,7 +186,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
         return;
       }
       conversation.read(
-          path(path),
+          conversation.paths.absolute(path),
           "reading a znode returned",
           data -> {
             Map<String, Object> shown = shown(path, data.stat());
@@ -204,7 +203,7 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
 
     private void children(String path) {
       conversation.names(
-          path(path),
+          conversation.paths.absolute(path),
           "listing the children returned",
           names -> {
             String prefix = path.equals("/") ? "/" : path + "/";
@@ -220,7 +219,8 @@ record ReplicaWorkload(String name, NodePaths paths) implements TreeWorkload {
    * that should exist, going by acknowledged changes alone, so most requests are possible. {@code
    * nextMark} makes data unique.
    */
-  record ReplicaGenerator(Dice dice, long nextMark, SortedSet<String> known) implements Eager {
+  record ReplicaGenerator(Dice dice, long nextMark, SortedSet<String> known)
+      implements EagerGenerator {
     private static final int FOLDERS = 5;
     private static final int NAMES = 6;
 

@@ -2,7 +2,7 @@ package dev.assay.workloads;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
-import dev.assay.core.spi.RequiredCoverage;
+import dev.assay.core.runner.WorkloadTracker;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * Requires work under two different tokens or epochs for one lock or election; otherwise there is
  * nothing to compare. Without such numbers, sessions distinguish the holders.
  */
-final class SecondHolderSeen implements RequiredCoverage {
+final class SecondHolderSeen implements WorkloadTracker {
   private final String work;
   private final String number;
   private final Map<String, Object> first = new TreeMap<>();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A sequence is a folder. {@code next} creates a sequential node with the value as its data, and
  * returns its number; {@code drop} deletes the node of a number.
  */
-record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class SequenceWorkload extends BuiltInWorkload {
   static final String NEXT = "next";
   static final String DROP = "drop";
   private static final String PREFIX = "n";
@@ -37,6 +37,13 @@ record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
 
   /** More than the number of keys that the final phase reads. */
   private static final long FINAL_KEYS = 100_000;
+
+  public SequenceWorkload() {
+    super("sequence", NEXT, DROP);
+    description =
+        "Create sequential znodes; checks that the numbers in their names are unique and "
+            + "increasing";
+  }
 
   /** Uses any free process, and derives unique data from the process and the key's number. */
   private record Last(String key, long number) implements Generator {
@@ -66,18 +73,18 @@ record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
     List<Generator> last =
         IntStream.range(0, keys.size())
             .mapToObj(number -> new Last(keys.get(number), number))
-            .map(TreeWorkload::untilOk)
+            .map(Generators::untilOk)
             .toList();
     return Generators.eachNode(Generators.concat(last));
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
+  void execute(Operation operation, Conversation conversation) {
     String key = operation.key();
     if (key == null || !(operation.value() instanceof Long number)) {
       throw new IllegalArgumentException("a sequence needs a key and a number: " + operation);
     }
-    String folder = paths.of(key);
+    String folder = conversation.paths.of(key);
     switch (operation.f()) {
       case NEXT -> next(folder, number, conversation);
       case DROP -> drop(folder, number, conversation);
@@ -116,7 +123,7 @@ record SequenceWorkload(String name, NodePaths paths) implements TreeWorkload {
    * @param nextId the next unique data
    * @param given the numbers issued and not dropped, in acknowledgement order
    */
-  record SequenceGenerator(Dice dice, long nextId, List<Long> given) implements Eager {
+  record SequenceGenerator(Dice dice, long nextId, List<Long> given) implements EagerGenerator {
     private static final double DROPS = 0.35;
     private static final int MOST_REMEMBERED = 100;
 

@@ -36,7 +36,7 @@ record SessionClient(
 
   @Override
   public void invoke(Operation operation, Consumer<Outcome> completion) {
-    Conversation conversation = new Conversation(coordination, completion);
+    Conversation conversation = new Conversation(coordination, paths, completion);
     if (operation.equals(Operation.SET_UP)) {
       eachFolder(conversation, paths.folders().iterator(), conversation::folder);
     } else if (operation.equals(Operation.PROBE)) {

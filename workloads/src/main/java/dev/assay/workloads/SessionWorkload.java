@@ -13,7 +13,6 @@ import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
-import dev.assay.core.spi.Workload;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,8 +23,16 @@ import org.jspecify.annotations.Nullable;
  * Sessions that pipeline requests while moving between nodes. Each must see its own requests in
  * order, and must never see an older state than before.
  */
-record SessionWorkload(String name, NodePaths paths) implements Workload {
+public final class SessionWorkload extends BuiltInWorkload {
   private static final List<String> KEYS = List.of("k0", "k1", "k2", "k3");
+
+  public SessionWorkload() {
+    super("session", "init", "burst");
+    description =
+        "Pipeline requests in sessions that move between nodes; checks that each session's "
+            + "requests stay in order";
+    independentKeys = true;
+  }
 
   /** Creates the keys first: creating one on demand takes two requests, which cannot pipeline. */
   @Override
@@ -34,7 +41,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
         KEYS.stream().map(key -> List.of("w", key, (long) KEYS.indexOf(key))).toList();
     Operation init = new Operation(Bursts.INIT, null, creations);
     return Generators.concat(
-        List.of(TreeWorkload.untilOk(init), new BurstGenerator(new Dice(seed), KEYS, KEYS.size())));
+        List.of(Generators.untilOk(init), new BurstGenerator(new Dice(seed), KEYS, KEYS.size())));
   }
 
   @Override
@@ -42,13 +49,13 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
     List<Object> reads = new ArrayList<>();
     reads.add(List.of("sync"));
     KEYS.forEach(key -> reads.add(List.of("r", key)));
-    return Generators.eachNode(TreeWorkload.untilOk(new Operation(Bursts.BURST, null, reads)));
+    return Generators.eachNode(Generators.untilOk(new Operation(Bursts.BURST, null, reads)));
   }
 
   @Override
-  public Client client(Coordination session) {
+  Client client(Coordination session, NodePaths paths) {
     Bursts bursts = new Bursts(paths);
-    return new SessionClient(session, paths, bursts::carryOut, bursts::told);
+    return new SessionClient(session, paths, bursts::execute, bursts::told);
   }
 
   /**
@@ -57,8 +64,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
    * another node, and otherwise at a random point, cutting off requests in flight. Writes to one
    * key then surround the move; the first may arrive late or never.
    */
-  record BurstGenerator(Dice dice, List<String> keys, long nextValue)
-      implements TreeWorkload.Eager {
+  record BurstGenerator(Dice dice, List<String> keys, long nextValue) implements EagerGenerator {
     static final int LEAST = 3;
     static final int MOST = 8;
     private static final double MOVES = 0.3;
@@ -148,7 +154,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
       return between ? "" : conversation.session();
     }
 
-    void carryOut(Operation operation, Conversation conversation) {
+    void execute(Operation operation, Conversation conversation) {
       boolean first =
           switch (operation.f()) {
             case INIT -> true;
@@ -188,7 +194,7 @@ record SessionWorkload(String name, NodePaths paths) implements Workload {
               words,
               first
                   ? new Request.Create(path, data, Coordination.Mode.PERSISTENT)
-                  : new Request.SetData(path, data, TreeWorkload.ANY_VERSION));
+                  : new Request.SetData(path, data, ANY_VERSION));
         }
       }
       throw new IllegalArgumentException("invalid request in a burst: " + step);

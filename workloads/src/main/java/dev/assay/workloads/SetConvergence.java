@@ -3,7 +3,8 @@ package dev.assay.workloads;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.model.SetModel;
-import dev.assay.core.spi.Convergence;
+import dev.assay.core.generator.Generators;
+import dev.assay.core.runner.WorkloadTracker;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.Collections;
@@ -14,7 +15,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads each node until it returns every element that was acknowledged or read anywhere. */
-final class SetConvergence implements Convergence {
+final class SetConvergence implements WorkloadTracker {
   private final Set<Object> known = new LinkedHashSet<>();
 
   @Override
@@ -28,10 +29,11 @@ final class SetConvergence implements Convergence {
   }
 
   @Override
-  public Generator finalReads(List<String> keys, long waitNanos) {
-    Generator read = TreeWorkload.untilOk(new Operation("read", null, null));
-    return Rounds.onEachNode(
-        read, last -> isComplete(last) ? Optional.empty() : Optional.of(read), waitNanos);
+  public Optional<Generator> finalReads(List<String> keys, long waitNanos) {
+    Generator read = Generators.untilOk(new Operation("read", null, null));
+    return Optional.of(
+        Rounds.onEachNode(
+            read, last -> isComplete(last) ? Optional.empty() : Optional.of(read), waitNanos));
   }
 
   private boolean isComplete(@Nullable Entry read) {

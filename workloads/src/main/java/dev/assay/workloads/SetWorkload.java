@@ -3,15 +3,14 @@ package dev.assay.workloads;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
+import dev.assay.core.runner.WorkloadTracker;
 import dev.assay.core.spi.Context;
-import dev.assay.core.spi.Convergence;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -22,13 +21,34 @@ import java.util.stream.Stream;
  *
  * <p>An add tries once to create its node. A read lists the buckets in turn after a {@code sync}.
  * That is not a snapshot, but elements are never removed, so it must contain all that were
- * acknowledged before it began. If {@code eventual} ({@code set-full}), reads skip the {@code sync}
+ * acknowledged before it began. If {@code relaxed} ({@code set-full}), reads skip the {@code sync}
  * and may lag.
  */
-record SetWorkload(String name, NodePaths paths, boolean eventual) implements TreeWorkload {
+public class SetWorkload extends BuiltInWorkload {
   private static final long BUCKET_SIZE = 10_000;
 
   private static final String NAMES_ERROR = "listing the children returned";
+
+  public SetWorkload() {
+    this("set");
+    description =
+        "Add unique elements to a set, and read the whole set at the end; finds lost writes";
+  }
+
+  private SetWorkload(String name) {
+    super(name, "add", "read");
+    calls = Calls.DATA;
+    needs = List.of("elements", "add");
+  }
+
+  /** The workload {@code set-full}. */
+  public static final class Full extends SetWorkload {
+    public Full() {
+      super("set-full");
+      description = "Like set, but for eventually consistent stores, whose reads may be stale";
+      relaxed = true;
+    }
+  }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -37,16 +57,16 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
 
   @Override
   public Generator finalReads(List<String> keys) {
-    return Generators.eachNode(TreeWorkload.untilOk(new Operation("read", null, null)));
+    return Generators.eachNode(Generators.untilOk(new Operation("read", null, null)));
   }
 
   @Override
-  public Optional<Convergence> convergence() {
-    return eventual ? Optional.of(new SetConvergence()) : Optional.empty();
+  public WorkloadTracker tracker() {
+    return relaxed ? new SetConvergence() : WorkloadTracker.NONE;
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
+  void execute(Operation operation, Conversation conversation) {
     switch (operation.f()) {
       case "add" -> {
         if (!(operation.value() instanceof Long element) || element < 0) {
@@ -55,10 +75,10 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
         add(element, conversation);
       }
       case "read" -> {
-        if (eventual) {
+        if (relaxed) {
           read(conversation);
         } else {
-          conversation.sync(paths.root(), () -> read(conversation));
+          conversation.sync(conversation.paths.root(), () -> read(conversation));
         }
       }
       default -> throw new IllegalArgumentException("unknown set operation: " + operation);
@@ -66,7 +86,7 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
   }
 
   private void add(long element, Conversation conversation) {
-    String bucket = paths.of("s" + element / BUCKET_SIZE);
+    String bucket = conversation.paths.of("s" + element / BUCKET_SIZE);
     conversation.create(
         bucket + "/e" + element,
         Conversation.NOTHING,
@@ -76,7 +96,7 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
 
   private void read(Conversation conversation) {
     conversation.names(
-        paths.root(),
+        conversation.paths.root(),
         NAMES_ERROR,
         buckets -> {
           Stream<String> sorted = buckets.stream().filter(name -> name.startsWith("s")).sorted();
@@ -94,7 +114,7 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
       return;
     }
     conversation.names(
-        paths.of(left.next()),
+        conversation.paths.of(left.next()),
         NAMES_ERROR,
         found -> {
           found.forEach(name -> elements.add(NumberText.shown(name.substring(1))));
@@ -108,7 +128,7 @@ record SetWorkload(String name, NodePaths paths, boolean eventual) implements Tr
    * due, or -1 before the first operation.
    */
   record SetGenerator(Dice dice, long nextElement, long startedAtNanos, long readAtNanos)
-      implements Eager {
+      implements EagerGenerator {
     private static final long FIRST_READ_NANOS = 1_000_000_000;
 
     /** The factor by which the time since the start grows from one read to the next. */

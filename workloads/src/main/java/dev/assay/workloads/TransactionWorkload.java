@@ -4,12 +4,9 @@ import dev.assay.checker.history.Nil;
 import dev.assay.core.generator.Dice;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
-import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Context;
-import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
-import dev.assay.core.spi.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -24,11 +21,36 @@ import java.util.random.RandomGenerator;
  * otherwise have to search for. An operation's key is that of its first change, so that the final
  * phase knows what to read.
  */
-record TransactionWorkload(String name, String change) implements Workload {
+public abstract class TransactionWorkload extends BuiltInWorkload {
   private static final String TXN = "txn";
   private static final int MOST_STEPS = 4;
   private static final int ACTIVE_KEYS = 5;
   private static final int CHANGES_PER_KEY = 32;
+
+  private final String change;
+
+  private TransactionWorkload(String name, String change, String call) {
+    super(name, TXN);
+    this.change = change;
+    calls = Calls.TRANSACTIONS;
+    needs = List.of(call);
+  }
+
+  /** The workload {@code list-append}. */
+  public static final class ListAppend extends TransactionWorkload {
+    public ListAppend() {
+      super("list-append", "append", "txn-lists");
+      description = "Transactions that append to lists and read them, as in Elle";
+    }
+  }
+
+  /** The workload {@code rw-register}. */
+  public static final class RwRegister extends TransactionWorkload {
+    public RwRegister() {
+      super("rw-register", "w", "txn-registers");
+      description = "Transactions that read and write registers, as in Elle";
+    }
+  }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
@@ -40,7 +62,7 @@ record TransactionWorkload(String name, String change) implements Workload {
     return Generators.eachNode(
         Generators.concat(
             keys.stream()
-                .map(key -> TreeWorkload.untilOk(new Operation(TXN, key, List.of(read(key)))))
+                .map(key -> Generators.untilOk(new Operation(TXN, key, List.of(read(key)))))
                 .toList()));
   }
 
@@ -48,13 +70,7 @@ record TransactionWorkload(String name, String change) implements Workload {
     return List.of("r", key, Nil.NIL);
   }
 
-  @Override
-  public Client client(Coordination session) {
-    throw new IllegalArgumentException(name + " needs a client that supports transactions");
-  }
-
-  private record Transactions(Dice dice, String change, long nextValue)
-      implements TreeWorkload.Eager {
+  private record Transactions(Dice dice, String change, long nextValue) implements EagerGenerator {
     @Override
     public Step step(Context context, int process, RandomGenerator random) {
       List<List<Object>> steps = new ArrayList<>();

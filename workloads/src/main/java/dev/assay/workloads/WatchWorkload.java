@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * a change. An operation sets at most one watch, and returns the state that the watch starts from;
  * otherwise the expected events would be ambiguous.
  */
-record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
+public final class WatchWorkload extends BuiltInWorkload {
   static final String WRITE = "write";
   static final String OBSERVE = "observe";
   static final String ADD = "add";
@@ -43,6 +43,11 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
   /** The keys read on each node in the final phase; few, as new sessions' watches show little. */
   private static final int FINAL_KEYS = 5;
 
+  public WatchWorkload() {
+    super("watch", WRITE, OBSERVE, ADD, LIST);
+    description = "Change znodes while other sessions watch them; checks the watch notifications";
+  }
+
   @Override
   public Generator main(Seed seed, int concurrency) {
     return new WatchGenerator(new Dice(seed), 0, List.of());
@@ -52,12 +57,12 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
   public Generator finalReads(List<String> keys) {
     List<String> last =
         keys.reversed().stream().filter(key -> key.startsWith("k")).limit(FINAL_KEYS).toList();
-    return TreeWorkload.onEachNode(last, OBSERVE, null);
+    return onEachNode(last, OBSERVE, null);
   }
 
   @Override
-  public void carryOut(Operation operation, Conversation conversation) {
-    String path = paths.of(TreeWorkload.key(operation, "a watch operation"));
+  void execute(Operation operation, Conversation conversation) {
+    String path = conversation.paths.of(key(operation, "a watch operation"));
     switch (operation.f()) {
       case WRITE -> {
         long value = number(operation);
@@ -86,7 +91,7 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
   }
 
   private static long number(Operation operation) {
-    return TreeWorkload.value(operation, "the value must be a number");
+    return value(operation, "the value must be a number");
   }
 
   private void observe(String path, Conversation conversation) {
@@ -114,7 +119,7 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
     if (!conversation.tellsBeforeAnswers()) {
       shown.put("late", true);
     }
-    if (paths.moving()) {
+    if (conversation.paths.moving()) {
       shown.put("wakes", true);
     }
     conversation.ok(shown, null);
@@ -141,7 +146,7 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
    * @param changes the number of writes and adds so far, which is also the next value
    * @param due the notifications that observers have not yet followed with a read
    */
-  record WatchGenerator(Dice dice, long changes, List<Due> due) implements Eager {
+  record WatchGenerator(Dice dice, long changes, List<Due> due) implements EagerGenerator {
     private static final int ACTIVE_KEYS = 3;
     private static final int ACTIVE_FOLDERS = 2;
 
@@ -168,7 +173,7 @@ record WatchWorkload(String name, NodePaths paths) implements TreeWorkload {
           return new Next.Emit(operation, look.process(), context.nowNanos(), after);
         }
       }
-      return Eager.super.next(context);
+      return EagerGenerator.super.next(context);
     }
 
     /** Observers also watch the key that becomes active next. */

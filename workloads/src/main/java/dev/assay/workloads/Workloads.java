@@ -1,72 +1,57 @@
 package dev.assay.workloads;
 
 import dev.assay.checker.KnownNames;
-import dev.assay.checker.judge.WorkloadKind;
-import dev.assay.checker.judge.WorkloadKind.Data;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.Workload;
+import dev.assay.workloads.BuiltInWorkload.Calls;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceConfigurationError;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The generator and client of each {@link WorkloadKind}. */
+/** The built-in workloads, which {@code META-INF/services} lists as a plugin lists its own. */
 public final class Workloads {
+  private static final Map<String, BuiltInWorkload> LOADED = new TreeMap<>();
+
   private Workloads() {}
 
-  private static Workload create(WorkloadKind kind, NodePaths paths) {
-    String name = kind.word();
-    return switch (kind) {
-      case ACCESS -> new AccessWorkload(name, paths);
-      case APPEND -> new AppendWorkload(name, paths);
-      case BANK -> new BankWorkload(name, paths);
-      case BARRIER -> new BarrierWorkload(name, paths);
-      case CONFIG -> new ConfigWorkload(name, paths);
-      case COUNTER -> new CounterWorkload(name, paths);
-      case ELECTION -> new ElectionWorkload(name, paths);
-      case EPHEMERAL -> new EphemeralWorkload(name, paths);
-      case LIST_APPEND -> new TransactionWorkload(name, "append");
-      case LOCK -> new LockWorkload(name, paths, /* fenced= */ false);
-      case LOCK_FENCED -> new LockWorkload(name, paths, /* fenced= */ true);
-      case MEMBERSHIP -> new MembershipWorkload(name, paths);
-      case QUEUE -> new QueueWorkload(name, paths, false);
-      case REGISTER -> new RegisterWorkload(name, paths, /* linearizable= */ true);
-      case REGISTER_LOCAL -> new RegisterWorkload(name, paths, /* linearizable= */ false);
-      case REPLICAS -> new ReplicaWorkload(name, paths);
-      case RW_REGISTER -> new TransactionWorkload(name, "w");
-      case SEQUENCE -> new SequenceWorkload(name, paths);
-      case SESSION -> new SessionWorkload(name, paths);
-      case SET -> new SetWorkload(name, paths, false);
-      case SET_FULL -> new SetWorkload(name, paths, true);
-      case TOTAL_QUEUE -> new QueueWorkload(name, paths, true);
-      case WATCH -> new WatchWorkload(name, paths);
-    };
+  /** Sorted by name. Throws {@link IllegalArgumentException} if a list of services is broken. */
+  public static synchronized List<BuiltInWorkload> builtIn() {
+    if (LOADED.isEmpty()) {
+      load(Workloads.class.getClassLoader(), true)
+          .forEach(each -> LOADED.put(each.name(), (BuiltInWorkload) each));
+    }
+    return List.copyOf(LOADED.values());
+  }
+
+  /** Creates a loader's built-in or other workloads, or throws {@link IllegalArgumentException}. */
+  public static List<Workload> load(ClassLoader loader, boolean builtIn) {
+    try {
+      return ServiceLoader.load(Workload.class, loader).stream()
+          .filter(each -> BuiltInWorkload.class.isAssignableFrom(each.type()) == builtIn)
+          .map(ServiceLoader.Provider::get)
+          .toList();
+    } catch (ServiceConfigurationError | LinkageError broken) {
+      String cause = broken.getCause() == null ? "" : " (" + broken.getCause() + ")";
+      throw new IllegalArgumentException(
+          "a workload cannot be loaded: " + broken.getMessage() + cause, broken);
+    }
   }
 
   /** The workloads that a suite or a simulation runs on the reference server by default; sorted. */
   public static List<String> names() {
-    return sorted(kind -> kind.data() != Data.TRANSACTIONS && !kind.isRelaxed());
+    return where(each -> each.calls != Calls.TRANSACTIONS && !each.relaxed);
   }
 
   /** The workloads that need a client with transactions. */
   public static List<String> transactional() {
-    return sorted(kind -> kind.data() == Data.TRANSACTIONS);
-  }
-
-  private static List<String> sorted(Predicate<WorkloadKind> which) {
-    return Stream.of(WorkloadKind.values()).filter(which).map(WorkloadKind::word).sorted().toList();
-  }
-
-  /** Throws {@link IllegalArgumentException} unless the reference server can run it. */
-  public static String simulated(String name) {
-    if (transactional().contains(name)) {
-      throw new IllegalArgumentException(
-          "the workload " + name + " needs transactions that the reference server lacks");
-    }
-    return named(name).name();
-  }
-
-  /** The names that {@link #named} knows. */
-  public static List<String> all() {
-    return Stream.concat(strict().stream(), sorted(WorkloadKind::isRelaxed).stream()).toList();
+    return where(each -> each.calls == Calls.TRANSACTIONS);
   }
 
   /** All but the relaxed workloads, which run only when they are named. */
@@ -74,33 +59,48 @@ public final class Workloads {
     return Stream.concat(names().stream(), transactional().stream()).toList();
   }
 
-  /** As {@link #named(String, String)}, for a cluster that is used for only one run. */
-  public static Workload named(String name) {
-    return named(name, "run");
+  /** The names that {@link #named} knows. */
+  public static List<String> all() {
+    return Stream.concat(strict().stream(), where(each -> each.relaxed).stream()).toList();
   }
 
-  /**
-   * The workload of this name; an unknown name throws {@code IllegalArgumentException}, which lists
-   * the known ones. {@code scope} (letters, digits, dashes) must be unique among runs on the
-   * cluster.
-   */
-  public static Workload named(String name, String scope) {
-    if (!scope.matches("[A-Za-z0-9-]{1,100}")) {
-      throw new IllegalArgumentException(
-          "a run's data prefix (scope) must be letters, digits and dashes: " + scope);
+  private static List<String> where(Predicate<BuiltInWorkload> which) {
+    return builtIn().stream().filter(which).map(Workload::name).toList();
+  }
+
+  /** Throws {@link IllegalArgumentException} unless the reference server can run it. */
+  public static String simulated(String name) {
+    Arguments.refuse(
+        named(name).calls == Calls.TRANSACTIONS,
+        "the workload " + name + " needs transactions that the reference server lacks");
+    return name;
+  }
+
+  /** The workloads that a client with only these operations cannot run, each with the reason. */
+  public static Map<String, String> unsupported(
+      Collection<? extends Workload> workloads, Set<String> operations) {
+    Map<String, String> unsupported = new TreeMap<>();
+    for (Workload each : workloads) {
+      List<String> missing = each.needs().stream().filter(f -> !operations.contains(f)).toList();
+      if (each instanceof BuiltInWorkload ours && ours.calls == Calls.NONE) {
+        unsupported.put(each.name(), "the workload needs a ZooKeeper-style tree of znodes");
+      } else if (!missing.isEmpty()) {
+        unsupported.put(
+            each.name(),
+            "the client does not declare the operations " + String.join(", ", missing));
+      }
     }
-    return create(kind(name), new NodePaths(scope));
+    return unsupported;
   }
 
-  private static WorkloadKind kind(String name) {
-    return WorkloadKind.of(name)
+  public static Optional<BuiltInWorkload> of(String name) {
+    return builtIn().stream().filter(each -> each.name().equals(name)).findFirst();
+  }
+
+  /** An unknown name throws {@link IllegalArgumentException}, which lists the known ones. */
+  public static BuiltInWorkload named(String name) {
+    return of(name)
         .orElseThrow(
             () -> new IllegalArgumentException(KnownNames.unknown("workload", name, all())));
-  }
-
-  /** A workload for a ring; its znodes are below {@code key} if they must share an owner. */
-  public static Workload onRing(String name, String key) {
-    WorkloadKind kind = kind(name);
-    return create(kind, kind.data() == Data.KEYS ? NodePaths.beside(key) : NodePaths.below(key));
   }
 }

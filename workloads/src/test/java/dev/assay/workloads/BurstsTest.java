@@ -127,7 +127,7 @@ class BurstsTest {
 
   private static void firstBurstAfter(Notice over) {
     ScriptedSession session = new ScriptedSession();
-    Client client = Workloads.named("session").client(session);
+    Client client = Workloads.named("session").client(session, "run");
     client.listen(_ -> {});
     session.tell(over);
     session.meanwhile(() -> {

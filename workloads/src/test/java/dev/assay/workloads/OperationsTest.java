@@ -155,7 +155,8 @@ class OperationsTest {
     assertThatThrownBy(() -> Workloads.named("bureau"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("unknown workload bureau; expected one of: access, append, bank, ");
-    assertThatThrownBy(() -> Workloads.named("set", "a/b")).hasMessageContaining("a/b");
+    assertThatThrownBy(() -> Workloads.named("set").client(new ScriptedSession(), "a/b"))
+        .hasMessageContaining("a/b");
   }
 
   @Test

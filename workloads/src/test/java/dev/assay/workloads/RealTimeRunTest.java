@@ -22,7 +22,6 @@ import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Nemesis;
-import dev.assay.core.spi.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,7 +98,7 @@ class RealTimeRunTest {
   /** The test ends the run, after a number of replies. */
   private Runner runner(RealTimeDriver driver, HistoryWriter writer) {
     long millis = 600_000;
-    Workload workload = Workloads.named("register");
+    BuiltInWorkload workload = Workloads.named("register");
     RunSpec spec =
         new RunSpec(
             "fake", "sim", 3, "register", List.of("kill"), 10, 2_000, millis, 1, "", Map.of());
@@ -114,7 +113,7 @@ class RealTimeRunTest {
             new QuietCluster(driver),
             new CalmNemesis(),
             workload,
-            (_, node) -> workload.client(service.open(node)),
+            (_, node) -> workload.client(service.open(node), "run"),
             writer),
         RunnerSettings.of(millis, 5_000),
         null);

@@ -44,7 +44,7 @@ final class Replies {
   }
 
   static Outcome outcome(String workload, Operation operation, ScriptedSession session) {
-    Client client = Workloads.named(workload).client(session);
+    Client client = Workloads.named(workload).client(session, "run");
     client.listen(_ -> {});
     return outcome(client, operation, session);
   }

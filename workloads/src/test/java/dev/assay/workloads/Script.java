@@ -45,7 +45,7 @@ final class Script implements Coordination {
   }
 
   Outcome play(String workload, Operation operation) {
-    Client client = Workloads.named(workload).client(this);
+    Client client = Workloads.named(workload).client(this, "run");
     List<Outcome> outcomes = new ArrayList<>();
     client.invoke(operation, outcomes::add);
     assertThat(replies).as("after the requests %s", requests).isEmpty();

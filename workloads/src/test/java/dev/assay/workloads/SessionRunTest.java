@@ -46,7 +46,7 @@ class SessionRunTest {
   void aCorrectServiceIsValidInAClosedLoopAndAtARate(String name) {
     run.run(name, 1);
     assertValid(run, name, 1);
-    for (String kind : Workloads.named(name).kinds()) {
+    for (String kind : Workloads.named(name).operations()) {
       assertThat(run.completed(kind, EntryType.OK)).as(kind).isPositive();
     }
     VirtualRun slow = new VirtualRun();
@@ -119,7 +119,7 @@ class SessionRunTest {
   void ownersComeAndGoAndEveryNodeIsListedTwiceAtTheEnd() {
     run.service.loseEvery = 100;
     run.run("ephemeral", RATE, 1);
-    for (String kind : Workloads.named("ephemeral").kinds()) {
+    for (String kind : Workloads.named("ephemeral").operations()) {
       assertThat(run.completed(kind, EntryType.OK)).as(kind).isPositive();
     }
     long finalPhase = Events.finalPhase(run.history);

@@ -9,7 +9,6 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Reply;
-import dev.assay.core.spi.Workload;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -35,9 +34,12 @@ class SilentServerTest {
   @MethodSource("workloadsAndReplies")
   void anOperationThatTheServerNeverServedDoesNotLookLikeARefusal(String name, Reply reply) {
     VirtualRun run = new VirtualRun();
-    Workload workload = Workloads.named(name);
+    BuiltInWorkload workload = Workloads.named(name);
     run.run(
-        name, 0, 1, (_, node) -> workload.client(new Outage(run, run.service.open(node), reply)));
+        name,
+        0,
+        1,
+        (_, node) -> workload.client(new Outage(run, run.service.open(node), reply), "run"));
 
     List<Entry> completions =
         Operations.ofClients(run.history).stream()

@@ -18,7 +18,6 @@ import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Nemesis;
-import dev.assay.core.spi.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +55,8 @@ final class VirtualRun {
   }
 
   void run(String name, double rate, long seed) {
-    Workload workload = Workloads.named(name);
-    run(name, rate, seed, (_, node) -> workload.client(service.open(node)));
+    BuiltInWorkload workload = Workloads.named(name);
+    run(name, rate, seed, (_, node) -> workload.client(service.open(node), "run"));
   }
 
   void run(String name, double rate, long seed, Client.Factory clients) {

@@ -132,7 +132,7 @@ class WatchOperationsTest {
   @Test
   void sessionNotificationsBecomeHistoryEvents() {
     ScriptedSession session = new ScriptedSession();
-    Client client = Workloads.named("watch").client(session);
+    Client client = Workloads.named("watch").client(session, "run");
     List<Client.Notice> told = new ArrayList<>();
     client.listen(told::add);
     session.tell(new Notice.Connected("0x1", 2_000, "n2"));

@@ -37,7 +37,7 @@ class WholeRunTest {
     run.run(name, 1);
     Judgement judgement = run.judge(name);
     assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
-    for (String kind : Workloads.named(name).kinds()) {
+    for (String kind : Workloads.named(name).operations()) {
       assertThat(run.completed(kind, EntryType.OK)).as(kind).isPositive();
     }
   }

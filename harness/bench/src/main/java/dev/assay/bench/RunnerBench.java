@@ -120,7 +120,7 @@ public record RunnerBench(int clients, long millis, int rounds, long seed) {
     public Parts parts() {
       RunnerSettings settings = RunnerSettings.of(spec.timeLimitMillis(), GRACE_MILLIS);
       Client.Factory clients = (_, _) -> new MemoryClient();
-      return new Parts(driver, this, Workloads.named(WORKLOAD, "bench"), clients, settings, false);
+      return new Parts(driver, this, Workloads.named(WORKLOAD), clients, settings, false);
     }
 
     @Override

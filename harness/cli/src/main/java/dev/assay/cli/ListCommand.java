@@ -5,7 +5,9 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.system.Systems;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultKinds;
+import dev.assay.report.text.TerminalText;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,9 +15,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.ResourceBundle;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists the names in one of Assay's registries, each with its line of {@code help.properties}. */
+/** Lists the names in one of Assay's registries, each with a description. */
 @Command(name = "list")
 final class ListCommand extends Subcommand.WithJson {
   static final List<String> CATALOGUES = List.of("workloads", "faults", "systems", "models");
@@ -25,6 +28,9 @@ final class ListCommand extends Subcommand.WithJson {
       descriptionKey = "catalogue",
       completionCandidates = Catalogues.class)
   private String catalogue = "";
+
+  @Option(names = "--plugin", paramLabel = "JAR", descriptionKey = "workload-plugin")
+  private String plugin = "";
 
   /** The JSON for one name. Components may be added, but never renamed. */
   record Listed(String name, String description) {}
@@ -38,18 +44,31 @@ final class ListCommand extends Subcommand.WithJson {
 
   @Override
   public Integer call() {
-    ResourceBundle texts = ResourceBundle.getBundle(CommandHelp.BUNDLE);
-    List<String> names = names(catalogue);
-    int width = names.stream().mapToInt(String::length).max().orElse(1);
-    for (String name : names) {
-      // A user may have added a system to the distribution.
-      String key = "list." + catalogue + "." + name;
-      String description = texts.containsKey(key) ? texts.getString(key) : "";
-      printEither(
-          new Listed(name, description),
-          () -> System.out.println(name + " ".repeat(width + 2 - name.length()) + description));
+    List<Listed> all = listed();
+    int width = all.stream().mapToInt(each -> each.name().length()).max().orElse(1);
+    for (Listed each : all) {
+      String padded = each.name() + " ".repeat(width + 2 - each.name().length());
+      printEither(each, () -> System.out.println(padded + TerminalText.line(each.description())));
     }
     return ExitCode.VALID;
+  }
+
+  private List<Listed> listed() {
+    if (catalogue.equals("workloads")) {
+      WorkloadCatalog all = WorkloadCatalog.of(plugin);
+      return all.names().stream()
+          .sorted()
+          .map(name -> new Listed(name, all.named(name).description()))
+          .toList();
+    }
+    UsageException.refuse(!plugin.isEmpty(), "--plugin works only with assay list workloads");
+    ResourceBundle texts = ResourceBundle.getBundle(CommandHelp.BUNDLE);
+    String key = "list." + catalogue + ".";
+    // A user may have added a system to the distribution.
+    return names(catalogue).stream()
+        .map(name ->
+            new Listed(name, texts.containsKey(key + name) ? texts.getString(key + name) : ""))
+        .toList();
   }
 
   /** Throws {@link UsageException} unless the catalogue is one of {@link #CATALOGUES}. */

@@ -81,7 +81,7 @@ final class ArchitectureTest {
           Map.entry("nemesis", List.of("core")),
           Map.entry("workloads", List.of("core")),
           Map.entry("cluster", List.of("core")),
-          Map.entry("plugin", List.of("core")),
+          Map.entry("plugin", List.of("workloads")),
           Map.entry("report", List.of("core")),
           Map.entry(
               "engine",

@@ -36,6 +36,9 @@ final class PurityTest {
   /** A mark without content, which the compiler puts where a switch is over types. */
   private static final String MARK = "java/io/Serializable";
 
+  /** Lists the workloads, which are then sorted by name. */
+  private static final String SERVICES = "java/util/ServiceLoader";
+
   private final SourceTree tree = SourceTree.ofProject();
 
   /** The server acts through its {@code Env} alone; randomness too comes from there. */
@@ -76,7 +79,8 @@ final class PurityTest {
 
   @Test
   void theWorkloadsArePure() throws IOException {
-    assertPure(new Purity(List.of(SEEDED)), "workloads", "", List.of());
+    assertPure(
+        new Purity(List.of(SEEDED, SERVICES, SERVICES + "$Provider")), "workloads", "", List.of());
   }
 
   @Test

@@ -2,8 +2,8 @@ package dev.assay.engine;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.judge.Checks;
 import dev.assay.checker.stream.StreamingChecker;
-import dev.assay.checker.stream.StreamingCheckers;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.HistorySink;
 import java.util.List;
@@ -27,13 +27,14 @@ public final class EarlyStop implements HistorySink {
 
   /** Calls {@code violated} at most once, on the thread that records. */
   public EarlyStop(String workload, Consumer<Guarantee> violated) {
-    this.checker = StreamingCheckers.ofWorkload(workload, MOST_BYTES).orElseThrow();
+    this.checker =
+        Checks.named(workload).orElseThrow().follower().create(Checks.OF_RUN, true, MOST_BYTES);
     this.violated = violated;
   }
 
   /** The workloads whose runs can be stopped early. */
   public static List<String> workloads() {
-    return StreamingCheckers.workloads();
+    return Checks.names(check -> check.isWorkload() && check.streams());
   }
 
   @Override

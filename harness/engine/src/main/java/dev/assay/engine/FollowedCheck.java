@@ -1,8 +1,6 @@
 package dev.assay.engine;
 
-import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.formats.Independent;
-import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -19,6 +17,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -53,13 +52,13 @@ public final class FollowedCheck {
    *
    * @param idle after this long without growth the history counts as complete
    * @param independent whether values are pairs of key and value
-   * @param checkers creates the checker; a converted history names its recorder in its first line
+   * @param checkers creates the checker from the first line, which identifies the recorder
    * @param whole checks all that the file holds by then; used when the checker is stuck
    */
   public record Source(
       Duration idle,
       boolean independent,
-      Function<Meaning, StreamingChecker> checkers,
+      Function<List<Entry>, StreamingChecker> checkers,
       Supplier<Guarantee> whole,
       Consumer<String> notices,
       Consumer<String> progress) {}
@@ -69,7 +68,7 @@ public final class FollowedCheck {
   public FollowedCheck(Path file, Source source) {
     this.file = file;
     this.source = source;
-    this.checker = source.checkers().apply(Meaning.ASSAY);
+    this.checker = source.checkers().apply(List.of());
   }
 
   /** Treats the current read position as the end of the file. Thread-safe. */
@@ -102,7 +101,7 @@ public final class FollowedCheck {
   private @Nullable Guarantee follow(HistoryReader reader) throws IOException {
     for (Entry entry = reader.next(); entry != null; entry = reader.next()) {
       if (entries++ == 0) {
-        checker = source.checkers().apply(Meaning.of(entry, HistoryFormat.JSONL));
+        checker = source.checkers().apply(List.of(entry));
       }
       if (entry.actor() instanceof Actor.Client) {
         operations += entry.type() == EntryType.INVOKE ? 1 : 0;

@@ -5,43 +5,51 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
 import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.judge.Judgement;
-import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.spi.Workload;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.KnownHoles;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.ReplayPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** An earlier run: its description, and its history checked again. */
 public record RecordedRun(
     RunFiles files, RunDescription description, History history, Judgement judgement) {
 
-  /** Throws {@link NoInputException} when the folder does not hold a run. */
+  /** Loads the run's plugin if needed. Throws {@link NoInputException} if there is no run. */
   public static RecordedRun read(Path folder) throws IOException {
+    return read(folder, recorded -> recorded);
+  }
+
+  private static RecordedRun read(Path folder, UnaryOperator<String> plugin) throws IOException {
     RunFiles files = new RunFiles(folder);
     RunDescription run =
         NoInputException.unlessRead(files.run(), () -> RunSpecJson.read(files.run()));
     History history =
         NoInputException.unlessRead(files.history(), () -> History.read(files.history()));
-    if (WorkloadCheckers.of(run.spec().workload()).isEmpty()) {
-      String why = "its workload " + run.spec().workload() + " is unknown";
+    String name = run.spec().workload();
+    WorkloadCatalog catalog = WorkloadCatalog.of(plugin.apply(run.spec().own().plugin()));
+    if (!catalog.names().contains(name)) {
+      String why = WorkloadCatalog.needsPlugin(name);
       throw NoInputException.of(files.run(), new IllegalArgumentException(why));
     }
-    Judgement judged = Run.check(run.spec(), history.entries());
+    Judgement judged = Run.check(catalog.named(name), history.entries());
     return new RecordedRun(
         files, run, history, KnownHoles.explained(judged, run, history.entries()));
   }
 
-  /** Checks a run's history again, and rewrites its verdict and its report. */
-  public static JudgedRun rewrite(Path folder) throws IOException {
+  /** Checks a run's history again and rewrites its files. Loads only the given plugin, if any. */
+  public static JudgedRun rewrite(Path folder, String plugin) throws IOException {
     Stopwatch watch = new Stopwatch();
-    RecordedRun recorded = read(folder);
+    RecordedRun recorded = read(folder, _ -> plugin);
     RunDescription run = recorded.description;
     ChosenRun chosen = new ChosenRun(run.spec(), run.faultWords());
     boolean seeded = run.plan().equals(Backends.of(run.spec()).plan(run.spec()));
@@ -54,21 +62,23 @@ public record RecordedRun(
 
   /**
    * Reads a run's folder or its {@code run.json}. If the run was real and its history exists, the
-   * plan has the faults' actual timing.
+   * plan has the faults' actual timing. A {@code plugin} that is not empty replaces the run's own.
    */
-  static RunDescription forReplay(Path path) {
+  static RunDescription forReplay(Path path, String plugin) {
     Path file = Files.isDirectory(path) ? path.resolve("run.json") : path;
     return NoInputException.unlessRead(
         file,
         () -> {
           RunDescription run = RunSpecJson.read(file);
           Path history = new RunFiles(file.toAbsolutePath().resolveSibling("")).history();
-          boolean known = WorkloadCheckers.of(run.spec().workload()).isPresent();
-          if (Backends.of(run.spec()).simulated() || !known || !Files.isRegularFile(history)) {
+
+          if (Backends.of(run.spec()).simulated() || !Files.isRegularFile(history)) {
             return run;
           }
           List<Entry> entries = ReadHistory.of(History.read(history).entries());
-          return run.withPlan(replayed(run, entries, Run.check(run.spec(), entries)));
+          String jar = plugin.isEmpty() ? run.spec().own().plugin() : plugin;
+          Workload workload = WorkloadCatalog.find(run.spec().workload(), jar);
+          return run.withPlan(replayed(run, entries, Run.check(workload, entries)));
         });
   }
 

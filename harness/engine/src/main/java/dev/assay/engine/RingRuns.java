@@ -6,10 +6,10 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
-import dev.assay.core.spi.Workload;
 import dev.assay.nemesis.RingCluster;
 import dev.assay.ring.admin.TestedRing;
 import dev.assay.simulator.SimCluster;
+import dev.assay.workloads.BuiltInWorkload;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -76,12 +76,13 @@ public final class RingRuns {
     return why == null ? "" : "a ring does not support the workload " + workload + ": " + why;
   }
 
-  /** A run's workload; on a ring, its znodes change owner when the ring changes. */
-  public static Workload workload(RunSpec spec, String scope) {
+  /** A run's workload on a tree; on a ring, its znodes change owner when the ring changes. */
+  public static BuiltInWorkload workload(RunSpec spec) {
+    BuiltInWorkload workload = Workloads.named(spec.workload());
     int ensembles = ensembles(spec.settings());
     return ensembles == 0
-        ? Workloads.named(spec.workload(), scope)
-        : Workloads.onRing(spec.workload(), new TestedRing(ensembles, spec.nodes()).movingKey());
+        ? workload
+        : workload.onRing(new TestedRing(ensembles, spec.nodes()).movingKey());
   }
 
   /** A copy of the settings with this number of ensembles; null changes nothing. */

@@ -3,9 +3,9 @@ package dev.assay.engine;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
+import dev.assay.checker.judge.Checks;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
-import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.ActionKind;
@@ -25,11 +25,13 @@ import dev.assay.core.runner.Runner.RunParts;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Nemesis;
+import dev.assay.core.spi.Workload;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.Stage;
 import dev.assay.engine.system.KnownHoles;
 import dev.assay.engine.system.Versions;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.ClientLines;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
@@ -118,7 +120,11 @@ public final class Run {
 
   /** Checks a history with its workload's checkers. */
   public static Judgement check(RunSpec spec, List<Entry> history) {
-    return Judge.judge(history, WorkloadCheckers.of(spec.workload()).orElseThrow(), Limits.DEFAULT);
+    return check(WorkloadCatalog.find(spec.workload(), spec.own().plugin()), history);
+  }
+
+  static Judgement check(Workload workload, List<Entry> history) {
+    return Judge.judge(history, Checks.withRunChecks(workload.checkers()), Limits.DEFAULT);
   }
 
   private static Judgement explained(

@@ -18,6 +18,7 @@ import dev.assay.engine.bugs.Hunt;
 import dev.assay.engine.bugs.Hunts;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.system.Systems;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.plugin.description.DescribedSystem;
@@ -81,7 +82,7 @@ public record RunRequest(
     List<PlannedFault> plan = null;
     long drawn = new SecureRandom().nextInt(Integer.MAX_VALUE);
     if (from != null) {
-      RunDescription earlier = RecordedRun.forReplay(from);
+      RunDescription earlier = RecordedRun.forReplay(from, own.given().plugin());
       base = earlier.spec();
       words = earlier.faultWords();
       plan = earlier.plan();
@@ -123,8 +124,9 @@ public record RunRequest(
     SystemProvider brought =
         own.brought() == null ? Systems.brought(spec.own(), spec.system()) : own.brought().system();
     if (brought != null) {
-      Systems.requireServed(Systems.define(brought, spec.settings()), spec.workload());
+      Systems.requireServed(Systems.define(brought, spec.settings()), spec);
     } else if (Backends.of(spec).simulated()) {
+      refuse(Workloads.of(spec.workload()).isEmpty(), "the simulator runs only built-in workloads");
       var _ = UsageException.unlessGiven(() -> Workloads.simulated(spec.workload()));
     }
   }
@@ -221,7 +223,7 @@ public record RunRequest(
             name,
             where.name(),
             count,
-            UsageException.unlessGiven(() -> Workloads.named(workload).name()),
+            WorkloadCatalog.of(mine.plugin()).named(workload).name(),
             UsageException.unlessGiven(() -> FaultKinds.expand(exact, count, means)),
             UsageException.within("--concurrency", clients, 1, MOST_CLIENTS),
             checkedRate(rate == null ? base.rate() : rate),

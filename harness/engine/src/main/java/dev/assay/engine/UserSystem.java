@@ -8,7 +8,9 @@ import dev.assay.cluster.node.Endpoint;
 import dev.assay.cluster.ssh.Host;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.ClientSecurity;
+import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemDefinition;
+import dev.assay.engine.workload.PluginJar;
 import dev.assay.workloads.Workloads;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +36,9 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
   RunSpec.Own chosen(RunSpec.Own base) {
     boolean described = !given.file().isEmpty();
     RunSpec.Own speaker =
-        given.client().isEmpty() && given.plugin().isEmpty() && !described ? base : given;
+        given.client().isEmpty() && !PluginJar.hasSystem(given.plugin()) && !described
+            ? base
+            : given;
     // Commands and credentials belong to one cluster and must not be used on another.
     RunSpec.Own place =
         given.endpoints().isEmpty() && given.server().isEmpty() && !described ? base : given;
@@ -46,7 +50,7 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
         new RunSpec.Own(
             parsed(place.endpoints()).stream().map(Endpoint::toString).toList(),
             speaker.client(),
-            absolute(speaker.plugin()),
+            absolute(plugin(base, speaker)),
             place.server(),
             given.consistency().isEmpty() ? base.consistency() : known(given.consistency()),
             commands,
@@ -62,6 +66,13 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
     return own;
   }
 
+  /** An earlier run's workloads remain when its system is replaced. */
+  private String plugin(RunSpec.Own base, RunSpec.Own speaker) {
+    return !given.plugin().isEmpty()
+        ? given.plugin()
+        : (PluginJar.hasWorkloads(base.plugin()) ? base : speaker).plugin();
+  }
+
   private static String absolute(String file) {
     return file.isEmpty() ? "" : Path.of(file).toAbsolutePath().normalize().toString();
   }
@@ -71,11 +82,16 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
     boolean server = !own.server().isEmpty();
     boolean endpoints = !own.endpoints().isEmpty();
     refuse(
-        !own.file().isEmpty() && (client || server || endpoints || !own.plugin().isEmpty()),
-        "--file describes the whole system: omit --server, --client, --plugin and --endpoints");
+        !own.file().isEmpty() && (client || server || endpoints),
+        "--file describes the whole system: omit --server, --client and --endpoints");
     refuse(
-        client && !own.plugin().isEmpty(),
-        "give either --client or --plugin: each provides the client");
+        (client || !own.file().isEmpty())
+            && !own.plugin().isEmpty()
+            && !PluginJar.hasWorkloads(own.plugin()),
+        "with --client or --file, a plugin can only add workloads, but "
+            + own.plugin()
+            + " is not a jar with META-INF/services/"
+            + Workload.class.getName());
     refuse(
         client && !endpoints && !server && own.compose().isEmpty(),
         "--client needs servers to connect to: give --endpoints or --server");
@@ -98,7 +114,8 @@ public record UserSystem(RunSpec.Own given, ChosenRun.@Nullable Brought brought)
     refuse(
         !hosts(own.hosts()).isEmpty()
             && !(own.endpoints().isEmpty()
-                && (own.compose() + own.server() + own.plugin()).isEmpty()),
+                && (own.compose() + own.server()).isEmpty()
+                && (!own.file().isEmpty() || !PluginJar.hasSystem(own.plugin()))),
         "--hosts runs a built-in system or a description file: omit --endpoints, --compose,"
             + " --server and --plugin");
   }

@@ -109,6 +109,11 @@ public abstract class InstalledSystem
   }
 
   @Override
+  public final Set<String> operations() {
+    return operations;
+  }
+
+  @Override
   public final Map<String, String> unsupportedWorkloads() {
     Map<String, String> unsupported = WorkloadCalls.unsupported(operations);
     unsupported.put("register-local", "the system guarantees no order for plain reads");

@@ -17,7 +17,8 @@ public interface OperationClient extends OwnClient {
   String SET_UP = "set-up";
 
   /**
-   * Performs one operation.
+   * Performs one operation. With a user's own workload, the value and the result may also be
+   * booleans, strings, fractions or maps.
    *
    * @param value null, a {@link Long}, or a {@link List}; a string for {@link #SET_UP}
    * @return null, a number, a string, or a collection of those; a number may be given as a string

@@ -1,6 +1,7 @@
 package dev.assay.plugin;
 
 import dev.assay.core.spi.SystemUnderTest.Image;
+import dev.assay.workloads.Workloads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +100,7 @@ public interface OwnServer {
    * allow. A server with stale reads omits {@code register} and keeps {@code register-local}.
    */
   default Set<String> workloads() {
-    Set<String> possible = new TreeSet<>(WorkloadCalls.NEEDS.keySet());
+    Set<String> possible = new TreeSet<>(Workloads.all());
     possible.removeAll(WorkloadCalls.unsupported(operations()).keySet());
     return possible;
   }

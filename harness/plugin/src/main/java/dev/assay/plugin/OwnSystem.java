@@ -250,6 +250,11 @@ public final class OwnSystem implements SystemUnderTest {
   }
 
   @Override
+  public Set<String> operations() {
+    return server.operations();
+  }
+
+  @Override
   public Map<String, String> unsupportedWorkloads() {
     Set<String> declared = new TreeSet<>(server.workloads());
     Map<String, String> unsupported = WorkloadCalls.unsupported(server.operations());

@@ -1,11 +1,10 @@
 package dev.assay.plugin;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -215,19 +215,23 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private Completion ask(String f, String key, @Nullable Object value, long waitMillis)
       throws IOException, InterruptedException {
     Open asked = opened();
-    Map<String, @Nullable Object> line = new LinkedHashMap<>();
-    line.put("id", asked.id());
-    line.put("f", f);
-    line.put("key", key);
-    line.put("value", greeting.text() ? text(value) : value);
-    line.put("timeoutMillis", timeoutMillis);
-    byte[] bytes = (MAPPER.writeValueAsString(line) + "\n").getBytes(StandardCharsets.UTF_8);
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    try (JsonGenerator json = MAPPER.createGenerator(line)) {
+      json.writeStartObject()
+          .writeNumberProperty("id", asked.id())
+          .writeStringProperty("f", f)
+          .writeStringProperty("key", key)
+          .writePOJOProperty("value", greeting.text() ? text(value) : value)
+          .writeNumberProperty("timeoutMillis", timeoutMillis)
+          .writeEndObject()
+          .writeRaw('\n');
+    }
     try {
-      process.getOutputStream().write(bytes);
+      line.writeTo(process.getOutputStream());
       process.getOutputStream().flush();
     } catch (IOException _) {
       // It closed its input; its exit or the timeout will report why.
-      LOG.debug("{} was not read", line);
+      LOG.debug("{} of {} was not read", f, key);
     }
     try {
       return asked.completion().get(waitMillis, TimeUnit.MILLISECONDS);
@@ -242,7 +246,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
 
   private static @Nullable Object text(@Nullable Object value) {
     if (!(value instanceof List<?> elements)) {
-      return value == null ? null : value.toString();
+      return value instanceof Number ? value.toString() : value;
     }
     List<@Nullable Object> texts = new ArrayList<>();
     elements.forEach(element -> texts.add(text(element)));
@@ -301,13 +305,28 @@ public final class ProgramClient implements OwnClient, OperationClient {
   @Override
   public @Nullable Object call(String f, String key, @Nullable Object value)
       throws IOException, InterruptedException {
+    Object answer = callForAnyValue(f, key, value);
+    boolean integer = answer instanceof Long || answer instanceof Integer;
+    if (answer instanceof Map<?, ?> || (answer instanceof Number && !integer)) {
+      throw distrusted(
+          "wrote a line that is not a completion: its value is %.200s".formatted(answer));
+    }
+    return answer;
+  }
+
+  /** Like {@link #call}, but also accepts objects and fractions, as a user's workload may. */
+  @Nullable Object callForAnyValue(String f, String key, @Nullable Object value)
+      throws IOException, InterruptedException {
     Completion completion = done(ask(f, key, value, timeoutMillis));
     if (!completion.hasValue() && WITH_VALUE.contains(f)) {
-      String why = "the client program completed a " + f + " without a value";
-      fail(why);
-      throw new IOException(why);
+      throw distrusted("completed a " + f + " without a value");
     }
     return completion.value();
+  }
+
+  private IOException distrusted(String mistake) {
+    fail("the client program " + mistake);
+    return new IOException("the client program " + mistake);
   }
 
   @Override
@@ -394,12 +413,8 @@ public final class ProgramClient implements OwnClient, OperationClient {
       }
       JsonNode id = json.path("id");
       JsonNode value = json.path("value");
-      boolean number = value.isIntegralNumber() && value.canConvertToLong();
-      if (!json.isObject()
-          || !id.isIntegralNumber()
-          || !id.canConvertToLong()
-          || value.isObject()
-          || (value.isNumber() && !number)) {
+
+      if (!json.isObject() || !id.isIntegralNumber() || !id.canConvertToLong()) {
         throw new IllegalArgumentException("a line that is not a completion: " + shown(line));
       }
       return new Completion(

@@ -1,16 +1,17 @@
 package dev.assay.plugin;
 
 import dev.assay.checker.history.Nil;
-import dev.assay.checker.judge.WorkloadCheckers;
+import dev.assay.core.run.HistoryValues;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
+import dev.assay.workloads.BuiltInWorkload;
+import dev.assay.workloads.Workloads;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a workload's operations into client calls, for one process, one at a time. */
@@ -21,50 +22,24 @@ interface WorkloadCalls {
   /** The operations of a client that declares none. */
   Set<String> REGISTERS = Set.of("read", "write", "cas");
 
-  /** The operations that each workload needs. For data workloads the first is the read. */
-  Map<String, List<String>> NEEDS =
-      Map.ofEntries(
-          Map.entry("register", List.of("read", "write", "cas")),
-          Map.entry("register-local", List.of("read", "write")),
-          Map.entry("set", List.of("elements", "add")),
-          Map.entry("set-full", List.of("elements", "add")),
-          Map.entry("counter", List.of("count", "increase")),
-          Map.entry("append", List.of("list", "append")),
-          Map.entry("queue", List.of("dequeue", "enqueue")),
-          Map.entry("total-queue", List.of("dequeue", "enqueue")),
-          Map.entry("lock", List.of("acquire", "alive", "release")),
-          Map.entry("lock-fenced", List.of("acquire", "alive", "release", "fence")),
-          Map.entry("election", List.of("campaign", "lead", "alive", "fence", "resign")),
-          Map.entry("list-append", List.of("txn-lists")),
-          Map.entry("rw-register", List.of("txn-registers")));
-
   static List<String> needs(String workload) {
-    return Objects.requireNonNull(NEEDS.get(workload), workload);
+    return Workloads.named(workload).needs();
   }
 
+  /** Any workload that is not built in gets {@link Unchanged}. */
   static WorkloadCalls of(String workload, String scope, int process) {
-    List<String> needs = needs(workload);
-    return switch (workload) {
-      case "lock", "lock-fenced", "election" -> new LockCalls(scope, process, needs);
-      case "list-append", "rw-register" -> new Transactions(scope, needs.getFirst());
-      default -> new Data(scope, needs.getFirst());
+    return switch (Workloads.of(workload).map(BuiltInWorkload::calls).orElse(null)) {
+      case null -> new Unchanged(scope);
+      case DATA -> new Data(scope, needs(workload).getFirst());
+      case LOCKS -> new LockCalls(scope, process, needs(workload));
+      case TRANSACTIONS -> new Transactions(scope, needs(workload).getFirst());
+      case NONE -> throw new IllegalArgumentException(workload + " needs a tree of znodes");
     };
   }
 
-  /** The workloads that need more than these operations, each with the reason. */
+  /** The built-in workloads that need more than these operations, each with the reason. */
   static Map<String, String> unsupported(Set<String> operations) {
-    Map<String, String> unsupported = new TreeMap<>();
-    for (String workload : WorkloadCheckers.names()) {
-      List<String> needed = NEEDS.get(workload);
-      if (needed == null) {
-        unsupported.put(workload, "the workload needs a ZooKeeper-style tree of znodes");
-      } else if (!operations.containsAll(needed)) {
-        List<String> missing = needed.stream().filter(f -> !operations.contains(f)).toList();
-        unsupported.put(
-            workload, "the client does not declare the operations " + String.join(", ", missing));
-      }
-    }
-    return unsupported;
+    return Workloads.unsupported(Workloads.builtIn(), operations);
   }
 
   /** Checks that the node serves, with an operation that is not part of the history. */
@@ -81,6 +56,23 @@ interface WorkloadCalls {
   /** As {@link Client#session}; called on another thread. */
   default String session() {
     return "";
+  }
+
+  /** A user's operations. Only the key changes: its prefix separates runs on the same cluster. */
+  record Unchanged(String scope) implements WorkloadCalls {
+    @Override
+    public void probe(OperationClient client) {
+      // The runner sends the workload's own probe as an ordinary operation.
+    }
+
+    @Override
+    public Object carryOut(OperationClient client, Operation operation) throws Exception {
+      String key = operation.key() == null ? scope : scope + "-" + operation.key();
+      return HistoryValues.plain(
+          client instanceof ProgramClient program
+              ? program.callForAnyValue(operation.f(), key, operation.value())
+              : client.call(operation.f(), key, operation.value()));
+    }
   }
 
   /** Registers, sets, counters, lists and queues. {@code read} names the call that reads. */

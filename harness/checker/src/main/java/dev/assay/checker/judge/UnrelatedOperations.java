@@ -45,22 +45,6 @@ record UnrelatedOperations(Checker checker, Set<String> known, boolean stateful)
   /** These change nothing, and their results equal an element only by chance. */
   private static final Set<String> QUERY_WORDS = words("count length peek size stats status");
 
-  /** Wraps the checker of a model of this name, if Jepsen's counterpart skips operations. */
-  static Checker of(String model, Checker checker) {
-    String known =
-        switch (model) {
-          case "set", "pn-counter" -> "add read";
-          case "set-full" -> "add broadcast read";
-          case "counter" -> "add increase read";
-          case "queue", "unordered-queue", "total-queue" -> "enqueue dequeue drain";
-          case "unique-ids" -> "generate";
-          default -> "";
-        };
-    return known.isEmpty()
-        ? checker
-        : new UnrelatedOperations(checker, words(known), !model.equals("unique-ids"));
-  }
-
   private static Set<String> words(String text) {
     return Stream.of(text.split("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])"))
         .map(word -> word.toLowerCase(Locale.ROOT))

@@ -49,8 +49,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
   private boolean full;
   private long bytes;
 
-  /** Applied to each entry first, to hide results that the user chose to ignore. */
-  UnaryOperator<Entry> hide = UnaryOperator.identity();
+  private UnaryOperator<Entry> hide = UnaryOperator.identity();
 
   /**
    * {@code anomalies} lists the violation classes, most severe first; others count as the last. The
@@ -60,6 +59,12 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
     this.anomalies = anomalies;
     this.findings = new Findings(guarantee, anomalies);
     this.mostBytes = mostBytes;
+  }
+
+  /** Applies a function to each entry first, to hide results that the user chose to ignore. */
+  public StreamingChecker hiding(UnaryOperator<Entry> ignored) {
+    hide = ignored;
+    return this;
   }
 
   /** Creates the state for a new key. */

@@ -11,7 +11,6 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.judge.WorkloadCheckers;
-import dev.assay.checker.judge.WorkloadKind;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.txn.Consistency;
@@ -92,19 +91,14 @@ class HistoryGeneratorTest {
         });
   }
 
-  /** Registers and transactions promise what the models of that name do. */
   @Test
-  void everyWorkloadThatGuaranteesMoreThanAModelCanBeGenerated() {
-    List<String> left = new ArrayList<>(WorkloadCheckers.names());
-    assertThat(left).containsAll(GeneratedWorkload.names());
-    left.removeAll(GeneratedWorkload.names());
-    assertThat(left)
-        .containsExactlyInAnyOrder("register", "register-local", "list-append", "rw-register");
+  void everyGeneratedWorkloadHasChecksAndPlants() {
+    assertThat(WorkloadCheckers.names()).containsAll(GeneratedWorkload.names());
     assertThat(GeneratedWorkload.names())
         .allSatisfy(name -> {
           GeneratedWorkload workload = GeneratedWorkload.of(name).orElseThrow();
           assertThat(workload.word()).isEqualTo(name);
-          assertThat(workload.kinds).isEqualTo(WorkloadKind.named(name).operations());
+
           assertThat(workload.plants()).isNotEmpty();
         });
   }

@@ -9,6 +9,7 @@ import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.formats.RecordedHistory;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
+import dev.assay.checker.judge.Checks;
 import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
@@ -54,8 +55,11 @@ class RecordedChecksTest {
     Meaning meaning = recorded.meaning();
     Optional<Object> first =
         initial.equals(NOTHING) ? Optional.empty() : Optional.of(Long.valueOf(initial));
-    return RecordedChecks.of(model, settings(meaning, first), meaning)
-        .orElseThrow()
+    return new ClockDoubt(
+            Checks.named(model)
+                .orElseThrow()
+                .ofRecorded(settings(meaning, first), meaning, false)
+                .getFirst())
         .check(recorded.history().entries(), Limits.DEFAULT)
         .getFirst();
   }

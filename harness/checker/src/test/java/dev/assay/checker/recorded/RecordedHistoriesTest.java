@@ -9,6 +9,7 @@ import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.formats.RecordedHistory;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.judge.Checks;
 import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.verdict.Guarantee;
@@ -88,8 +89,11 @@ class RecordedHistoriesTest {
         return "%d operations were read, not %s".formatted(operations, row.operations());
       }
       Guarantee guarantee =
-          RecordedChecks.of(row.model(), ModelSettings.of(meaning, row.consistency()), meaning)
-              .orElseThrow()
+          new ClockDoubt(
+                  Checks.named(row.model())
+                      .orElseThrow()
+                      .ofRecorded(ModelSettings.of(meaning, row.consistency()), meaning, false)
+                      .getFirst())
               .check(history, Limits.DEFAULT)
               .getFirst();
       String verdict = guarantee.verdict().word();

@@ -328,6 +328,7 @@ public final class CheckCommand extends Subcommand.WithJson {
       Path file, CheckOptions used, RecordedHistory recorded, Judgement judgement, long millis) {
     List<Entry> entries = recorded.history().entries();
     Meaning meaning = recorded.meaning();
+    String model = used.interprets(entries) ? used.subject() : "";
     List<Part> parts = new ArrayList<>();
     List<Map<String, Object>> evidence = new ArrayList<>();
     for (Guarantee each : judgement.guarantees()) {
@@ -346,11 +347,8 @@ public final class CheckCommand extends Subcommand.WithJson {
         evidence,
         Optional.of(parts),
         Optional.of(recorded.history().notices()),
-        used.assumed(
-            used.ofWorkload()
-                ? Optional.empty()
-                : Remarks.assumed(used.subject(), entries, meaning, used.settings(meaning))),
-        Optional.of(Remarks.hints(used.ofWorkload() ? "" : used.subject(), entries)),
+        used.assumed(Remarks.assumed(model, entries, meaning, used.settings(meaning))),
+        Optional.of(Remarks.hints(model, entries)),
         Keys.of(judgement));
   }
 

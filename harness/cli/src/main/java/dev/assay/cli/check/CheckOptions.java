@@ -3,26 +3,24 @@ package dev.assay.cli.check;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.bank.BankChecker;
-import dev.assay.checker.eventual.SetFullChecker;
+import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.JsonValues;
 import dev.assay.checker.history.Nil;
-import dev.assay.checker.judge.IgnoredResults;
+import dev.assay.checker.judge.Checks;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.judge.ModelSettings;
+import dev.assay.checker.judge.NamedCheck;
 import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.recorded.ClockDoubt;
-import dev.assay.checker.recorded.RecordedChecks;
 import dev.assay.checker.stream.StreamingChecker;
-import dev.assay.checker.stream.StreamingCheckers;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.engine.UsageException;
-import dev.assay.workloads.Workloads;
+import dev.assay.engine.workload.WorkloadCatalog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -51,12 +50,19 @@ final class CheckOptions implements Cloneable {
           "drop", FailedOps.DROP);
   private static final Map<String, NilReads> NIL_READS =
       Map.of("absent", NilReads.ABSENT, "unknown", NilReads.UNKNOWN);
+  private static final Map<String, Boolean> RULES = Map.of("model", false, "workload", true);
 
   @Option(names = "--workload")
   private @Nullable String workload;
 
   @Option(names = "--model")
   private @Nullable String model;
+
+  @Option(names = "--plugin", paramLabel = "JAR", descriptionKey = "workload-plugin")
+  private String plugin = "";
+
+  @Option(names = "--rules", paramLabel = "WORD")
+  private @Nullable String rules;
 
   @Option(names = "--independent")
   boolean independent;
@@ -148,15 +154,18 @@ final class CheckOptions implements Cloneable {
       if (!all.hasSubject()) {
         throw new UsageException(folder.start().advice(folder.history()));
       }
+      UsageException.refuse(
+          all.ofWorkload()
+              && !all.is(NamedCheck::isWorkload)
+              && !WorkloadCatalog.of(plugin).names().contains(all.subject()),
+          folder.history() + ": " + WorkloadCatalog.needsPlugin(all.subject()));
       taken.add(all.ofWorkload() ? "--workload " + all.workload : "--model " + all.model);
     }
     if (folder.independent() && !all.splitsKeys()) {
       all.independent = true;
       taken.add("--independent");
     }
-    if (consistency == null
-        && !all.ofWorkload()
-        && Workloads.transactional().contains(all.subject())) {
+    if (consistency == null && !all.ofWorkload() && all.is(NamedCheck::isTransactional)) {
       all.consistency = folder.onlyConsistency().orElse(null);
       taken.add(
           all.consistency != null
@@ -226,19 +235,14 @@ final class CheckOptions implements Cloneable {
       throw new UsageException(choices());
     }
     UsageException.refuse("echo".equals(model), ECHO);
-    if (initial != null
-        && (!ModelCheckers.beginningAnywhere().contains(subject())
-            || "rw-register".equals(workload)
-            || ("counter".equals(workload) && !initial.equals("0")))) {
-      throw new UsageException(
-          "--initial works only with --model "
-              + String.join("|", ModelCheckers.beginningAnywhere()));
-    }
-    if (consistency != null && ofWorkload() && Workloads.transactional().contains(subject())) {
-      throw new UsageException(
-          "--workload takes the consistency model from the history file; to choose one with"
-              + " --consistency, replace --workload with --model "
-              + workload);
+    requireSupport(initial != null, "--initial", NamedCheck::takesInitial);
+    requireSupport(rules != null, "--rules", NamedCheck::takesRules);
+    UsageException.refuse(
+        "workload".equals(rules) && initial != null && !initial.equals("0"),
+        "the counters of a workload start at 0: omit --initial or --rules workload");
+    if (!plugin.isEmpty()) {
+      // A name that clashes with a built-in one must not silently select the built-in check.
+      var _ = WorkloadCatalog.of(plugin);
     }
     if ((total != null || negativeBalances) && !"bank".equals(workload)) {
       throw new UsageException(
@@ -250,59 +254,73 @@ final class CheckOptions implements Cloneable {
     checkers(List.of(), Meaning.ASSAY);
   }
 
-  /** The checkers for a history, given the recording tool's conventions. */
-  List<Checker> checkers(List<Entry> history, Meaning meaning) {
-    if (workload != null) {
-      return ofWorkload(workload, history);
+  private boolean is(Predicate<NamedCheck> property) {
+    return Checks.named(subject()).filter(property).isPresent();
+  }
+
+  private void requireSupport(boolean given, String option, Predicate<NamedCheck> supports) {
+    if (given && !is(supports)) {
+      throw new UsageException(
+          "%s works only with --model %s, not %s"
+              .formatted(option, String.join("|", Checks.names(supports)), subject()));
     }
-    String name = subject();
+  }
+
+  /** The checks of the data and, for the workload of an Assay run, those of the run itself. */
+  List<Checker> checkers(List<Entry> history, Meaning meaning) {
+    List<Checker> data = ofData(history, meaning);
+    boolean ofRun = ofWorkload() && (history.isEmpty() || Checks.isRun(history));
+    return (ofRun ? Checks.withRunChecks(data) : data)
+        .stream().<Checker>map(ClockDoubt::new).toList();
+  }
+
+  /** A built-in check loads no workload, since the search for services opens every jar. */
+  private List<Checker> ofData(List<Entry> history, Meaning meaning) {
+    ModelSettings settings = settings(meaning);
+    if (ofWorkload() && !is(NamedCheck::isWorkload)) {
+      return WorkloadCatalog.find(subject(), plugin).checkers();
+    }
+    if (!ofWorkload() && !is(NamedCheck::isModel)) {
+      throw UsageException.unknown("model", subject(), ModelCheckers.names());
+    }
+    if (total != null || negativeBalances) {
+      return List.of(
+          new BankChecker(
+              total == null ? OptionalLong.empty() : OptionalLong.of(total), negativeBalances));
+    }
+    boolean ofRun = workloadRules(history);
+    NamedCheck check = Checks.named(subject()).orElseThrow();
     try {
-      return RecordedChecks.of(name, settings(meaning), meaning)
-          .map(List::of)
-          .orElseThrow(() -> UsageException.unknown("model", name, ModelCheckers.names()));
+      return consistency == null
+          ? check.asClaimed(settings, claimed -> check.ofRecorded(claimed, meaning, ofRun))
+          : check.ofRecorded(settings, meaning, ofRun);
     } catch (IllegalArgumentException beginning) {
       throw new UsageException("--initial %s: %s".formatted(initial, beginning.getMessage()));
     }
   }
 
-  /** The checker for {@code --follow}. */
-  StreamingChecker streaming(Meaning meaning) {
+  /** Independent of whether --model or --workload named the check. A run's counters start at 0. */
+  private boolean workloadRules(List<Entry> history) {
+    return word(RULES, "--rules", rules)
+        .orElse(Checks.isRun(history) && (initial == null || initial.equals("0")));
+  }
+
+  /** The checker for {@code --follow}, given the history's first line, if it has one yet. */
+  StreamingChecker streaming(List<Entry> start) {
     UsageException.refuse(initial != null, "--initial cannot be combined with --follow");
+    requireSupport(true, "--follow", NamedCheck::streams);
+    Meaning meaning =
+        start.isEmpty() ? Meaning.ASSAY : Meaning.of(start.getFirst(), HistoryFormat.JSONL);
     long bytes = Math.min(memory, Runtime.getRuntime().maxMemory() / 2);
-    String known =
-        "--follow supports only --model "
-            + String.join("|", StreamingCheckers.models())
-            + " or --workload "
-            + String.join("|", StreamingCheckers.workloads());
-    return (ofWorkload()
-            ? StreamingCheckers.ofWorkload(subject(), settings(Meaning.ASSAY), bytes)
-            : StreamingCheckers.ofModel(subject(), settings(meaning), bytes))
-        .orElseThrow(() -> new UsageException(known + ", not " + subject()));
+    return Checks.named(subject())
+        .orElseThrow()
+        .follower()
+        .create(settings(meaning), workloadRules(start), bytes);
   }
 
-  /** The data's guarantees are always checked, and those of a run if Assay recorded it. */
-  private List<Checker> ofWorkload(String name, List<Entry> history) {
-    List<Checker> all =
-        WorkloadCheckers.of(name)
-            .orElseThrow(() -> UsageException.unknown("workload", name, WorkloadCheckers.names()));
-    boolean ofRun =
-        history.isEmpty() || Events.besideOperations(history).anyMatch(Events::ofRunner);
-    List<Checker> asked = new ArrayList<>(ofRun ? all : WorkloadCheckers.ofData(name).orElse(all));
-    asked.set(0, configured(name, asked.getFirst()));
-    return asked.stream().map(checker -> (Checker) new ClockDoubt(checker)).toList();
-  }
-
-  /** Applies the options to a workload's data checker. */
-  private Checker configured(String name, Checker data) {
-    ModelSettings settings = settings(Meaning.ASSAY);
-    return switch (name) {
-      case "bank" ->
-          new BankChecker(
-              total == null ? OptionalLong.empty() : OptionalLong.of(total), negativeBalances);
-      case "set-full" -> IgnoredResults.of(name, settings, new SetFullChecker(true, failOnStale));
-      case "register" -> ModelCheckers.of(name, settings).orElseThrow();
-      default -> IgnoredResults.of(name, settings, data);
-    };
+  /** Whether a model interprets the history, so that its assumptions are worth reporting. */
+  boolean interprets(List<Entry> history) {
+    return is(NamedCheck::isModel) && !(ofWorkload() && Checks.isRun(history));
   }
 
   /** The recording tool's defaults, overridden by the options. */
@@ -313,6 +331,7 @@ final class CheckOptions implements Cloneable {
     settings =
         word(FAILED_OPS, "--failed-ops", failedOps).map(settings::withFailedOps).orElse(settings);
     settings = word(NIL_READS, "--nil", nil).map(settings::withNilReads).orElse(settings);
+
     settings = failOnStale ? settings.failingOnStale() : settings;
     if (initial != null) {
       return settings.beginningWith(value(initial));

@@ -9,8 +9,8 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
+import dev.assay.checker.judge.Checks;
 import dev.assay.checker.judge.ModelCheckers;
-import dev.assay.checker.judge.WorkloadCheckers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,9 +62,11 @@ record HistoryStart(List<Entry> entries) {
   String advice(Path file) {
     Set<String> names = functions();
     Optional<String> workload =
-        ofRun("workload")
-            .or(() -> Optional.of("bank").filter(_ -> names.contains("transfer")))
-            .filter(WorkloadCheckers.names()::contains);
+        ofRun("workload").or(() -> Optional.of("bank").filter(_ -> names.contains("transfer")));
+    if (workload.isPresent() && Checks.named(workload.get()).isEmpty()) {
+      return "no --model or --workload given; for %s, try --workload %s --plugin JAR"
+          .formatted(file, workload.get());
+    }
     if (names.equals(Set.of("echo"))) {
       return file + ": " + CheckOptions.ECHO;
     }

@@ -9,6 +9,7 @@ import dev.assay.engine.ResultsIndex;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Checks a run's history again and writes its report. */
@@ -17,9 +18,12 @@ public final class ReportCommand extends Subcommand {
   @Parameters(paramLabel = "RUN", descriptionKey = "run")
   private Path run = Path.of("");
 
+  @Option(names = "--plugin", paramLabel = "JAR", descriptionKey = "workload-plugin")
+  private String plugin = "";
+
   @Override
   public Integer call() throws IOException {
-    JudgedRun judged = RecordedRun.rewrite(run);
+    JudgedRun judged = RecordedRun.rewrite(run, plugin);
     ResultsIndex.refreshAround(run, System.err::println);
     VerdictText.print(judged, false);
     return ExitCode.of(judged.judgement().verdict());

@@ -4,16 +4,19 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
+import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.JudgedRun;
+import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Descriptions;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.suite.OldRunPruning;
@@ -105,7 +108,10 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     long from = givenOrRandom(seed);
     SuiteRequest request = request(from);
     List<String> notes = new ArrayList<>(request.notAvailable());
-    Waivers waivers = waiverFile == null ? Waivers.NONE : Waivers.read(waiverFile);
+    Waivers waivers =
+        waiverFile == null
+            ? Waivers.NONE
+            : Waivers.read(waiverFile, WorkloadCatalog.of(request.base().own().plugin()).names());
     waivers.expired().forEach(waiver -> notes.add(expired(waiver)));
     notes.forEach(System.err::println);
     String again = again(from).option("--waivers", waiverFile).toString();
@@ -141,7 +147,8 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     Profile known = Profile.of(profile);
     int asked = seeds == null ? known.seeds(simulated()) : seeds;
     int each = UsageException.within("--seeds", asked, 1, MOST_SEEDS);
-    workloads.forEach(workload -> UsageException.unlessGiven(() -> Workloads.named(workload)));
+    WorkloadCatalog catalog = WorkloadCatalog.of(target.own().given().plugin());
+    workloads.forEach(catalog::named);
     RunSpec first = target.place(systems.isEmpty() ? null : systems.getFirst());
     List<SuiteRequest.Tested> tested = new ArrayList<>(List.of(SuiteRequest.Tested.of(first)));
     for (String system : systems.stream().distinct().skip(1).toList()) {
@@ -152,7 +159,9 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
             .anyMatch(system -> !system.unserved().keySet().containsAll(Workloads.transactional()));
     List<String> named = Descriptions.workloads(workloads, first.own());
     List<String> chosen =
-        !named.isEmpty() ? named : transactions ? Workloads.strict() : Workloads.names();
+        !named.isEmpty()
+            ? named
+            : catalog.withOwn(transactions ? Workloads.strict() : Workloads.names());
     long millis = timeLimit == null ? known.timeLimitMillis(simulated()) : timeLimit.toMillis();
     RunSpec shared = first.withTimeLimitMillis(millis).withSeed(seed);
     return new SuiteRequest(
@@ -247,7 +256,12 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     List<Integer> codes = new ArrayList<>(List.of(ExitCode.of(summary.verdict())));
     for (SuiteRun run : summary.runs()) {
       if (run.status() == Status.ERROR) {
-        codes.add(run.environment() ? ExitCode.ENVIRONMENT : ExitCode.INTERNAL);
+        codes.add(
+            switch (run.cause()) {
+              case EnvironmentException _, NotStartedException _ -> ExitCode.ENVIRONMENT;
+              case UsageException _ -> ExitCode.USAGE;
+              case null, default -> ExitCode.INTERNAL;
+            });
       }
     }
     return ExitCode.gravest(codes);

@@ -51,6 +51,9 @@ public final class TryCommand extends Subcommand {
   @Option(names = "--workload", split = ",")
   private List<String> workloads = List.of();
 
+  @Option(names = "--plugin", paramLabel = "JAR", descriptionKey = "workload-plugin")
+  private String plugin = "";
+
   @Option(names = "--set")
   private Map<String, String> settings = Map.of();
 
@@ -59,7 +62,7 @@ public final class TryCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    RunSpec.Own own = RunSpec.Own.described(file.toString());
+    RunSpec.Own own = RunSpec.Own.described(file.toString()).withPlugin(plugin);
     boolean members =
         Descriptions.of(own)
             .orElseThrow(() -> new UsageException("--file is empty"))

@@ -82,7 +82,7 @@ final class FollowedCheckTest {
 
   /** Each of two reads misses what the other one shows, while both elements are being added. */
   @Test
-  void aSetIsLinearizableAsAModelAndDurableAsAWorkload() throws Exception {
+  void aSetIsLinearizableUnlessTheWorkloadRulesAreSelected() throws Exception {
     append(
         of("invoke", 0, "add", "1")
             + of("invoke", 1, "add", "2")
@@ -91,7 +91,9 @@ final class FollowedCheckTest {
             + of("ok", 2, "read", "[1]")
             + of("ok", 3, "read", "[2]"));
     assertThat(result(follow("--model", "set", "--idle", "100ms"))).isEqualTo(ExitCode.INVALID);
-    assertThat(result(follow("--workload", "set", "--idle", "100ms"))).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(result(follow("--workload", "set", "--idle", "100ms"))).isEqualTo(ExitCode.INVALID);
+    assertThat(result(follow("--workload", "set", "--rules", "workload", "--idle", "100ms")))
+        .isEqualTo(ExitCode.UNKNOWN);
   }
 
   private String of(String type, int process, String f, String value) {

@@ -137,7 +137,8 @@ final class RecordedVerdictsTest {
           set --nil unknown | add 1; read > nil | unknown
           queue | enqueue 1; dequeue > !:exhausted | invalid
           queue --failed-ops drop | enqueue 1; dequeue > !:exhausted | unknown
-          register | read > 3 | invalid
+          register | read > 3 | unknown
+          register --initial null | read > 3 | invalid
           register --initial 3 | read > 3 | valid
           """)
   void optionsApplyToWorkloadsToo(String workload, String operations, String verdict)
@@ -180,8 +181,8 @@ final class RecordedVerdictsTest {
   @Test
   void failOnStaleAppliesToTheWorkloadTooAndToNoOtherModel() throws IOException {
     Path file = history("add 1; read > []; read > [1]");
-    assertThat(check("--workload set-full --fail-on-stale", file).out()).contains("stale read");
-    assertThat(check("--workload set-full", file).out()).doesNotContain("stale read");
+    assertThat(check("--workload set-full --fail-on-stale", file).exitCode()).isOne();
+    assertThat(check("--workload set-full", file).exitCode()).isZero();
     assertThat(check("--model set --fail-on-stale", file).exitCode()).isEqualTo(64);
   }
 

@@ -11,6 +11,7 @@ import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
@@ -25,6 +26,11 @@ public final class Generators {
 
   /** Emits random operations forever. {@code draw} must be stateless. */
   public static Generator repeat(Seed seed, Function<RandomGenerator, Operation> draw) {
+    return numbered(seed, (random, _) -> draw.apply(random));
+  }
+
+  /** Like {@link #repeat}, but also passes the operation's number, from 0, as a unique value. */
+  public static Generator numbered(Seed seed, BiFunction<RandomGenerator, Long, Operation> draw) {
     return new Repeat(new Dice(seed), draw);
   }
 
@@ -82,6 +88,20 @@ public final class Generators {
         template, new UntilOk.Pause(pauseNanos, mostPauseNanos), UntilOk.NONE, Long.MIN_VALUE);
   }
 
+  /** Retries the template's first operation until it succeeds, with pauses of 20 to 500 ms. */
+  public static Generator untilOk(Generator template) {
+    return untilOk(template, 20_000_000, 500_000_000);
+  }
+
+  public static Generator untilOk(Operation operation) {
+    return untilOk(once(operation));
+  }
+
+  /** The same operation on each key, one after the other, each until it succeeds. */
+  public static Generator eachKey(List<String> keys, String f, @Nullable Object value) {
+    return concat(keys.stream().map(key -> untilOk(new Operation(f, key, value))).toList());
+  }
+
   /**
    * Works on several keys at once, forever; a fresh key replaces each exhausted one. A key's name
    * is the prefix and a number. {@code ofKey} must be pure, and its generators finite and not
@@ -97,7 +117,7 @@ public final class Generators {
   }
 
   /** Emits random operations for random free processes, forever. */
-  record Repeat(Dice dice, Function<RandomGenerator, Operation> draw) implements Generator {
+  record Repeat(Dice dice, BiFunction<RandomGenerator, Long, Operation> draw) implements Generator {
     @Override
     public Next next(Context context) {
       if (context.free().isEmpty()) {
@@ -105,7 +125,7 @@ public final class Generators {
       }
       RandomGenerator random = dice.random();
       int process = context.free().get(random.nextInt(context.free().size()));
-      Operation operation = draw.apply(random);
+      Operation operation = draw.apply(random, dice.rolls());
       return new Next.Emit(operation, process, context.nowNanos(), new Repeat(dice.next(), draw));
     }
   }

@@ -103,7 +103,7 @@ public record RunSpec(
    *
    * @param endpoints {@code host:port} of each node of an already running cluster
    * @param client the command line of an external client program
-   * @param plugin the jar file that contains the system
+   * @param plugin the jar file that contains the system, the workload or both
    * @param server the command line that starts a node
    * @param consistency the model to check transactions against, overriding the system's claim
    * @param faultCommands the commands that break and heal the endpoints' nodes, keyed by action
@@ -168,6 +168,10 @@ public record RunSpec(
 
     public Own(List<String> endpoints, String client, String plugin) {
       this(endpoints, client, plugin, "", "", Map.of(), List.of());
+    }
+
+    public Own withPlugin(String jar) {
+      return copyWith(Own.class, this, "plugin", jar);
     }
 
     public Own withHosts(List<String> others) {

@@ -118,7 +118,7 @@ final class ClientStage {
   private void pump() {
     while (!over) {
       switch (scheduler.next(turns.now())) {
-        case SchedulerStep.Invoke(OpenOperation open) -> dispatch(open);
+        case OpenOperation open -> dispatch(open);
         case SchedulerStep.Replace(int slot) -> closeClient(slot);
         case SchedulerStep.Wait(long until) -> {
           wakeAt(until);

@@ -4,15 +4,12 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Hint;
-import dev.assay.checker.history.Nil;
 import dev.assay.core.run.HistorySink;
+import dev.assay.core.run.HistoryValues;
 import dev.assay.core.runner.Scheduler.OpenOperation;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Outcome;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +40,18 @@ final class Journal {
   }
 
   void event(Actor actor, String f, Object value) {
-    write(next(EntryType.EVENT, actor, f, -1, null, plain(value), null, null, null, null));
+    write(
+        next(
+            EntryType.EVENT,
+            actor,
+            f,
+            -1,
+            null,
+            HistoryValues.plain(value),
+            null,
+            null,
+            null,
+            null));
   }
 
   /** Records a notice that a client received. */
@@ -55,7 +63,7 @@ final class Journal {
             notice.f(),
             -1,
             notice.key(),
-            notice.value() == null ? null : plain(notice.value()),
+            notice.value() == null ? null : HistoryValues.plain(notice.value()),
             null,
             node,
             session.isEmpty() ? null : session,
@@ -64,7 +72,7 @@ final class Journal {
 
   void nemesis(EntryType type, String f, long op, Map<String, Object> value, String error) {
     @Nullable String text = error.isEmpty() ? null : error;
-    Object kept = plain(value);
+    Object kept = HistoryValues.plain(value);
     write(next(type, new Actor.Nemesis(), f, op, null, kept, text, null, null, null));
   }
 
@@ -128,31 +136,5 @@ final class Journal {
     nextIndex++;
     sink.append(entry);
     return entry;
-  }
-
-  /** Converts what plugins report (any number type, any object) to history values. */
-  private static Object plain(@Nullable Object value) {
-    return switch (value) {
-      case null -> Nil.NIL;
-      case Boolean _, Long _, Nil _ -> value;
-      case Integer _, Short _, Byte _ -> ((Number) value).longValue();
-      case Float _, Double _ -> finite(((Number) value).doubleValue());
-      case Map<?, ?> map -> {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        map.forEach((name, field) -> fields.put(String.valueOf(name), plain(field)));
-        yield fields;
-      }
-      case Iterable<?> elements -> {
-        List<Object> list = new ArrayList<>();
-        elements.forEach(element -> list.add(plain(element)));
-        yield list;
-      }
-      default -> value.toString();
-    };
-  }
-
-  /** JSON has no infinity and no NaN. */
-  private static Object finite(double number) {
-    return Double.isFinite(number) ? (Object) number : Double.toString(number);
   }
 }

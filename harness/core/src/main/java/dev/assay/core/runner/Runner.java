@@ -16,7 +16,6 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
-import dev.assay.core.spi.Convergence;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Nemesis;
@@ -52,9 +51,6 @@ public final class Runner {
   /** This much time spent on injecting and healing does not count against the grace period. */
   private static final long MOST_SLOW_FAULTS_NANOS = 180_000_000_000L;
 
-  private static final long FIRST_PAUSE_NANOS = 20_000_000;
-  private static final long MOST_PAUSE_NANOS = 500_000_000;
-
   /** The limit for the recovery, and for the final reads, once they can no longer succeed. */
   private static final long UNHEALED_WAIT_NANOS = 3_000_000_000L;
 
@@ -68,7 +64,7 @@ public final class Runner {
   private final Journal journal;
   private final StatusWatch watch;
   private final TimeLimitExtension exercise;
-  private final Optional<Convergence> convergence;
+  private final WorkloadTracker tracker;
   private final RecoveryClock recovery;
   private final ErrorCounts probeErrors = new ErrorCounts();
   private final FaultGate gate;
@@ -131,9 +127,11 @@ public final class Runner {
     this.watch = new StatusWatch(turns, parts.cluster(), journal);
     this.gate = new FaultGate(turns, parts.spec(), watch::lastSeenHealthy);
     this.recovery = new RecoveryClock(settings, parts.spec().concurrency());
-    this.convergence = parts.workload().convergence();
-    this.exercise =
-        new TimeLimitExtension(parts.workload().kinds(), parts.workload().showing(), planned);
+    this.tracker =
+        parts.workload() instanceof WorkloadTracker.Source source
+            ? source.tracker()
+            : WorkloadTracker.NONE;
+    this.exercise = new TimeLimitExtension(parts.workload().operations(), tracker, planned);
     this.faults =
         new FaultTrack(
             turns,
@@ -162,7 +160,6 @@ public final class Runner {
       keys.note(entry.key());
     } else if (ofClient && entry.type().completes()) {
       exercise.completed(entry);
-      convergence.ifPresent(lagging -> lagging.completed(entry));
     }
   }
 
@@ -223,7 +220,7 @@ public final class Runner {
     RunSpec spec = parts.spec();
     Map<String, Object> value = new LinkedHashMap<>();
     value.put("workload", spec.workload());
-    value.put("kinds", parts.workload().kinds());
+    value.put("kinds", parts.workload().operations());
     value.put("faults", spec.faults());
     value.put("nodes", parts.cluster().nodes());
     if (!parts.cluster().voters().equals(parts.cluster().nodes())) {
@@ -292,14 +289,17 @@ public final class Runner {
   }
 
   private void setUp() {
-    Generator once = untilOk(Operation.SET_UP);
+    Generator once = Generators.untilOk(Operation.SET_UP);
+    Generator setUp = Generators.phases(once, Generators.eachNode(once));
+    // A client's set-up includes the standard probe.
+    boolean probed = parts.workload().probe().equals(Operation.PROBE);
     clients =
-        unrecorded(Generators.phases(once, Generators.eachNode(once)), _ -> {}, this::enterMain);
+        unrecorded(probed ? setUp : Generators.phases(setUp, probes()), _ -> {}, this::enterMain);
     clients.start();
   }
 
-  private static Generator untilOk(Operation operation) {
-    return Generators.untilOk(Generators.once(operation), FIRST_PAUSE_NANOS, MOST_PAUSE_NANOS);
+  private Generator probes() {
+    return Generators.eachNode(Generators.untilOk(parts.workload().probe()));
   }
 
   private void tooLate(Stage waitingIn, String what) {
@@ -415,7 +415,7 @@ public final class Runner {
     watch.awaitHealth(() -> {
       clients =
           unrecorded(
-              Generators.eachNode(untilOk(Operation.PROBE)),
+              probes(),
               probeErrors::add,
               () -> recovered(recovery.tookNanos(turns.now() - probingSince)));
       clients.start();
@@ -470,14 +470,13 @@ public final class Runner {
     stage = Stage.READING;
     journal.event("phase", "final");
     List<String> sample = keys.sample(MOST_FINAL_KEYS);
-    long waitNanos = convergence.isPresent() ? settings.recoveryNanos() : 0;
+    Optional<Generator> repeated = tracker.finalReads(sample, settings.recoveryNanos());
+    long waitNanos = repeated.isPresent() ? settings.recoveryNanos() : 0;
     ClientStage reads =
         recorded(
             new Scheduler.Settings(
                 nodes().size(), firstProcess, nodes(), settings.operationNanos()),
-            convergence
-                .map(lagging -> lagging.finalReads(sample, waitNanos))
-                .orElseGet(() -> parts.workload().finalReads(sample)),
+            repeated.orElseGet(() -> parts.workload().finalReads(sample)),
             () -> {},
             () -> end(new RunCompletion.Completed()));
     clients = reads;

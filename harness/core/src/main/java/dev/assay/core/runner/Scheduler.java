@@ -197,7 +197,7 @@ final class Scheduler {
     open.put(operation.op(), operation);
     Entry entry = recorder.invoked(operation);
     generator = emit.after().update(context(now), entry);
-    return new SchedulerStep.Invoke(operation);
+    return operation;
   }
 
   private void finish(long now, OpenOperation operation, Outcome outcome) {
@@ -230,14 +230,16 @@ final class Scheduler {
     return new Context(now, free, settings.slots(), settings.nodes());
   }
 
-  /** An operation that was invoked and has not completed; {@code op} is its id in the history. */
+  /**
+   * An operation whose invocation is recorded, under the id {@code op}, and which has not
+   * completed. As a step: pass it to its slot's client.
+   */
   record OpenOperation(
-      long op, int slot, int process, String node, Operation operation, long deadlineNanos) {}
+      long op, int slot, int process, String node, Operation operation, long deadlineNanos)
+      implements SchedulerStep {}
 
   /** The next action for the scheduler's caller. */
   sealed interface SchedulerStep {
-    /** Pass the operation to its slot's client; the invocation is already recorded. */
-    record Invoke(OpenOperation open) implements SchedulerStep {}
 
     /** Close the slot's client; the next operation of the slot gets a new one. */
     record Replace(int slot) implements SchedulerStep {}

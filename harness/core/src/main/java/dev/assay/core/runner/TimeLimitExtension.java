@@ -5,7 +5,6 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.spi.RequiredCoverage;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,19 +18,19 @@ import java.util.TreeSet;
  */
 final class TimeLimitExtension {
   private final Set<String> kinds;
-  private final RequiredCoverage showing;
+  private final WorkloadTracker tracker;
 
   /** The number of faults yet to begin, for each kind that has not taken effect. */
   private final Map<String, Integer> faults = new TreeMap<>();
 
-  TimeLimitExtension(List<String> kinds, RequiredCoverage showing, List<PlannedFault> plan) {
+  TimeLimitExtension(List<String> kinds, WorkloadTracker tracker, List<PlannedFault> plan) {
     this.kinds = new TreeSet<>(kinds);
-    this.showing = showing;
+    this.tracker = tracker;
     plan.forEach(fault -> faults.merge(fault.kind(), 1, Integer::sum));
   }
 
   void completed(Entry entry) {
-    showing.completed(entry);
+    tracker.completed(entry);
     if (entry.type() == EntryType.OK) {
       kinds.remove(entry.f());
     }
@@ -55,6 +54,6 @@ final class TimeLimitExtension {
   }
 
   boolean complete() {
-    return kinds.isEmpty() && faults.isEmpty() && showing.enough();
+    return kinds.isEmpty() && faults.isEmpty() && tracker.enough();
   }
 }

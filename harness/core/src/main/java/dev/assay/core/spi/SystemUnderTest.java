@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -309,6 +310,11 @@ public interface SystemUnderTest {
   default Optional<Client.Factory> clients(
       String workload, Function<String, String> address, String scope, long timeoutMillis) {
     return clients(address, scope, timeoutMillis);
+  }
+
+  /** The operations of {@link #clients}, which must include a user's {@link Workload#needs}. */
+  default Set<String> operations() {
+    return Set.of();
   }
 
   /** The consistency model claimed for transactions; empty if the clients have no transactions. */

@@ -1,39 +1,52 @@
 package dev.assay.core.spi;
 
-import dev.assay.checker.judge.WorkloadKind;
+import dev.assay.checker.Checker;
 import dev.assay.core.run.Seed;
 import java.util.List;
-import java.util.Optional;
 
-/** The operations that clients perform. The checkers are selected by the workload's name. */
+/**
+ * The operations that clients perform, and the checks of the resulting history. An implementation
+ * is a public class with a public constructor without parameters, listed in {@code
+ * META-INF/services/dev.assay.core.spi.Workload}.
+ *
+ * <p>A workload keeps no state: a history may be recorded and checked in different processes. No
+ * method may block.
+ */
 public interface Workload {
-  /** The name on the command line. */
+  /** The name for {@code --workload}: up to 40 lower-case letters, digits and dashes. */
   String name();
 
-  /** The kinds of operation ({@code f}) that must each succeed once for a conclusive run. */
-  default List<String> kinds() {
-    return WorkloadKind.named(name()).operations();
+  /** One line for {@code assay list workloads}. */
+  default String description() {
+    return "";
   }
 
-  /** Any further coverage that the checkers need; a new instance for each run. */
-  default RequiredCoverage showing() {
-    return RequiredCoverage.NOTHING;
+  /** The operations ({@code f}) of the main phase. Each must succeed once for a valid run. */
+  List<String> operations();
+
+  /** The operations that a client must declare, including those of the probe and final reads. */
+  default List<String> needs() {
+    return operations();
   }
 
-  /** The generator of the main phase. It never ends: the runner applies the time limit. */
+  /**
+   * An operation that succeeds on any node that serves, such as a read. It is retried on each node
+   * before the main phase and after the faults. It is not recorded, so it must change nothing that
+   * the checkers see.
+   */
+  Operation probe();
+
+  /** The generator of the main phase. It should never end: the runner applies the time limit. */
   Generator main(Seed seed, int concurrency);
 
   /**
-   * The generator of the final phase, after healing: one process per node reads until the node
-   * answers. {@code keys} are the keys of the main phase, or a sample of them.
+   * The generator of the final phase, which has one process per node and follows healing. {@code
+   * keys} are the keys of the main phase, or a sample of them. By default, the phase is empty.
    */
-  Generator finalReads(List<String> keys);
-
-  /** Present if the system may lag in the final phase; a new instance for each run. */
-  default Optional<Convergence> convergence() {
-    return Optional.empty();
+  default Generator finalReads(List<String> keys) {
+    return _ -> new Generator.Next.Exhausted();
   }
 
-  /** A client that executes the operations on a session. */
-  Client client(Coordination session);
+  /** The checks of the data; at least one. Assay adds the checks that apply to every run. */
+  List<Checker> checkers();
 }

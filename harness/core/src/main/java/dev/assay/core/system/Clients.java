@@ -7,6 +7,7 @@ import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.spi.Workload;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Connects a workload to a system. */
@@ -20,7 +21,12 @@ public interface Clients {
   Client.Factory clients(
       Workload workload, Function<String, String> address, String scope, long timeoutMillis);
 
-  /** The workloads that these clients cannot run, each with the reason. May block. */
+  /** The operations that a user's workload may use. May block. */
+  default Set<String> operations() {
+    return Set.of();
+  }
+
+  /** The built-in workloads that these clients cannot run, each with the reason. May block. */
   default Map<String, String> unsupportedWorkloads() {
     return Map.of();
   }
@@ -44,7 +50,13 @@ public interface Clients {
     return system;
   }
 
-  /** Clients with sessions on a tree like ZooKeeper's. */
+  /** A workload that translates its operations into requests on a tree. */
+  interface TreeWorkload extends Workload {
+    /** A client whose znodes are in the folder {@code scope}. */
+    Client client(Coordination session, String scope);
+  }
+
+  /** Clients with sessions on a tree like ZooKeeper's. They run only a {@link TreeWorkload}. */
   interface Sessions extends Clients {
     Coordination.Factory sessions(Function<String, String> address, long timeoutMillis);
 
@@ -52,7 +64,7 @@ public interface Clients {
     default Client.Factory clients(
         Workload workload, Function<String, String> address, String scope, long timeoutMillis) {
       Coordination.Factory sessions = sessions(address, timeoutMillis);
-      return (_, node) -> workload.client(sessions.open(node));
+      return (_, node) -> ((TreeWorkload) workload).client(sessions.open(node), scope);
     }
   }
 }

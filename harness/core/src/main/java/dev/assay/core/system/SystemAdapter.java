@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -165,6 +166,11 @@ public record SystemAdapter(SystemUnderTest system, Map<String, String> configur
   @Override
   public long initMillis() {
     return system.initMillis();
+  }
+
+  @Override
+  public Set<String> operations() {
+    return system.operations();
   }
 
   @Override

@@ -107,8 +107,8 @@ class SchedulerTest {
     while (step instanceof SchedulerStep.Replace) {
       step = scheduler.next(now);
     }
-    assertThat(step).isInstanceOf(SchedulerStep.Invoke.class);
-    return ((SchedulerStep.Invoke) step).open();
+    assertThat(step).isInstanceOf(OpenOperation.class);
+    return (OpenOperation) step;
   }
 
   @Test
@@ -203,7 +203,7 @@ class SchedulerTest {
     int invoked = 0;
     while (now < 10_000_000_000L) {
       switch (scheduler.next(now)) {
-        case SchedulerStep.Invoke(OpenOperation open) -> {
+        case OpenOperation open -> {
           invoked++;
           scheduler.completed(now, open.op(), new Outcome.Fail("no client"));
         }
@@ -318,7 +318,7 @@ class SchedulerTest {
       long now = 0;
       for (int turn = 0; turn < 2_000; turn++) {
         switch (scheduler.next(now)) {
-          case SchedulerStep.Invoke(OpenOperation operation) -> {
+          case OpenOperation operation -> {
             assertThat(operation.process() % 7).as("seed %d", seed).isEqualTo(operation.slot());
             assertThat(operation.node()).isEqualTo(NODES.get(operation.slot() % 3));
             assertThat(dead).as("seed %d", seed).doesNotContain(operation.process());

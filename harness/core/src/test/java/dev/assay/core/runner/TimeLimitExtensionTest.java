@@ -6,7 +6,6 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.spi.RequiredCoverage;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -23,8 +22,7 @@ class TimeLimitExtensionTest {
   @Test
   void waitsForEachKindOfOperationAndFault() {
     TimeLimitExtension exercise =
-        new TimeLimitExtension(
-            List.of("read"), RequiredCoverage.NOTHING, List.of(fault(0, "kill")));
+        new TimeLimitExtension(List.of("read"), WorkloadTracker.NONE, List.of(fault(0, "kill")));
     exercise.completed(completion(EntryType.FAIL, "read"));
     exercise.begun("kill", Map.of("proven", true));
     assertThat(exercise.complete()).isFalse();
@@ -36,7 +34,7 @@ class TimeLimitExtensionTest {
   void waitsForTheNextFaultOfAKindAfterAnUnprovenOne() {
     TimeLimitExtension exercise =
         new TimeLimitExtension(
-            List.of(), RequiredCoverage.NOTHING, List.of(fault(0, "kill"), fault(1, "kill")));
+            List.of(), WorkloadTracker.NONE, List.of(fault(0, "kill"), fault(1, "kill")));
     exercise.begun("kill", Map.of("proven", false));
     assertThat(exercise.complete()).isFalse();
     exercise.begun("kill", Map.of("proven", false));
@@ -45,8 +43,8 @@ class TimeLimitExtensionTest {
 
   @Test
   void waitsForTheWorkloadsExtraCondition() {
-    RequiredCoverage third =
-        new RequiredCoverage() {
+    WorkloadTracker third =
+        new WorkloadTracker() {
           private int seen;
 
           @Override

@@ -1,5 +1,6 @@
 package dev.assay.core.runner;
 
+import dev.assay.checker.Checker;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
@@ -15,7 +16,6 @@ import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.Runner.RunParts;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
-import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Operation;
@@ -254,7 +254,7 @@ final class World {
     }
 
     @Override
-    public List<String> kinds() {
+    public List<String> operations() {
       return List.of("read", "write");
     }
 
@@ -275,8 +275,13 @@ final class World {
     }
 
     @Override
-    public Client client(Coordination session) {
-      throw new UnsupportedOperationException("the factory makes them");
+    public Operation probe() {
+      return Operation.PROBE;
+    }
+
+    @Override
+    public List<Checker> checkers() {
+      return List.of();
     }
   }
 

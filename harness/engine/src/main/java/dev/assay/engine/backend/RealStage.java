@@ -26,6 +26,8 @@ import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RingRuns;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.Stopwatch;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.workload.WorkloadCatalog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -107,7 +109,10 @@ final class RealStage implements Stage {
 
   @Override
   public Parts parts() {
-    Workload workload = RingRuns.workload(spec, scope);
+    Workload workload =
+        RingRuns.ensembles(spec.settings()) > 0
+            ? RingRuns.workload(spec)
+            : WorkloadCatalog.find(spec.workload(), spec.own().plugin());
     Client.Factory clients =
         system.clients().clients(workload, cluster::address, scope, SESSION_MILLIS);
     long limit = spec.timeLimitMillis();
@@ -163,8 +168,9 @@ final class RealStage implements Stage {
       // Printed before closing, because the process exits as soon as the stage is closed.
       listener.tell(
           "interrupted; to check the history so far: "
-              + PastedCommand.of(
-                  "check", files.history().toString(), "--workload", spec.workload()));
+              + new PastedCommand(
+                      "check", files.history().toString(), "--workload", spec.workload())
+                  .option("--plugin", spec.own().plugin()));
       throw new InterruptedRunException();
     }
     if (listener.keep() && end instanceof RunCompletion.Completed) {
@@ -187,6 +193,9 @@ final class RealStage implements Stage {
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof OutputException full) {
         throw full;
+      }
+      if (failed.getCause() instanceof UsageException ofWorkload) {
+        throw ofWorkload;
       }
       throw new IllegalStateException("the run failed: " + failed.getCause(), failed.getCause());
     } catch (TimeoutException hung) {

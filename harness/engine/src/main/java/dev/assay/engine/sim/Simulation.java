@@ -15,7 +15,6 @@ import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Coordination;
-import dev.assay.core.spi.Workload;
 import dev.assay.engine.RingRuns;
 import dev.assay.engine.Run;
 import dev.assay.engine.backend.Stage;
@@ -30,6 +29,7 @@ import dev.assay.simulator.SimRing;
 import dev.assay.simulator.Traffic;
 import dev.assay.simulator.World;
 import dev.assay.simulator.WorldSettings;
+import dev.assay.workloads.BuiltInWorkload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -166,10 +166,10 @@ public final class Simulation implements Stage {
 
   private Parts parts(Cluster cluster, Coordination.Factory sessions) {
     ensembles.forEach((ensemble, invariants) -> invariants.watch(ensemble));
-    Workload workload = RingRuns.workload(spec, "run");
+    BuiltInWorkload workload = RingRuns.workload(spec);
     long syncMicros = RandomSimulation.number(spec, WorldSettings.SYNC_MICROS, 0);
     long recovery = RECOVERY_MILLIS + RECOVERY_SYNCS * syncMicros / 1_000;
-    Client.Factory clients = (_, node) -> workload.client(sessions.open(node));
+    Client.Factory clients = (_, node) -> workload.client(sessions.open(node), "run");
     RunnerSettings settings = RunnerSettings.of(spec.timeLimitMillis(), recovery);
     return new Parts(world, cluster, workload, clients, settings, false);
   }

@@ -5,6 +5,7 @@ import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.plugin.description.Description;
 import java.io.IOException;
@@ -54,7 +55,12 @@ public final class Descriptions {
 
   /** The given workloads if there are any, or else the description's; may be empty. */
   public static List<String> workloads(List<String> given, RunSpec.Own own) {
-    return given.isEmpty() ? of(own).map(file -> file.defaults().workloads()).orElse(given) : given;
+    return of(own)
+        .filter(_ -> given.isEmpty())
+        .map(file ->
+            UsageException.unlessGiven(
+                () -> file.workloads(WorkloadCatalog.of(own.plugin()).names())))
+        .orElse(given);
   }
 
   /** Nodes of a description use fixed ports, and so need addresses of their own. */

@@ -9,9 +9,10 @@ import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.ChosenRun;
-import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.workload.PluginJar;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.plugin.OwnServer;
 import dev.assay.plugin.OwnSystem;
 import dev.assay.workloads.Workloads;
@@ -30,8 +31,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,7 @@ public final class Systems {
       return;
     }
     SystemDefinition system = of(chosen);
-    requireServed(system, spec.workload());
+    requireServed(system, spec);
     String missing = Backends.of(spec).missing(system, spec.settings());
     EnvironmentException.refuse(!missing.isEmpty(), missing);
   }
@@ -117,14 +118,16 @@ public final class Systems {
     if (!own.client().isEmpty()) {
       return new SystemAdapter(OwnSystem.ofPrograms(own.server(), own.client()));
     }
-    return own.plugin().isEmpty() ? null : plugin(Path.of(own.plugin()), name);
+    return PluginJar.hasSystem(own.plugin()) ? plugin(Path.of(own.plugin()), name) : null;
   }
 
   /** Throws {@link UsageException}, with reason and alternatives, for an unsupported workload. */
-  public static void requireServed(SystemDefinition system, String workload) {
-    Map<String, String> unsupported = unserved(system);
+  public static void requireServed(SystemDefinition system, RunSpec spec) {
+    String workload = spec.workload();
+    WorkloadCatalog catalog = WorkloadCatalog.of(spec.own().plugin());
+    Map<String, String> unsupported = unserved(system, catalog);
     String why = unsupported.get(workload);
-    List<String> served = new ArrayList<>(Workloads.all());
+    List<String> served = new ArrayList<>(catalog.names());
     served.removeAll(unsupported.keySet());
     refuse(
         why != null,
@@ -133,10 +136,13 @@ public final class Systems {
   }
 
   /** The workloads that cannot be run on a system, each with the reason; null is the simulator. */
-  public static Map<String, String> unserved(@Nullable SystemDefinition system) {
+  public static Map<String, String> unserved(
+      @Nullable SystemDefinition system, WorkloadCatalog catalog) {
     Map<String, String> unserved = new TreeMap<>();
     try {
       unserved.putAll(system == null ? Map.of() : system.clients().unsupportedWorkloads());
+      Set<String> declared = system == null ? Set.of() : system.clients().operations();
+      unserved.putAll(Workloads.unsupported(catalog.own(), declared));
     } catch (UncheckedIOException e) {
       // A client program that cannot start is not a bug in Assay.
       IOException cause = Objects.requireNonNull(e.getCause());
@@ -240,15 +246,11 @@ public final class Systems {
   }
 
   /** The system of a user's jar; {@code name} picks one of several. */
-  private static SystemProvider plugin(Path jar, @Nullable String name) throws IOException {
-    if (!Files.isRegularFile(jar)) {
-      String why = Files.exists(jar) ? "it is not a file" : "it does not exist";
-      throw NoInputException.of(jar, new IOException(why));
-    }
-    NoInputException.unlessRead(jar, () -> new JarFile(jar.toFile())).close();
+  private static SystemProvider plugin(Path jar, @Nullable String name) {
+
     List<SystemUnderTest> found = new ArrayList<>();
     try {
-      ClassLoader loader = loader(List.of(jar), Systems.class.getClassLoader());
+      ClassLoader loader = PluginJar.loader(jar.toString());
       ServiceLoader.load(OwnServer.class, loader).forEach(own -> found.add(new OwnSystem(own)));
       ServiceLoader.load(SystemUnderTest.class, loader).forEach(found::add);
     } catch (ServiceConfigurationError | LinkageError | IllegalArgumentException broken) {

@@ -14,6 +14,7 @@ import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.system.Systems;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
@@ -53,15 +54,16 @@ public record Target(
             + " or use --hosts");
     SystemDefinition system = Systems.of(new ChosenRun(place, faults));
     List<String> workloads = new ArrayList<>(Descriptions.workloads(asked, place.own()));
+    WorkloadCatalog catalog = WorkloadCatalog.of(place.own().plugin());
     if (workloads.isEmpty()) {
-      workloads.addAll(Workloads.strict());
-      workloads.removeAll(Systems.unserved(system).keySet());
+      workloads.addAll(catalog.withOwn(Workloads.strict()));
+      workloads.removeAll(Systems.unserved(system, catalog).keySet());
       workloads.removeAll(RingRuns.unserved(place.settings()).keySet());
     }
     UsageException.refuse(
         workloads.isEmpty(), "the system has no default workload: pass --workload");
     for (String workload : workloads) {
-      var _ = UsageException.unlessGiven(() -> Workloads.named(workload));
+      var _ = catalog.named(workload);
       Systems.requireReady(new ChosenRun(place.withWorkload(workload), faults));
     }
     FaultKinds.Means means = backend.means(system, place.settings(), place.own());

@@ -124,11 +124,11 @@ public final class Suite {
       return SuiteRun.notRun(run, "The run was interrupted.");
     } catch (OutputException full) {
       throw full;
-    } catch (EnvironmentException | NotStartedException lacking) {
-      return SuiteRun.broken(run, lacking, true);
+    } catch (EnvironmentException | NotStartedException | UsageException expected) {
+      return SuiteRun.broken(run, expected);
     } catch (IOException | RuntimeException | StackOverflowError broken) {
       LoggerFactory.getLogger(Suite.class).error("a suite run ended with an error", broken);
-      return SuiteRun.broken(run, broken, false);
+      return SuiteRun.broken(run, broken);
     }
   }
 

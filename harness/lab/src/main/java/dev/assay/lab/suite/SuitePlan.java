@@ -1,6 +1,5 @@
 package dev.assay.lab.suite;
 
-import dev.assay.checker.judge.WorkloadKind;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.ChosenRun;
@@ -9,6 +8,8 @@ import dev.assay.engine.bugs.Hunts;
 import dev.assay.engine.sim.RandomSimulation;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.simulator.SimCluster;
+import dev.assay.workloads.BuiltInWorkload;
+import dev.assay.workloads.Workloads;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -142,9 +143,9 @@ public record SuitePlan(SuiteRequest request) {
 
   /**
    * Pairs each workload with a few fault kinds so that every possible kind is covered. A workload
-   * first gets the kinds that expose seeded bugs in it or are {@linkplain WorkloadKind#suiteFaults
-   * declared} for it. Unused kinds are then dealt out, and workloads with too few get the least
-   * used.
+   * first gets the kinds that expose seeded bugs in it or are {@linkplain
+   * BuiltInWorkload#suiteFaults declared} for it. Unused kinds are then dealt out, and workloads
+   * with too few get the least used.
    */
   private record FaultPairing(List<String> kinds, Map<String, Integer> uses) {
     /** A cluster size at which all fault kinds of the seeded bugs are possible. */
@@ -177,7 +178,10 @@ public record SuitePlan(SuiteRequest request) {
      */
     private List<String> weakest(String workload) {
       Map<String, Integer> times = new TreeMap<>();
-      WorkloadKind.named(workload).suiteFaults().forEach(kind -> times.put(kind.word(), 1));
+      Workloads.of(workload)
+          .map(BuiltInWorkload::suiteFaults)
+          .orElse(List.of())
+          .forEach(kind -> times.put(kind.word(), 1));
       for (Hunt hunt : Hunts.all()) {
         if (!hunt.isEquivalent()
             && hunt.scene().workload().equals(workload)

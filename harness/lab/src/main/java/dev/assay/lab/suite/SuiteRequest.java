@@ -6,6 +6,7 @@ import dev.assay.engine.ChosenRun;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Systems;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
@@ -46,7 +47,8 @@ public record SuiteRequest(
       SystemDefinition system =
           backend.simulated() ? null : Systems.of(new ChosenRun(base, List.of()));
       FaultKinds.Means means = backend.means(system, base.settings(), base.own());
-      return new Tested(base.system(), means, Systems.unserved(system));
+      return new Tested(
+          base.system(), means, Systems.unserved(system, WorkloadCatalog.of(base.own().plugin())));
     }
 
     boolean serves(String workload) {

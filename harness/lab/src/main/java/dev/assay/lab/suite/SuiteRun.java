@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A suite's run and its result, with a one-sentence reason. {@code judged} is null if the run was
- * broken or not run; {@code waivers} is empty unless it is waived. {@code environment} means that
- * the machine broke it (a taken port, for example), not the harness.
+ * broken or not run; {@code waivers} is empty unless it is waived. {@code cause} is why it broke.
  */
 public record SuiteRun(
     ChosenRun planned,
@@ -30,24 +29,24 @@ public record SuiteRun(
     String reason,
     @Nullable JudgedRun judged,
     List<Waiver> waivers,
-    boolean environment) {
+    @Nullable Throwable cause) {
   static SuiteRun of(JudgedRun judged, Waivers waivers) {
     Judgement judgement = judged.judgement();
     boolean invalid = judgement.verdict() == Verdict.INVALID;
     List<Waiver> covering = invalid ? waivers.covering(judged.spec(), judgement) : List.of();
     Status status = covering.isEmpty() ? Status.valueOf(judgement.verdict().name()) : Status.WAIVED;
-    return new SuiteRun(judged.chosen(), status, judgement.reason(), judged, covering, false);
+    return new SuiteRun(judged.chosen(), status, judgement.reason(), judged, covering, null);
   }
 
   /** A run that was not started, or that the user interrupted. */
   static SuiteRun notRun(ChosenRun planned, String reason) {
-    return new SuiteRun(planned, Status.NOT_RUN, reason, null, List.of(), false);
+    return new SuiteRun(planned, Status.NOT_RUN, reason, null, List.of(), null);
   }
 
   /** A run that could not finish, which implies nothing about the system. */
-  static SuiteRun broken(ChosenRun planned, Throwable cause, boolean environment) {
+  static SuiteRun broken(ChosenRun planned, Throwable cause) {
     String reason = String.valueOf(cause.getMessage());
-    return new SuiteRun(planned, Status.ERROR, reason, null, List.of(), environment);
+    return new SuiteRun(planned, Status.ERROR, reason, null, List.of(), cause);
   }
 
   /** A status as the terminal and JSON name it, with {@code space} between its words. */

@@ -8,7 +8,6 @@ import dev.assay.engine.JsonText;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.lab.RunFindings;
-import dev.assay.workloads.Workloads;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -37,10 +36,10 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
   private static final int MOST_BYTES = 1 << 20;
 
   /** Reads a file; throws {@link NoInputException} if it is unreadable or malformed. */
-  public static Waivers read(Path file) {
+  public static Waivers read(Path file, List<String> workloads) {
     LocalDate today = LocalDate.ofInstant(new Stopwatch().began(), ZoneOffset.UTC);
     return NoInputException.unlessRead(
-        file, () -> parse(TextFile.read(file, MOST_BYTES), Workloads.all(), today));
+        file, () -> parse(TextFile.read(file, MOST_BYTES), workloads, today));
   }
 
   /**

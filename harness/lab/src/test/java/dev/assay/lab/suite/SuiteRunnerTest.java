@@ -59,7 +59,7 @@ final class SuiteRunnerTest {
             trials,
             run -> {
               trials.cancel();
-              return SuiteRun.broken(run, new IOException("the machine goes down"), false);
+              return SuiteRun.broken(run, new IOException("the machine goes down"));
             });
     assertThat(runs).extracting(SuiteRun::status).containsOnly(Status.NOT_RUN).hasSize(3);
     assertThat(runs).extracting(SuiteRun::reason).containsOnly("The suite was interrupted.");

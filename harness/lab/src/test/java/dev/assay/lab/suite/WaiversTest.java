@@ -10,6 +10,7 @@ import dev.assay.core.run.TextFile;
 import dev.assay.engine.ChosenRun;
 import dev.assay.lab.suite.Waivers.Waiver;
 import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -51,13 +52,15 @@ final class WaiversTest {
     String saved = Character.toString(0xfeff) + line.replace(' ', (char) 0xa0) + "\r\n";
     Path file = folder.resolve("waivers");
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
-      assertThat(Waivers.read(Files.write(file, saved.getBytes(charset)))).isEqualTo(parsed(line));
+      assertThat(Waivers.read(Files.write(file, saved.getBytes(charset)), Workloads.all()))
+          .isEqualTo(parsed(line));
     }
     Files.writeString(file, "# café\n" + line, ISO_8859_1);
-    assertThatThrownBy(() -> Waivers.read(file))
+    assertThatThrownBy(() -> Waivers.read(file, Workloads.all()))
         .hasMessageContaining("line 2: the text is not valid UTF-8");
     Files.writeString(file, "#".repeat(2 << 20));
-    assertThatThrownBy(() -> Waivers.read(file)).hasMessageContaining("larger than 1024 KiB");
+    assertThatThrownBy(() -> Waivers.read(file, Workloads.all()))
+        .hasMessageContaining("larger than 1024 KiB");
   }
 
   @Test

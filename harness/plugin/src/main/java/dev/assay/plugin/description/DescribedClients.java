@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -98,6 +99,11 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
         MonotonicClock.pause(INIT_PAUSE);
       }
     }
+  }
+
+  @Override
+  public Set<String> operations() {
+    return delegate(_ -> "").operations();
   }
 
   @Override

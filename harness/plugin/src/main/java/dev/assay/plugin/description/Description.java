@@ -1,7 +1,6 @@
 package dev.assay.plugin.description;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.txn.Consistency;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -43,6 +42,7 @@ public final class Description {
   final Claims claims;
   private final Optional<String> protocol;
   private final Defaults defaults;
+  private final YamlValue workloads;
 
   /** What the server guarantees. A {@code failover} of zero means none. */
   record Claims(
@@ -55,7 +55,6 @@ public final class Description {
 
   /** Defaults for a run's options; empty where the file gives none. */
   public record Defaults(
-      List<String> workloads,
       List<String> faults,
       Optional<Integer> nodes,
       Optional<Integer> concurrency,
@@ -98,6 +97,8 @@ public final class Description {
     followsLeader = follows.equals(Optional.of("leader"));
     claims = claims(top.get("claims"));
     defaults = defaults(top.get("defaults"));
+    workloads = top.get("defaults").get("workloads");
+    var _ = workloads.list(value -> value.text("[a-z0-9-]{1,40}", "a workload's name"));
   }
 
   private static Optional<String> word(YamlValue value, String what, List<String> known) {
@@ -158,7 +159,6 @@ public final class Description {
     faults.addAll(
         List.of("network", "process", "resources", "disk", "clock", "mixed", "all", "none"));
     return new Defaults(
-        defaults.get("workloads").list(value -> value.oneOf("workload", WorkloadCheckers.names())),
         defaults.get("faults").list(value -> value.oneOf("fault", faults)),
         defaults.get("nodes").optional(value -> value.integer(1, 9)),
         defaults.get("concurrency").optional(value -> value.integer(1, 500)),
@@ -169,6 +169,13 @@ public final class Description {
   /** The name of the built-in system whose clients it uses. */
   public Optional<String> protocol() {
     return protocol;
+  }
+
+  /**
+   * The default workloads, which a plugin may define. Throws as {@link #read} if one is unknown.
+   */
+  public List<String> workloads(List<String> known) {
+    return workloads.list(value -> value.oneOf("workload", known));
   }
 
   public Defaults defaults() {

@@ -100,7 +100,7 @@ final class DescriptionTest {
           """)
   void aMistakeIsReportedWithFileAndLine(String added, String message) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> read(LEAST + added.replace("\\n", "\n")))
+        .isThrownBy(() -> read(LEAST + added.replace("\\n", "\n")).workloads(List.of("register")))
         .withMessageStartingWith(folder.resolve("assay.yaml").toString())
         .withMessageContaining(message)
         .withMessageNotContaining("\n");
@@ -256,7 +256,6 @@ final class DescriptionTest {
           claims: {registers: x}        | /properties/claims/properties/registers/enum
           claims: {transactions: x}     | /properties/claims/properties/transactions/enum
           defaults: {x: 1}              | /properties/defaults/properties
-          defaults: {workloads: [x]}    | /properties/defaults/properties/workloads/items/enum
           defaults: {faults: [x]}       | /properties/defaults/properties/faults/items/enum
           """)
   void schemaAndParserKnowTheSameNames(String wrong, String pointer) throws IOException {

@@ -1,0 +1,178 @@
+package dev.assay.workloads;
+
+import dev.assay.checker.Checker;
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.judge.WorkloadCheckers;
+import dev.assay.core.generator.Generators;
+import dev.assay.core.run.Arguments;
+import dev.assay.core.run.Seed;
+import dev.assay.core.runner.WorkloadTracker;
+import dev.assay.core.spi.Client;
+import dev.assay.core.spi.Coordination;
+import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Operation;
+import dev.assay.core.system.Clients;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A workload with the properties that only Assay's own have. A subclass sets the fields in its
+ * constructor. Its checks are those that the checker's registry has under its name, unless it
+ * overrides {@link #checkers}.
+ */
+public abstract class BuiltInWorkload
+    implements Clients.TreeWorkload, WorkloadTracker.Source, Cloneable {
+  /** The expected version of an unconditional change. */
+  static final int ANY_VERSION = -1;
+
+  private final String name;
+  private final List<String> operations;
+  private @Nullable NodePaths ringPaths;
+  String description = "";
+  Calls calls = Calls.NONE;
+  List<String> needs = List.of();
+  List<FaultKind> suiteFaults = List.of();
+
+  /** Whether it checks a weaker guarantee on another workload's operations. */
+  boolean relaxed;
+
+  /** Whether different ensembles of a ring may own its znodes. */
+  boolean independentKeys;
+
+  /** How operations become the calls of a client without a tree (docs/operations.md). */
+  public enum Calls {
+    /** The workload needs a tree. */
+    NONE,
+    /** One call per operation; the first of {@link #needs} is the call that reads. */
+    DATA,
+    LOCKS,
+    /** One call, which {@link #needs} names. A tree has no transactions that read. */
+    TRANSACTIONS
+  }
+
+  BuiltInWorkload(String name, String... operations) {
+    this.name = name;
+    this.operations = List.of(operations);
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public String description() {
+    return description;
+  }
+
+  @Override
+  public List<String> operations() {
+    return operations;
+  }
+
+  @Override
+  public List<String> needs() {
+    return needs;
+  }
+
+  @Override
+  public Operation probe() {
+    return Operation.PROBE;
+  }
+
+  @Override
+  public List<Checker> checkers() {
+    return WorkloadCheckers.ofData(name).orElseThrow();
+  }
+
+  @Override
+  public WorkloadTracker tracker() {
+    return WorkloadTracker.NONE;
+  }
+
+  public Calls calls() {
+    return calls;
+  }
+
+  /**
+   * Faults aimed at weak points that no search for a seeded bug covers. Lock holders and leaders
+   * keep a stale belief when they are cut off or paused, or their clocks are wrong. A
+   * compare-and-set is applied twice or never when a response is lost. Local reads are stale on an
+   * isolated node. Watchers and members must resume after they lose their connections.
+   */
+  public List<FaultKind> suiteFaults() {
+    return suiteFaults;
+  }
+
+  @Override
+  public Client client(Coordination session, String scope) {
+    Arguments.refuse(
+        !scope.matches("[A-Za-z0-9-]{1,100}"),
+        "a run's data prefix (scope) must be letters, digits and dashes: " + scope);
+    return client(session, ringPaths == null ? new NodePaths(scope) : ringPaths);
+  }
+
+  Client client(Coordination session, NodePaths paths) {
+    return new SessionClient(session, paths, this::execute, _ -> {});
+  }
+
+  /** A copy for a ring; its znodes are below {@code key} if they must share an owner. */
+  public BuiltInWorkload onRing(String key) {
+    try {
+      BuiltInWorkload copy = (BuiltInWorkload) clone();
+      copy.ringPaths = independentKeys ? NodePaths.beside(key) : NodePaths.below(key);
+      return copy;
+    } catch (CloneNotSupportedException impossible) {
+      throw new AssertionError(impossible);
+    }
+  }
+
+  /** Executes one operation on a tree. A workload with state per client overrides the client. */
+  void execute(Operation operation, Conversation conversation) {
+    throw new IllegalArgumentException(name + " does not run on a tree");
+  }
+
+  /** An operation's key, which must be present. */
+  static String key(Operation operation, String what) {
+    String key = operation.key();
+    if (key == null) {
+      throw new IllegalArgumentException(what + " needs a key: " + operation);
+    }
+    return key;
+  }
+
+  /** An operation's numeric value; {@code rule} is the error message if it is not a number. */
+  static long value(Operation operation, String rule) {
+    if (operation.value() instanceof Long number) {
+      return number;
+    }
+    throw new IllegalArgumentException(rule + ": " + operation);
+  }
+
+  /** A numeric field of an operation's value. */
+  static long number(Operation operation, String field) {
+    if (operation.value() instanceof Map<?, ?> map && map.get(field) instanceof Long number) {
+      return number;
+    }
+    throw new IllegalArgumentException("the field %s is missing in %s".formatted(field, operation));
+  }
+
+  /** Keys named {@code prefix} + number, used in turn for {@code operations} operations each. */
+  record Keys(String prefix, int operations) {
+    /** Works on {@code active} keys at once, at least one; {@code ofKey} gets a key's number. */
+    Generator generator(Seed seed, int active, BiFunction<Seed, Long, Generator> ofKey) {
+      LongFunction<Generator> limited =
+          number ->
+              Generators.limit(operations, ofKey.apply(seed.fork("key").fork(number), number));
+      return Generators.perKey(seed.fork("keys"), Math.max(1, active), prefix, limited);
+    }
+  }
+
+  /** The same operation on each key of each node, until it succeeds. */
+  static Generator onEachNode(List<String> keys, String f, @Nullable Object value) {
+    return Generators.eachNode(Generators.eachKey(keys, f, value));
+  }
+}
