@@ -1,5 +1,7 @@
 package dev.assay.nemesis;
 
+import static dev.assay.checker.fault.FaultKind.GROUPS;
+
 import dev.assay.checker.KnownNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
@@ -29,8 +31,6 @@ import java.util.stream.Stream;
  */
 public final class FaultKinds {
   private static final String NONE = "none";
-  private static final List<String> GROUPS =
-      List.of("network", "process", "resources", "disk", "clock", "mixed", "all");
 
   private FaultKinds() {}
 

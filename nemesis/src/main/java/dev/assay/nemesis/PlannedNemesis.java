@@ -16,7 +16,6 @@ import dev.assay.core.spi.Nemesis;
 import dev.assay.nemesis.ReplayPlan.ReplayedMoment;
 import java.util.ArrayDeque;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -355,12 +354,7 @@ public final class PlannedNemesis implements Nemesis {
   }
 
   private static Map<String, Object> notApplied(PlannedFault fault, String phase, String why) {
-    Map<String, Object> value = new LinkedHashMap<>();
-    value.put("fault", (long) fault.id());
-    value.put("phase", phase);
-    value.put("applied", false);
-    value.put("proven", false);
-    value.put("proof", why);
+    Map<String, Object> value = fault.fields(phase, Evidence.skipped(why));
     value.put("nodes", List.of());
     value.put("links", List.of());
     return value;
@@ -368,12 +362,7 @@ public final class PlannedNemesis implements Nemesis {
 
   private static Map<String, Object> report(
       PlannedFault fault, String phase, FaultAction action, Evidence evidence) {
-    Map<String, Object> value = new LinkedHashMap<>();
-    value.put("fault", (long) fault.id());
-    value.put("phase", phase);
-    value.put("applied", !evidence.wasSkipped());
-    value.put("proven", evidence.proven());
-    value.put("proof", evidence.proof());
+    Map<String, Object> value = fault.fields(phase, evidence);
     if (phase.equals("begin")
         && !evidence.wasSkipped()
         && fault.parameters().get(Parameters.FLAP_MILLIS) instanceof Number millis) {

@@ -243,8 +243,9 @@ public final class Schedule {
     return new PlannedFault(id, FaultKind.CORE.word(), at.toNanos(), lasts.toNanos(), parameters);
   }
 
-  /** Sorts faults by their start and numbers them in that order, in place. */
-  public static List<PlannedFault> numbered(List<PlannedFault> plan) {
+  /** Sorts faults by their start and numbers them in that order. */
+  public static List<PlannedFault> numbered(List<PlannedFault> faults) {
+    List<PlannedFault> plan = new ArrayList<>(faults);
     plan.sort(Comparator.comparingLong(PlannedFault::atNanos));
     for (int id = 0; id < plan.size(); id++) {
       plan.set(id, plan.get(id).at(id, plan.get(id).atNanos()));

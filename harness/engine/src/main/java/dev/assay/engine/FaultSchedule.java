@@ -14,7 +14,6 @@ import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TextFile;
 import dev.assay.core.run.TimeRange;
-import dev.assay.engine.WrittenPlan.Step;
 import dev.assay.engine.backend.Backends;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -73,7 +72,7 @@ public final class FaultSchedule {
           Map.entry(Parameters.FLAP_MILLIS, "[1-9]\\d{1,4}"));
 
   private final Map<String, String> keys = new TreeMap<>();
-  private final List<Step> steps = new ArrayList<>();
+  private final List<PlannedFault> steps = new ArrayList<>();
 
   private FaultSchedule() {}
 
@@ -128,19 +127,18 @@ public final class FaultSchedule {
   }
 
   /** Validates a step, and adds a fixed default for each parameter that its kind needs. */
-  private static Step completed(Step step) {
+  private static PlannedFault completed(PlannedFault step) {
     require(
         FaultKind.of(step.kind()).isPresent(),
         KnownNames.unknown("fault", step.kind(), FaultKind.words()));
-    require(step.forMillis() > 0, "a fault must last at least 1 ms");
+    require(step.durationNanos() > 0, "a fault must last at least 1 ms");
     FaultKind kind = FaultKind.named(step.kind());
     Map<String, Object> all = figures(kind, new SplittableRandom(0));
     Map<String, String> forms = new TreeMap<>(PARAMETERS);
     forms.putAll(Parameters.forms(kind));
-    PlannedFault given = new PlannedFault(0, step.kind(), 0, 0, step.parameters());
     step.parameters()
         .forEach((name, value) -> {
-          requireForm("parameter", forms, name, given.texts(name));
+          requireForm("parameter", forms, name, step.texts(name));
           boolean list = name.equals(PlanStep.AFTER) || ROLE.equals(forms.get(name));
           require(list || !(value instanceof List), name + " takes one value");
         });
@@ -155,7 +153,7 @@ public final class FaultSchedule {
     require(
         !(all.get(PlanStep.WAIT_MILLIS) instanceof Long wait && wait > MOST_WAIT_MILLIS),
         "waitMillis must be at most " + MOST_WAIT_MILLIS);
-    return new Step(step.kind(), step.atMillis(), step.forMillis(), all);
+    return step.with(all);
   }
 
   /** Draws the kind-specific parameters of a fault, such as the length of a delay. */
@@ -179,7 +177,7 @@ public final class FaultSchedule {
 
   /** The kinds that the cluster must support, sorted, for each group that their roles name. */
   public List<String> kinds() {
-    return WrittenPlan.stepwise(steps).stream()
+    return steps.stream()
         .flatMap(FaultSchedule::kinds)
         .map(QualifiedName::toString)
         .distinct()

@@ -21,17 +21,14 @@ import java.util.stream.Stream;
  * separated by semicolons. A fault is its kind, start, duration and plan parameters: {@code 4000;
  * partition-leader 0 900; power-loss 100 1500 trigger=newleader-acked size=3}. List elements are
  * joined by plus signs.
+ *
+ * @param steps the faults, with times that count from the start of the period
  */
-public record WrittenPlan(long periodMillis, List<Step> steps) {
+public record WrittenPlan(long periodMillis, List<PlannedFault> steps) {
+  private static final long MILLI = 1_000_000;
+
   /** The maximum random delay of a fault's start. */
   private static final long CHANCE_MILLIS = 60;
-
-  /** One fault; {@code atMillis} counts from the start of the period. */
-  public record Step(String kind, long atMillis, long forMillis, Map<String, Object> parameters) {
-    private PlannedFault at(long millis) {
-      return new PlannedFault(0, kind, millis * 1_000_000, forMillis * 1_000_000, parameters);
-    }
-  }
 
   public WrittenPlan {
     steps = List.copyOf(steps);
@@ -42,17 +39,17 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
 
   /** The distinct kinds of its faults. */
   public List<String> kinds() {
-    return steps.stream().map(Step::kind).distinct().sorted().toList();
+    return steps.stream().map(PlannedFault::kind).distinct().sorted().toList();
   }
 
   /** Throws {@link IllegalArgumentException}, which names the malformed part. */
   public static WrittenPlan parse(String text) {
     String[] parts = text.strip().split("\\s*;\\s*", -1);
-    List<Step> steps = Stream.of(parts).skip(1).map(WrittenPlan::step).toList();
+    List<PlannedFault> steps = Stream.of(parts).skip(1).map(WrittenPlan::step).toList();
     return new WrittenPlan(number(parts[0]), steps);
   }
 
-  static Step step(String text) {
+  static PlannedFault step(String text) {
     String[] words = text.split("\\s+", -1);
     Arguments.refuse(words.length < 3, "expected KIND START_MS DURATION_MS, not '" + text + "'");
     Map<String, Object> parameters = new TreeMap<>();
@@ -64,7 +61,8 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
       Object earlier = parameters.put(name, value);
       Arguments.refuse(earlier != null && !earlier.equals(value), name + " is given twice");
     }
-    return new Step(words[0], number(words[1]), number(words[2]), parameters);
+    return new PlannedFault(
+        0, words[0], number(words[1]) * MILLI, number(words[2]) * MILLI, parameters);
   }
 
   private static Object value(String text) {
@@ -87,14 +85,9 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
     return stepwise(steps);
   }
 
-  static List<PlannedFault> stepwise(List<Step> steps) {
-    List<PlannedFault> faults = new ArrayList<>();
-    for (Step step : steps) {
-      Map<String, Object> parameters = new TreeMap<>(step.parameters());
-      parameters.put(PlanStep.STEPWISE, true);
-      faults.add(step.at(step.atMillis()).with(parameters));
-    }
-    return Schedule.numbered(faults);
+  static List<PlannedFault> stepwise(List<PlannedFault> steps) {
+    return Schedule.numbered(
+        steps.stream().map(step -> step.with(PlanStep.STEPWISE, true)).toList());
   }
 
   /** A plan of as many whole periods as fit in the limit. */
@@ -102,8 +95,8 @@ public record WrittenPlan(long periodMillis, List<Step> steps) {
     RandomGenerator dice = seed.fork("drill").random();
     List<PlannedFault> faults = new ArrayList<>();
     for (long begin = 0; begin + periodMillis <= limitMillis; begin += periodMillis) {
-      for (Step step : steps) {
-        faults.add(step.at(begin + step.atMillis() + dice.nextLong(CHANCE_MILLIS + 1)));
+      for (PlannedFault step : steps) {
+        faults.add(step.at(0, step.atNanos() + (begin + dice.nextLong(CHANCE_MILLIS + 1)) * MILLI));
       }
     }
     return Schedule.numbered(faults);

@@ -93,6 +93,10 @@ public enum FaultKind {
   /** An ensemble leaves a ring and joins it again, while other faults strike. */
   RING_CHANGE(RING, "ring-change", UNSETTLES, 1, EACH, Parameters::none, NAMED_ONLY);
 
+  /** The names of the {@linkplain #groups groups of kinds}. */
+  public static final List<String> GROUPS =
+      List.of("network", "process", "resources", "disk", "clock", "mixed", "all");
+
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final Track track;
   private final String action;

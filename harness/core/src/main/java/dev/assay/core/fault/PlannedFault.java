@@ -1,6 +1,7 @@
 package dev.assay.core.fault;
 
 import dev.assay.checker.fault.QualifiedName;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +23,23 @@ public record PlannedFault(
   /** The group of nodes that the fault targets; empty for the main group. */
   public String group() {
     return QualifiedName.parse(kind).group();
+  }
+
+  /** The first fields of the history entries of its {@code begin} or {@code end}; modifiable. */
+  public Map<String, Object> fields(String phase) {
+    Map<String, Object> value = new LinkedHashMap<>();
+    value.put("fault", (long) id);
+    value.put("phase", phase);
+    return value;
+  }
+
+  /** The first fields of a completion; modifiable. */
+  public Map<String, Object> fields(String phase, Evidence evidence) {
+    Map<String, Object> value = fields(phase);
+    value.put("applied", !evidence.wasSkipped());
+    value.put("proven", evidence.proven());
+    value.put("proof", evidence.proof());
+    return value;
   }
 
   /** The same fault with another id and start time. */

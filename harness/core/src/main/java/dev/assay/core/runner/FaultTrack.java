@@ -3,13 +3,13 @@ package dev.assay.core.runner;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.spi.Nemesis;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -292,7 +292,7 @@ final class FaultTrack {
       BiConsumer<PlannedFault, Consumer<Map<String, Object>>> target,
       Consumer<Map<String, Object>> after) {
     long op = journal.nextOperation();
-    Map<String, Object> asked = value(fault, phase);
+    Map<String, Object> asked = fault.fields(phase);
     asked.put("durationMillis", fault.durationNanos() / 1_000_000);
     asked.putAll(fault.parameters());
     journal.nemesis(EntryType.INVOKE, fault.kind(), op, asked, "");
@@ -327,7 +327,7 @@ final class FaultTrack {
   /** The value to record for an answer. A failed heal counts even after the deadline. */
   private Map<String, Object> received(
       PlannedFault fault, String phase, Map<String, Object> answer) {
-    Map<String, Object> value = value(fault, phase);
+    Map<String, Object> value = fault.fields(phase);
     answer.forEach(value::putIfAbsent);
     if (Boolean.TRUE.equals(answer.get(Events.HEAL_FAILED))) {
       closed = true;
@@ -337,18 +337,7 @@ final class FaultTrack {
   }
 
   private static Map<String, Object> failure(PlannedFault fault, String phase, String error) {
-    Map<String, Object> value = value(fault, phase);
-    value.put("applied", false);
-    value.put("proven", false);
-    value.put("proof", "the fault's effect was not verified: " + error);
-    return value;
-  }
-
-  private static Map<String, Object> value(PlannedFault fault, String phase) {
-    Map<String, Object> value = new LinkedHashMap<>();
-    value.put("fault", fault.id());
-    value.put("phase", phase);
-    return value;
+    return fault.fields(phase, Evidence.skipped("the fault's effect was not verified: " + error));
   }
 
   /** Executes a stepwise plan. */

@@ -92,7 +92,8 @@ public record FailedSeeds(List<ChosenRun> runs) {
     try {
       return tested.name().equals(spec.system())
           && tested.serves(spec.workload())
-          && FaultKinds.expand(spec.faults(), spec.nodes(), tested.means()).equals(spec.faults());
+          && FaultKinds.expand(tested.means().naming(spec.faults()), spec.nodes(), tested.means())
+              .equals(spec.faults());
     } catch (IllegalArgumentException gone) {
       return false;
     }

@@ -85,7 +85,7 @@ public record SuitePlan(SuiteRequest request) {
         List<String> some =
             kinds.subList(run * kinds.size() / runs, (run + 1) * kinds.size() / runs);
         List<String> sorted = some.stream().sorted().toList();
-        cells.add(new Cell(system, workload, sorted, sorted));
+        cells.add(new Cell(system, workload, system.means().naming(sorted), sorted));
       }
     });
     return cells;
