@@ -2,7 +2,7 @@ package dev.assay.engine;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.HistoryException;
-import dev.assay.checker.judge.Checks;
+import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.stream.StreamingChecker;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.HistorySink;
@@ -28,13 +28,16 @@ public final class EarlyStop implements HistorySink {
   /** Calls {@code violated} at most once, on the thread that records. */
   public EarlyStop(String workload, Consumer<Guarantee> violated) {
     this.checker =
-        Checks.named(workload).orElseThrow().follower().create(Checks.OF_RUN, true, MOST_BYTES);
+        CheckRegistry.named(workload)
+            .orElseThrow()
+            .follower()
+            .create(CheckRegistry.OF_RUN, true, MOST_BYTES);
     this.violated = violated;
   }
 
   /** The workloads whose runs can be stopped early. */
   public static List<String> workloads() {
-    return Checks.names(check -> check.isWorkload() && check.streams());
+    return CheckRegistry.names(check -> check.isWorkload() && check.streams());
   }
 
   @Override

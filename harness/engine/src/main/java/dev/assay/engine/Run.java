@@ -3,7 +3,7 @@ package dev.assay.engine;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
-import dev.assay.checker.judge.Checks;
+import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
@@ -124,7 +124,7 @@ public final class Run {
   }
 
   static Judgement check(Workload workload, List<Entry> history) {
-    return Judge.judge(history, Checks.withRunChecks(workload.checkers()), Limits.DEFAULT);
+    return Judge.judge(history, CheckRegistry.withRunChecks(workload.checkers()), Limits.DEFAULT);
   }
 
   private static Judgement explained(

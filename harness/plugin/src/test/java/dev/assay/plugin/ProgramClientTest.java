@@ -3,8 +3,10 @@ package dev.assay.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.core.spi.Operation;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +59,18 @@ class ProgramClientTest {
           .hasMessage(
               "the client reports: 127.0.0.1:1 {_id_:1,_f_:_cas_,_key_:_run-r0_,_value_:[5,6],"
                   + "_timeoutMillis_:10000}");
+    }
+  }
+
+  @Test
+  void aUsersOperationAndItsResultPassUnchangedButForTheKeysPrefix() throws Exception {
+    try (ProgramClient echo = saying("{\"id\":$id,\"type\":\"ok\",\"value\":'\"$line\"'}")) {
+      Object value = Map.of("a", List.of("7", 1.5, true, 8L));
+      assertThat(
+              WorkloadCalls.of("mine", "run", 0).carryOut(echo, new Operation("read", "k", value)))
+          .isEqualTo(
+              Map.of(
+                  "id", 1L, "f", "read", "key", "run-k", "value", value, "timeoutMillis", MILLIS));
     }
   }
 

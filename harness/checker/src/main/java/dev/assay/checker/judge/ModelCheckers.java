@@ -13,12 +13,12 @@ public final class ModelCheckers {
 
   /** The names that {@link #of} knows. */
   public static List<String> names() {
-    return Checks.names(NamedCheck::isModel);
+    return CheckRegistry.names(NamedCheck::isModel);
   }
 
   /** The models that accept a user-supplied initial value. */
   public static List<String> beginningAnywhere() {
-    return Checks.names(NamedCheck::takesInitial);
+    return CheckRegistry.names(NamedCheck::takesInitial);
   }
 
   /**
@@ -35,7 +35,7 @@ public final class ModelCheckers {
    * the expected form, if the initial value does not suit the model.
    */
   public static Optional<Checker> of(String model, ModelSettings settings) {
-    return Checks.named(model)
+    return CheckRegistry.named(model)
         .filter(NamedCheck::isModel)
         .map(check -> check.checkers(settings, false).getFirst());
   }

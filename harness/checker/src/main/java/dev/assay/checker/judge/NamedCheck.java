@@ -21,9 +21,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of {@link Checks}, which alone configures it. Some checks have <em>workload rules</em>,
- * which also use the nodes, final phase and convergence time of an Assay run; the parameter {@code
- * ofRun} selects those.
+ * An entry of {@link CheckRegistry}, which alone configures it. Some checks have <em>workload
+ * rules</em>, which also use the nodes, final phase and convergence time of an Assay run; the
+ * parameter {@code ofRun} selects those.
  */
 public final class NamedCheck {
   private final boolean model;

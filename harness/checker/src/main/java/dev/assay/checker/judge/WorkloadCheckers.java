@@ -10,18 +10,19 @@ public final class WorkloadCheckers {
 
   /** The names that {@link #of} knows. */
   public static List<String> names() {
-    return Checks.names(NamedCheck::isWorkload);
+    return CheckRegistry.names(NamedCheck::isWorkload);
   }
 
   /** All checkers of a workload, those of the data first; empty for an unknown name. */
   public static Optional<List<Checker>> of(String workload) {
-    return ofData(workload).map(Checks::withRunChecks);
+    return ofData(workload).map(CheckRegistry::withRunChecks);
   }
 
   /** Only the checkers of the data, for a history that Assay did not record. */
   public static Optional<List<Checker>> ofData(String workload) {
-    return Checks.named(workload)
+    return CheckRegistry.named(workload)
         .filter(NamedCheck::isWorkload)
-        .map(check -> check.asClaimed(Checks.OF_RUN, settings -> check.checkers(settings, true)));
+        .map(check ->
+            check.asClaimed(CheckRegistry.OF_RUN, settings -> check.checkers(settings, true)));
   }
 }

@@ -9,7 +9,7 @@ import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.formats.RecordedHistory;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
-import dev.assay.checker.judge.Checks;
+import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
@@ -56,7 +56,7 @@ class RecordedChecksTest {
     Optional<Object> first =
         initial.equals(NOTHING) ? Optional.empty() : Optional.of(Long.valueOf(initial));
     return new ClockDoubt(
-            Checks.named(model)
+            CheckRegistry.named(model)
                 .orElseThrow()
                 .ofRecorded(settings(meaning, first), meaning, false)
                 .getFirst())

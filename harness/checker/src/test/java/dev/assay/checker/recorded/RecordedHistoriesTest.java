@@ -9,7 +9,7 @@ import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.formats.RecordedHistory;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.judge.Checks;
+import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.verdict.Guarantee;
@@ -90,7 +90,7 @@ class RecordedHistoriesTest {
       }
       Guarantee guarantee =
           new ClockDoubt(
-                  Checks.named(row.model())
+                  CheckRegistry.named(row.model())
                       .orElseThrow()
                       .ofRecorded(ModelSettings.of(meaning, row.consistency()), meaning, false)
                       .getFirst())

@@ -9,7 +9,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.JsonValues;
 import dev.assay.checker.history.Nil;
-import dev.assay.checker.judge.Checks;
+import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.judge.NamedCheck;
@@ -255,22 +255,22 @@ final class CheckOptions implements Cloneable {
   }
 
   private boolean is(Predicate<NamedCheck> property) {
-    return Checks.named(subject()).filter(property).isPresent();
+    return CheckRegistry.named(subject()).filter(property).isPresent();
   }
 
   private void requireSupport(boolean given, String option, Predicate<NamedCheck> supports) {
     if (given && !is(supports)) {
       throw new UsageException(
           "%s works only with --model %s, not %s"
-              .formatted(option, String.join("|", Checks.names(supports)), subject()));
+              .formatted(option, String.join("|", CheckRegistry.names(supports)), subject()));
     }
   }
 
   /** The checks of the data and, for the workload of an Assay run, those of the run itself. */
   List<Checker> checkers(List<Entry> history, Meaning meaning) {
     List<Checker> data = ofData(history, meaning);
-    boolean ofRun = ofWorkload() && (history.isEmpty() || Checks.isRun(history));
-    return (ofRun ? Checks.withRunChecks(data) : data)
+    boolean ofRun = ofWorkload() && (history.isEmpty() || CheckRegistry.isRun(history));
+    return (ofRun ? CheckRegistry.withRunChecks(data) : data)
         .stream().<Checker>map(ClockDoubt::new).toList();
   }
 
@@ -289,7 +289,7 @@ final class CheckOptions implements Cloneable {
               total == null ? OptionalLong.empty() : OptionalLong.of(total), negativeBalances));
     }
     boolean ofRun = workloadRules(history);
-    NamedCheck check = Checks.named(subject()).orElseThrow();
+    NamedCheck check = CheckRegistry.named(subject()).orElseThrow();
     try {
       return consistency == null
           ? check.asClaimed(settings, claimed -> check.ofRecorded(claimed, meaning, ofRun))
@@ -302,7 +302,7 @@ final class CheckOptions implements Cloneable {
   /** Independent of whether --model or --workload named the check. A run's counters start at 0. */
   private boolean workloadRules(List<Entry> history) {
     return word(RULES, "--rules", rules)
-        .orElse(Checks.isRun(history) && (initial == null || initial.equals("0")));
+        .orElse(CheckRegistry.isRun(history) && (initial == null || initial.equals("0")));
   }
 
   /** The checker for {@code --follow}, given the history's first line, if it has one yet. */
@@ -312,7 +312,7 @@ final class CheckOptions implements Cloneable {
     Meaning meaning =
         start.isEmpty() ? Meaning.ASSAY : Meaning.of(start.getFirst(), HistoryFormat.JSONL);
     long bytes = Math.min(memory, Runtime.getRuntime().maxMemory() / 2);
-    return Checks.named(subject())
+    return CheckRegistry.named(subject())
         .orElseThrow()
         .follower()
         .create(settings(meaning), workloadRules(start), bytes);
@@ -320,7 +320,7 @@ final class CheckOptions implements Cloneable {
 
   /** Whether a model interprets the history, so that its assumptions are worth reporting. */
   boolean interprets(List<Entry> history) {
-    return is(NamedCheck::isModel) && !(ofWorkload() && Checks.isRun(history));
+    return is(NamedCheck::isModel) && !(ofWorkload() && CheckRegistry.isRun(history));
   }
 
   /** The recording tool's defaults, overridden by the options. */

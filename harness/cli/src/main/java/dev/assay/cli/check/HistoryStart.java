@@ -9,7 +9,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
-import dev.assay.checker.judge.Checks;
+import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.ModelCheckers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -63,7 +63,7 @@ record HistoryStart(List<Entry> entries) {
     Set<String> names = functions();
     Optional<String> workload =
         ofRun("workload").or(() -> Optional.of("bank").filter(_ -> names.contains("transfer")));
-    if (workload.isPresent() && Checks.named(workload.get()).isEmpty()) {
+    if (workload.isPresent() && CheckRegistry.named(workload.get()).isEmpty()) {
       return "no --model or --workload given; for %s, try --workload %s --plugin JAR"
           .formatted(file, workload.get());
     }

@@ -2,7 +2,7 @@ package dev.assay.engine.workload;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.judge.Checks;
+import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
@@ -37,7 +37,7 @@ record GuardedWorkload(
         type,
         "needs a name of 1 to 40 lower-case letters, digits and dashes, not '" + name + "'");
     refuse(
-        Workloads.of(name).isPresent() || Checks.named(name).isPresent(),
+        Workloads.of(name).isPresent() || CheckRegistry.named(name).isPresent(),
         type,
         "has the name of the built-in workload or model " + name + "; rename it");
     refuse(guarded.operations.isEmpty(), name, "has no operations; list them in operations()");

@@ -65,7 +65,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The registry of built-in checks. A name selects the same check as a model and as a workload. */
-public final class Checks {
+public final class CheckRegistry {
   /** The settings with which a run checks its own history. */
   public static final ModelSettings OF_RUN =
       ModelSettings.of(Meaning.ASSAY, Consistency.STRICT_SERIALIZABLE);
@@ -86,7 +86,7 @@ public final class Checks {
     model("set", _ -> new NonVacuous(linearizable(new SetModel()), UnreadSets::in))
         .operations("add read")
         .inRuns(_ -> new SetChecker())
-        .streaming(Checks::streamingSet);
+        .streaming(CheckRegistry::streamingSet);
     model("queue", _ -> NonVacuous.ofQueues(new DrainOrderChecker("linearizable", queue(true))))
         .operations(OF_QUEUES)
         .inRuns(_ -> new QueueChecker());
@@ -134,7 +134,7 @@ public final class Checks {
     workload("watch", () -> List.of(new WatchChecker()));
   }
 
-  private Checks() {}
+  private CheckRegistry() {}
 
   public static Optional<NamedCheck> named(String name) {
     return Optional.ofNullable(ALL.get(name));

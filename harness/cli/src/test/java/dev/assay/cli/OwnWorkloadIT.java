@@ -1,0 +1,73 @@
+package dev.assay.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.assay.cli.output.ExitCode;
+import dev.assay.cluster.linux.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The example workload, built outside the checkout as its README describes. */
+@Tag("runs")
+final class OwnWorkloadIT {
+  @TempDir private Path folder;
+
+  private static void tool(String name, Object... arguments) {
+    String[] words = Stream.of(arguments).map(String::valueOf).toArray(String[]::new);
+    assertThat(ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err, words))
+        .isZero();
+  }
+
+  private void build() throws IOException {
+    Path example = SourceTree.ofProject().root().resolve("examples/workload");
+    for (String file : List.of("SwapWorkload.java", "store.py", "client.py")) {
+      Files.copy(example.resolve(file), folder.resolve(file));
+    }
+    Path source = folder.resolve("SwapWorkload.java");
+    assertThat(Files.readAllLines(source)).hasSizeLessThanOrEqualTo(80);
+    Path classes = folder.resolve("classes");
+    try (Stream<Path> jars = Files.list(AssayProcess.distribution().resolve("lib"))) {
+      tool(
+          "javac",
+          "-cp",
+          String.join(":", jars.map(Path::toString).toList()),
+          "-d",
+          classes,
+          source);
+    }
+    tool("jar", "cf", folder.resolve("swap.jar"), "-C", example, "META-INF", "-C", classes, ".");
+  }
+
+  /** Runs a command line in which a plus sign is a space within a word. */
+  private void assay(int code, String line) throws IOException, InterruptedException {
+    String[] words =
+        Stream.of(line.split(" ")).map(word -> word.replace('+', ' ')).toArray(String[]::new);
+    AssayProcess run = AssayProcess.run(folder, words);
+    assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(code);
+  }
+
+  @Test
+  void theStoreIsValidAndItsBugIsCaughtAgainOnlyWithThePlugin() throws Exception {
+    assumeTrue(Program.isThere("python3"), "needs python3");
+    build();
+    String run =
+        "run --plugin swap.jar --workload swap --nodes 1 --faults none --time-limit 2s"
+            + " --concurrency 4 --server exec+python3+store.py --client exec+python3+client.py";
+    assay(ExitCode.USAGE, run.replace("exec+python3+client.py", "cat"));
+    assay(ExitCode.VALID, run);
+    assay(ExitCode.INVALID, run + " --set bug=early-read");
+    assertThat(folder.resolve("results/latest/verdict.json")).content().contains("\"lost-update\"");
+    assay(ExitCode.USAGE, "check results/latest");
+    assay(ExitCode.NO_INPUT, "report results/latest");
+    assay(ExitCode.INVALID, "check results/latest --plugin swap.jar");
+    assay(ExitCode.INVALID, "report results/latest --plugin swap.jar");
+  }
+}

@@ -1,0 +1,5 @@
+/** Tests of users' workloads. */
+@NullMarked
+package dev.assay.engine.workload;
+
+import org.jspecify.annotations.NullMarked;
