@@ -22,7 +22,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -157,7 +156,7 @@ public final class FaultKinds {
     /** The names of all nodes, given those of the main group. */
     public NodeGroups nodeGroups(List<String> main) {
       Map<String, List<String>> nodes = new LinkedHashMap<>();
-      others.forEach(group -> nodes.put(group.name, group.nodes()));
+      others.forEach(group -> nodes.put(group.name, NodeGroups.names(group.name, group.size)));
       return new NodeGroups(name, main, nodes);
     }
 
@@ -217,10 +216,6 @@ public final class FaultKinds {
   public record Group(String name, int size, boolean side, Means means) {
     private boolean isMain() {
       return name.isEmpty();
-    }
-
-    private List<String> nodes() {
-      return IntStream.rangeClosed(1, size).mapToObj(number -> name + "-" + number).toList();
     }
   }
 

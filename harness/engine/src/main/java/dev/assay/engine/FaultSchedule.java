@@ -15,6 +15,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TextFile;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.system.Descriptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -199,9 +200,9 @@ public final class FaultSchedule {
     return Optional.ofNullable(keys.get(key));
   }
 
-  /** This schedule as a run on a cluster with one group of nodes. */
+  /** This schedule as a run on the nodes of the run's system. */
   public ChosenRun on(RunSpec spec) {
-    return on(spec, NodeGroups.of(spec.nodeNames()));
+    return on(spec, Descriptions.nodeGroups(spec));
   }
 
   /**

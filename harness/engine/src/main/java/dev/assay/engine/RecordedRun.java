@@ -2,9 +2,11 @@ package dev.assay.engine;
 
 import dev.assay.checker.exercise.FaultStrike;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
@@ -52,7 +54,10 @@ public record RecordedRun(
     RecordedRun recorded = read(folder, _ -> plugin);
     RunDescription run = recorded.description;
     ChosenRun chosen = new ChosenRun(run.spec(), run.faultWords());
-    boolean seeded = run.plan().equals(Backends.of(run.spec()).plan(run.spec()));
+    var groups =
+        new NodeGroups(
+            "", run.spec().nodeNames(), Events.groups(Events.run(recorded.history.entries())));
+    boolean seeded = run.plan().equals(Backends.of(run.spec()).plan(run.spec(), groups));
     JudgedRun judged =
         new JudgedRun(
             chosen, recorded.files, recorded.judgement, watch.millis(), seeded, run.unavailable());

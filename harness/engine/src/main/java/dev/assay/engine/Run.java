@@ -74,7 +74,8 @@ public final class Run {
       List<Entry> history = History.read(files.history()).entries();
       Judgement judgement = explained(run, prepared, history);
       explain.accept(JudgedRun.evidence(judgement));
-      boolean seeded = run.plan().equals(backend.plan(run.spec()));
+      boolean seeded =
+          run.plan().equals(backend.plan(run.spec(), means.nodeGroups(run.spec().nodeNames())));
       JudgedRun judged =
           new JudgedRun(chosen, files, judgement, watch.millis(), seeded, run.unavailable());
       judged.write(history);
@@ -149,7 +150,9 @@ public final class Run {
         words,
         clock.began().toString(),
         Versions.with(spec.system(), prepared.version()),
-        chosen.plan() == null ? backend.plan(spec) : chosen.plan(),
+        chosen.plan() == null
+            ? backend.plan(spec, means.nodeGroups(spec.nodeNames()))
+            : chosen.plan(),
         backend.simulated() && !spec.faultPolicy().paced()
             ? FaultKinds.leftOut(words, spec.nodes(), means)
             : FaultKinds.leftOut(words, spec.nodes(), means, spec.faults(), late));

@@ -241,7 +241,9 @@ public record RunRequest(
   }
 
   private int count(RunSpec base, RunSpec.Own mine) throws IOException {
+    int others = Descriptions.otherNodes(mine);
     if (!mine.compose().isEmpty()) {
+      refuse(others > 0, "--compose cannot start a description's groups: use --cluster docker");
       refuse(
           cluster != null || nodes != null || bug != null,
           "--compose defines the servers: omit --cluster, --nodes and --bug");
@@ -249,7 +251,13 @@ public record RunRequest(
       return UsageException.within("the number of nodes in --compose", services, 1, MOST_NODES);
     }
     if (!mine.hosts().isEmpty()) {
-      int most = UsageException.within("the number of --hosts", mine.hosts().size(), 1, MOST_NODES);
+      int most = mine.hosts().size() - others;
+      int needed = others + (nodes == null ? 1 : nodes);
+      refuse(
+          others > 0 && mine.hosts().size() < needed,
+          "each node of each group needs a host of its own: give at least %d --hosts, not %d"
+              .formatted(needed, mine.hosts().size()));
+      var _ = UsageException.within("the number of --hosts", most + others, 1, MOST_NODES + others);
       int usual = from == null ? most : base.nodes();
       return UsageException.within(
           "on these hosts, --nodes", nodes == null ? usual : nodes, 1, most);

@@ -83,9 +83,7 @@ final class RecordedFault {
   /** The nodes outside the main group, from the fields of a {@code run} event. */
   static Set<String> otherNodes(Map<?, ?> run) {
     Set<String> nodes = new HashSet<>();
-    if (run.get(Events.GROUPS) instanceof Map<?, ?> groups) {
-      groups.values().forEach(group -> nodes.addAll(texts(group)));
-    }
+    Events.groups(run).values().forEach(nodes::addAll);
     return nodes;
   }
 

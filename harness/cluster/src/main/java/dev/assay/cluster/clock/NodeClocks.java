@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -408,7 +409,10 @@ public final class NodeClocks implements AutoCloseable {
     private void write() throws IOException {
       String text = String.format(Locale.ROOT, "%+.6f%n", offsetMillis() / MILLIS_PER_SECOND);
       Path next = file.resolveSibling("clock.next");
-      Files.writeString(next, text);
+      // The node may run as another user, who must read the file and could put a link here.
+      Files.deleteIfExists(next);
+      Files.writeString(next, text, StandardOpenOption.CREATE_NEW);
+      Files.setAttribute(next, "unix:mode", 0644);
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
   }

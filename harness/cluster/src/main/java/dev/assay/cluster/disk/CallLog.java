@@ -3,6 +3,7 @@ package dev.assay.cluster.disk;
 import dev.assay.cluster.MonotonicClock;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
@@ -58,7 +59,12 @@ public final class CallLog {
     String text = now + " " + line + "\n";
     bytes += text.length();
     try {
-      Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+      Files.writeString(
+          file,
+          text,
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND,
+          LinkOption.NOFOLLOW_LINKS);
     } catch (IOException _) {
       // The node's call must not fail for this. The run reports an unwritable folder.
       bytes = Long.MAX_VALUE;

@@ -38,14 +38,13 @@ final class DamageFaults implements FaultFamily {
 
   private final Map<String, NodeDisk> disks;
   private final NodeFaults processes;
-  private final ServerDefinition system;
+
   private final Map<Integer, Map<String, Damage>> damages = new ConcurrentHashMap<>();
 
-  DamageFaults(Map<String, NodeDisk> disks, NodeFaults processes, ServerDefinition system) {
+  DamageFaults(Map<String, NodeDisk> disks, NodeFaults processes) {
     this.disks = disks;
 
     this.processes = processes;
-    this.system = system;
   }
 
   @Override
@@ -63,8 +62,7 @@ final class DamageFaults implements FaultFamily {
         return Evidence.skipped(name + " is kept down by other faults, with ids " + holders);
       }
       boolean flip = action.kind() == ActionKind.BIT_FLIP;
-      DurableFiles files =
-          system.ability(Abilities.CheckedFiles.class).orElseThrow().durableFiles(disk.files());
+      DurableFiles files = checkedFiles(name, disk);
       if (Damage.places(disk, files, flip).isEmpty()) {
         return Evidence.skipped(name + obstacle(files, flip));
       }
@@ -74,6 +72,11 @@ final class DamageFaults implements FaultFamily {
       parts.add(damaged(action, name, Objects.requireNonNull(disks.get(name))));
     }
     return Evidence.all(parts, ", ");
+  }
+
+  private DurableFiles checkedFiles(String node, NodeDisk disk) throws IOException {
+    ServerDefinition server = processes.node(node).server();
+    return server.ability(Abilities.CheckedFiles.class).orElseThrow().durableFiles(disk.files());
   }
 
   /** Why none of the files can be damaged, to follow the node's name. */
@@ -99,15 +102,7 @@ final class DamageFaults implements FaultFamily {
     Evidence killed = processes.kill(action);
     List<String> seen = new ArrayList<>(List.of(killed.proof()));
     Optional<Damage> damage =
-        killed.proven()
-            ? Damage.to(
-                disk,
-                system
-                    .ability(Abilities.CheckedFiles.class)
-                    .orElseThrow()
-                    .durableFiles(disk.files()),
-                action)
-            : Optional.empty();
+        killed.proven() ? Damage.to(disk, checkedFiles(name, disk), action) : Optional.empty();
     boolean there = damage.isPresent() && damage.get().sign().holds();
     Map<String, Object> details = damage.map(Damage::details).orElse(Map.of());
     seen.add(damage.map(own -> "on " + name + ", " + own.what()).orElse(name + NOTHING));

@@ -453,7 +453,9 @@ final class FaultyDisk implements FuseOperations {
 
   /** Translates the host's file attributes to and from libfuse's structures. */
   static final class FileAttributes {
-    private static final int PERMISSIONS = 07777;
+    /** Without setuid and setgid, since the backing files may be root's. */
+    private static final int PERMISSIONS = 01777;
+
     private static final long BLOCK = 4096;
     private static final int NAME_MAX = 255;
 

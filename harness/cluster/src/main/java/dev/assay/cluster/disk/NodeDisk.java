@@ -33,8 +33,11 @@ public final class NodeDisk implements AutoCloseable {
   /** The name of the data directory in a node's folder. */
   public static final String DATA = "data";
 
+  /** The folder beside it that backs the mount. */
+  public static final String BACKING = "disk";
+
   private static final Logger LOG = LoggerFactory.getLogger(NodeDisk.class);
-  private static final String BACKING = "disk";
+
   private static final String FILES = "files";
   private static final Path DEVICE = Path.of("/dev/fuse");
 
@@ -60,6 +63,8 @@ public final class NodeDisk implements AutoCloseable {
     this.mount = Files.createDirectories(folder.resolve(DATA));
     Path backing = folder.resolve(BACKING);
     Path root = Files.createDirectories(backing.resolve(FILES));
+    // A node of another user must reach these files only through the mount.
+    Files.setAttribute(backing, "unix:mode", 0700);
     this.names = new FileNames(root, Files.createDirectories(backing.resolve("removed")));
     Files.createFile(root.resolve(FaultyDisk.PROBE));
     troubles.named().logTo(new CallLog(folder));
@@ -94,11 +99,14 @@ public final class NodeDisk implements AutoCloseable {
         .findFirst();
   }
 
-  /** Mounts a disk for a new node of the run {@code mark}; {@code others} as in {@link #lack}. */
-  public static NodeDisk mount(Path folder, String mark, boolean others) throws IOException {
+  /**
+   * Mounts a disk for a new node of the run {@code mark}; {@code more} is appended to the FUSE
+   * options.
+   */
+  public static NodeDisk mount(Path folder, String mark, String more) throws IOException {
     FuseBuilder builder = Fuse.builder();
     Path library =
-        library(Libraries.folders()).orElseThrow(() -> new EnvironmentException(lack(others)));
+        library(Libraries.folders()).orElseThrow(() -> new EnvironmentException(lack(false)));
     builder.setLibraryPath(library.toString());
     String options =
         "fsname="
@@ -110,7 +118,7 @@ public final class NodeDisk implements AutoCloseable {
         (disk, mount) -> {
           Fuse fuse = builder.build(disk);
           try {
-            fuse.mount("assay", mount, "-o" + options + (others ? ",allow_other" : ""));
+            fuse.mount("assay", mount, "-o" + options + more);
           } catch (FuseMountFailedException e) {
             throw new IOException("FUSE cannot mount " + folder + ": " + e.getMessage(), e);
           }

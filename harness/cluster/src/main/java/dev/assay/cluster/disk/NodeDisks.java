@@ -12,7 +12,6 @@ import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
-import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The disks of a cluster's nodes; empty unless a disk fault is planned. */
 public final class NodeDisks implements AutoCloseable {
@@ -44,16 +44,20 @@ public final class NodeDisks implements AutoCloseable {
 
   /**
    * Mounts a disk for each node of the run {@code mark} if a planned action needs one. {@code
-   * others}: whether other users' processes must see the disks.
+   * options} gives a node's additional FUSE options.
    */
   public static NodeDisks open(
-      Set<ActionKind> planned, Collection<NodePlan> plans, String mark, boolean others)
+      Set<ActionKind> planned,
+      Collection<NodePlan> plans,
+      String mark,
+      UnaryOperator<String> options)
       throws IOException {
     NodeDisks all = new NodeDisks();
     if (planned.stream().anyMatch(actions()::contains)) {
       for (NodePlan plan : plans) {
         try {
-          all.disks.put(plan.name(), NodeDisk.mount(plan.folder(), mark, others));
+          all.disks.put(
+              plan.name(), NodeDisk.mount(plan.folder(), mark, options.apply(plan.name())));
         } catch (IOException e) {
           all.close();
           throw e;
@@ -75,10 +79,10 @@ public final class NodeDisks implements AutoCloseable {
     }
   }
 
-  public List<FaultFamily> faults(ServerDefinition system, NodeFaults processes) {
+  public List<FaultFamily> faults(NodeFaults processes) {
     return disks.isEmpty()
         ? List.of()
-        : List.of(new DiskFaults(disks, processes), new DamageFaults(disks, processes, system));
+        : List.of(new DiskFaults(disks, processes), new DamageFaults(disks, processes));
   }
 
   /** Unmounts the disks. The nodes must have exited. */

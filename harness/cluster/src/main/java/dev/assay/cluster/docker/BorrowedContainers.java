@@ -5,17 +5,16 @@ import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.Network;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.Ports;
-import dev.assay.cluster.clock.NodeClocks;
-import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.docker.ContainerLayout.RunNetwork;
-import dev.assay.cluster.node.AddressedPlans;
+import dev.assay.cluster.node.NodeDevices;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
-import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -42,7 +41,7 @@ final class BorrowedContainers implements NodeContainers {
 
   private final ContainerEngine engine;
   private final UsersContainers users;
-  private final List<NodePlan> plans = new ArrayList<>();
+  private final List<PlannedNode> plans = new ArrayList<>();
   private final Ports ports = Ports.anywhere();
 
   /** The undo action of each step, newest first. */
@@ -58,7 +57,7 @@ final class BorrowedContainers implements NodeContainers {
   }
 
   /** Stops the containers, or restores them on failure. {@code last} runs after their return. */
-  BorrowedContainers(ServerDefinition system, UsersContainers users, Path folder, Undo last)
+  BorrowedContainers(Topology topology, UsersContainers users, Path folder, Undo last)
       throws IOException, InterruptedException {
     this.users = users;
     engine = ContainerEngine.open();
@@ -70,14 +69,10 @@ final class BorrowedContainers implements NodeContainers {
       undo.push(run::close);
       List<String> addresses = stopped(run.mark());
       List<Route> routes = new ArrayList<>();
-      for (NodePlan plan :
-          AddressedPlans.of(
-              system,
-              addresses.size(),
-              folder.resolve("nodes"),
-              Map.of(),
-              n -> addresses.get(n - 1))) {
-        plans.add(plan.withClientPort(users.clientPort()));
+      for (PlannedNode node :
+          PlannedNode.addressed(topology, folder.resolve("nodes"), n -> addresses.get(n - 1))) {
+        NodePlan plan = node.plan().withSettings(Map.of()).withClientPort(users.clientPort());
+        plans.add(new PlannedNode(node.group(), plan));
         routes.add(
             Route.ofClients(plan.name(), addresses.get(plan.number() - 1), users.clientPort()));
       }
@@ -204,20 +199,17 @@ final class BorrowedContainers implements NodeContainers {
   }
 
   @Override
-  public List<NodePlan> plans() {
+  public List<PlannedNode> plans() {
     return plans;
   }
 
   @Override
   public ContainerNode node(
-      NodePlan plan,
-      NodePlan first,
-      NodeClocks clocks,
-      NodeDisks disks,
-      Consumer<NodeEvent> events) {
+      PlannedNode node, NodePlan first, NodeDevices devices, Consumer<NodeEvent> events) {
+    NodePlan plan = node.plan();
     int port = direct.clientPort(plan.name());
     return new ContainerNode(
-        engine, plan, plan, port, ports, (_, _) -> users.ids().get(plan.number() - 1), events);
+        engine, node, plan, port, ports, (_, _) -> users.ids().get(plan.number() - 1), events);
   }
 
   /** Returns the containers to the user: running, on their original network. */

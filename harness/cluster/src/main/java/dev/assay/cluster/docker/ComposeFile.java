@@ -174,8 +174,8 @@ public record ComposeFile(List<String> compose, List<Path> files, JsonNode proje
    */
   public DockerCluster open(Topology topology, Path runFolder, Consumer<String> notes)
       throws IOException, InterruptedException {
-    ServerDefinition system = topology.main().server();
-    int port = clientPort(system.name(), system.launcher().ports().client());
+    ServerDefinition server = topology.main().server();
+    int port = clientPort(server.name(), server.launcher().ports().client());
     String mark = RunRecord.markOf(runFolder);
     String name = "assay-" + mark;
     Map<String, String> labels = ContainerReaper.labels(mark);

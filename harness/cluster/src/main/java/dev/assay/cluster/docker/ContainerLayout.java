@@ -13,8 +13,9 @@ import com.github.dockerjava.api.model.Volume;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.Ports;
 import dev.assay.cluster.clock.NodeClocks;
-import dev.assay.cluster.disk.NodeDisks;
-import dev.assay.cluster.node.AddressedPlans;
+import dev.assay.cluster.node.NodeDevices;
+import dev.assay.cluster.node.NodeUser;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.cluster.reaper.RunRecord;
@@ -24,6 +25,7 @@ import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,30 +35,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A run's resources in the engine and on the host: network, images, ports and proxy. */
 record ContainerLayout(
-    ServerDefinition system,
     ContainerEngine engine,
     Map<Image, String> images,
     RunNetwork addresses,
     Map<String, String> labels,
     Ports ports,
     Map<String, Integer> published,
-    List<NodePlan> plans,
+    List<PlannedNode> plans,
     LinkProxy proxy,
     RunRecord run)
     implements NodeContainers {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerLayout.class);
 
   static ContainerLayout of(
-      ServerDefinition system,
-      int count,
+      Topology topology,
       Path folder,
-      Map<String, String> settings,
       ContainerEngine engine,
       Map<Image, String> images,
       RunRecord run)
@@ -65,18 +64,18 @@ record ContainerLayout(
     RunNetwork addresses = RunNetwork.create(engine, "assay-" + run.mark(), labels);
     Ports ports = Ports.anywhere();
     try {
-      List<NodePlan> plans =
-          AddressedPlans.of(system, count, folder.resolve("nodes"), settings, addresses::of);
+      List<PlannedNode> plans =
+          PlannedNode.addressed(topology, folder.resolve("nodes"), addresses::of);
       Map<String, Integer> published = new TreeMap<>();
       List<Route> routes = new ArrayList<>();
-      for (NodePlan plan : plans) {
+      for (PlannedNode plan : plans) {
         int port = ports.take();
         published.put(plan.name(), port);
         routes.add(Route.ofClients(plan.name(), "127.0.0.1", port));
       }
       LinkProxy proxy = LinkProxy.open(routes);
       return new ContainerLayout(
-          system, engine, images, addresses, labels, ports, published, plans, proxy, run);
+          engine, images, addresses, labels, ports, published, plans, proxy, run);
     } catch (IOException e) {
       ports.close();
       ContainerReaper.removeNetwork(engine, addresses.network());
@@ -86,47 +85,50 @@ record ContainerLayout(
 
   @Override
   public ContainerNode node(
-      NodePlan plan,
-      NodePlan first,
-      NodeClocks clocks,
-      NodeDisks disks,
-      Consumer<NodeEvent> events) {
-    int port = published.getOrDefault(plan.name(), 0);
+      PlannedNode node, NodePlan first, NodeDevices devices, Consumer<NodeEvent> events) {
+    int port = published.getOrDefault(node.name(), 0);
     return new ContainerNode(
-        engine, plan, first, port, ports, (made, at) -> make(made, at, clocks, disks), events);
+        engine,
+        node,
+        first,
+        port,
+        ports,
+        (made, at) -> make(node.server(), made, at, devices),
+        events);
   }
 
-  /** Creates a container. It runs as the harness's user, who thus owns the node's files. */
-  private String make(NodePlan plan, int port, NodeClocks clocks, NodeDisks disks)
+  /**
+   * Creates a container. By default it runs as the harness's user, who thus owns the node's files.
+   */
+  private String make(ServerDefinition server, NodePlan plan, int port, NodeDevices devices)
       throws IOException {
-    Command command =
-        disks.configuring(
-            plan.name(),
-            () -> system.ability(Abilities.Containers.class).orElseThrow().commandInImage(plan));
-    String image = system.image(plan.settings()).map(images::get).orElseThrow();
+    Abilities.Containers launcher = server.ability(Abilities.Containers.class).orElseThrow();
+    Command command = devices.configure(plan.name(), () -> launcher.commandInImage(plan));
+    NodeUser user = devices.users().get(plan.name());
+    String image = server.image(plan.settings()).map(images::get).orElseThrow();
     String folder = plan.folder().toString();
-    String user =
+    String owner =
         Files.getAttribute(plan.folder(), "unix:uid")
             + ":"
             + Files.getAttribute(plan.folder(), "unix:gid");
     Map<String, String> environment = new TreeMap<>(command.environment());
-    environment.putAll(clocks.environment(plan.name()));
+    environment.putAll(devices.clocks().environment(plan.name()));
     ExposedPort inside = ExposedPort.tcp(plan.clientPort());
     HostConfig host =
         HostConfig.newHostConfig()
-            .withBinds(binds(folder, clocks))
+            .withBinds(binds(folder, launcher, devices.clocks(), user))
             .withPortBindings(new PortBinding(Binding.bindIpAndPort("127.0.0.1", port), inside))
             .withNetworkMode(addresses.network())
             .withLogConfig(new LogConfig(LogConfig.LoggingType.NONE));
     return engine.ask(client ->
-        running(client.createContainerCmd(image), command.words())
+        running(client.createContainerCmd(image), launcher, command.words())
             .withName("assay-" + run.mark() + "-" + plan.name())
             .withEnv(
                 environment.entrySet().stream()
                     .map(entry -> entry.getKey() + "=" + entry.getValue())
                     .toList())
             .withWorkingDir(folder)
-            .withUser(user)
+            .withUser(user == null ? owner : user.ids())
             .withLabels(labels)
             .withExposedPorts(inside)
             .withIpv4Address(String.valueOf(plan.hosts().get(plan.name())))
@@ -135,24 +137,21 @@ record ContainerLayout(
             .getId());
   }
 
-  private List<Bind> binds(String folder, NodeClocks clocks) {
+  private static List<Bind> binds(
+      String folder, Abilities.Containers launcher, NodeClocks clocks, @Nullable NodeUser user)
+      throws IOException {
+    List<Path> readOnly = new ArrayList<>(clocks.library().stream().toList());
+    for (Path here : launcher.scriptFolder().stream().toList()) {
+      readOnly.addAll(user == null ? List.of(here) : user.scripts(here));
+    }
     List<Bind> binds = new ArrayList<>(List.of(new Bind(folder, new Volume(folder))));
-    Stream.concat(
-            clocks.library().stream(),
-            system
-                .ability(Abilities.Containers.class)
-                .flatMap(Abilities.Containers::scriptFolder)
-                .stream())
-        .map(Path::toString)
-        .forEach(path -> binds.add(new Bind(path, new Volume(path), AccessMode.ro)));
+    readOnly.forEach(path -> binds.add(new Bind("" + path, new Volume("" + path), AccessMode.ro)));
     return binds;
   }
 
-  private CreateContainerCmd running(CreateContainerCmd create, List<String> words) {
-    return system
-            .ability(Abilities.Containers.class)
-            .flatMap(Abilities.Containers::scriptFolder)
-            .isEmpty()
+  private static CreateContainerCmd running(
+      CreateContainerCmd create, Abilities.Containers launcher, List<String> words) {
+    return launcher.scriptFolder().isEmpty()
         ? create.withCmd(words)
         : create.withEntrypoint(words.getFirst()).withCmd(words.subList(1, words.size()));
   }

@@ -8,9 +8,11 @@ import dev.assay.cluster.Ports;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.KernelText;
 import dev.assay.cluster.linux.ProcessState;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.packet.NetworkedNode;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,6 +37,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
 
   private final ContainerEngine engine;
+  private final ServerDefinition server;
   private final NodePlan plan;
 
   /** The plan from which the next container is created. */
@@ -79,14 +82,15 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   /** Creates no container yet. {@code first} is the node's plan until it is upgraded. */
   ContainerNode(
       ContainerEngine engine,
-      NodePlan plan,
+      PlannedNode node,
       NodePlan first,
       int published,
       Ports ports,
       Recipe recipe,
       Consumer<NodeEvent> events) {
     this.engine = engine;
-    this.plan = plan;
+    this.server = node.server();
+    this.plan = node.plan();
     this.version = first;
     this.published = published;
     this.ports = ports;
@@ -112,6 +116,11 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   @Override
   public String address() {
     return String.valueOf(plan.hosts().get(plan.name()));
+  }
+
+  @Override
+  public ServerDefinition server() {
+    return server;
   }
 
   @Override

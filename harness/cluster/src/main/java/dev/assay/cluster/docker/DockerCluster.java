@@ -6,9 +6,7 @@ import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.Parallel;
-import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisk;
-import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.fault.LinkFaults;
@@ -20,6 +18,8 @@ import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.linux.Signal;
+import dev.assay.cluster.node.NodeDevices;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.node.StartedCluster;
 import dev.assay.cluster.packet.NetworkFaults;
 import dev.assay.cluster.packet.NodeNetworks;
@@ -29,7 +29,7 @@ import dev.assay.cluster.resource.ResourceLimiter;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.Image;
-import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
@@ -60,34 +60,24 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
 
   private final NodeContainers layout;
   private final NodeNetworks network;
-  private final NodeDisks disks;
-  private final NodeClocks clocks;
+  private final NodeDevices devices;
 
   private DockerCluster(
-      Topology topology,
-      NodeContainers layout,
-      NodeDisks disks,
-      NodeClocks clocks,
-      NodeVersions versions,
-      Set<ActionKind> planned)
+      Topology topology, NodeContainers layout, NodeDevices devices, Set<ActionKind> planned)
       throws IOException {
     super(topology, layout.proxy());
     this.layout = layout;
-    this.disks = disks;
-    this.clocks = clocks;
-    for (NodePlan plan : layout.plans()) {
-      NodePlan first = plan.withSettings(versions.first(planned));
-      nodes.put(plan.name(), layout.node(plan, first, clocks, disks, this::tell));
+    this.devices = devices;
+    for (PlannedNode node : layout.plans()) {
+      nodes.put(node.name(), layout.node(node, node.first(planned), devices, this::tell));
     }
     this.network = new NodeNetworks(nodes);
     LinkFaults clients = new LinkFaults(layout.proxy());
     ContainerEngine engine = layout.engine();
     List<FaultFamily> families =
         nodeFaults(
-            versions,
-            new NodeFaults(nodes, health, new ContainerControl(engine)),
-            disks,
-            clocks,
+            new NodeFaults(nodes, new ContainerControl(engine)),
+            devices,
             Optional.of(new ContainerLimiter(engine, nodes)));
     Set<ActionKind> kinds = new TreeSet<>(capabilities().actions());
     kinds.retainAll(LinkFaults.KINDS);
@@ -104,24 +94,20 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
    */
   public static DockerCluster open(Topology topology, Path runFolder, Set<ActionKind> planned)
       throws IOException, InterruptedException {
-    ServerDefinition system = topology.main().server();
-    NodeVersions versions = NodeVersions.of(topology.main().settings(), system);
     Path folder = runFolder.toAbsolutePath().normalize();
     Files.createDirectories(folder);
     ContainerEngine engine = ContainerEngine.open();
     Deque<Runnable> undo = new ArrayDeque<>(List.of(engine::close));
     try {
-      Map<Image, String> images = images(engine, system, versions, planned, folder);
+      Map<Image, String> images = images(engine, topology, planned, folder);
       RunRecord run = RunRecord.open(folder);
       undo.push(run::close);
-      ContainerLayout layout =
-          ContainerLayout.of(
-              system, topology.main().count(), folder, versions.present(), engine, images, run);
+      ContainerLayout layout = ContainerLayout.of(topology, folder, engine, images, run);
       undo.push(() -> layout.close(List.of()));
-      NodeClocks clocks = NodeClocks.open(planned, layout.plans());
-      NodeDisks disks = NodeDisks.open(planned, layout.plans(), run.mark(), true);
-      undo.push(disks::close);
-      return new DockerCluster(topology, layout, disks, clocks, versions, planned);
+      NodeDevices devices =
+          NodeDevices.open(planned, layout.plans(), run.mark(), new UnixSystem().getUid(), true);
+      undo.push(devices.disks()::close);
+      return new DockerCluster(topology, layout, devices, planned);
     } catch (IOException e) {
       undo.forEach(Runnable::run);
       throw e;
@@ -140,14 +126,10 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   static DockerCluster borrow(
       Topology topology, UsersContainers users, Path runFolder, BorrowedContainers.Undo last)
       throws IOException, InterruptedException {
-    ServerDefinition system = topology.main().server();
-    NodeVersions versions = NodeVersions.of(Map.of(), system);
-    NodeDisks disks = NodeDisks.open(Set.of(), List.of(), "", true);
-    NodeClocks clocks = NodeClocks.open(Set.of(), List.of());
     BorrowedContainers borrowed =
-        new BorrowedContainers(system, users, runFolder.toAbsolutePath(), last);
+        new BorrowedContainers(topology, users, runFolder.toAbsolutePath(), last);
     try {
-      return new DockerCluster(topology, borrowed, disks, clocks, versions, Set.of());
+      return new DockerCluster(topology, borrowed, NodeDevices.none(), Set.of());
     } catch (IOException | RuntimeException failed) {
       borrowed.close(List.of());
       throw failed;
@@ -156,27 +138,26 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
 
   /** The names of the nodes' images, both before and after an upgrade. */
   private static Map<Image, String> images(
-      ContainerEngine engine,
-      ServerDefinition system,
-      NodeVersions versions,
-      Set<ActionKind> planned,
-      Path folder)
+      ContainerEngine engine, Topology topology, Set<ActionKind> planned, Path folder)
       throws IOException, InterruptedException {
     Map<Image, String> images = new HashMap<>();
-    for (Map<String, String> each : List.of(versions.first(planned), versions.present())) {
-      Image image = system.image(each).orElseThrow(() -> noImage(system, each));
-      if (!images.containsKey(image)) {
-        images.put(image, ImageBuilder.ensure(engine, image, folder));
+    for (NodeGroup group : topology.groups()) {
+      NodeVersions versions = NodeVersions.of(group);
+      for (Map<String, String> each : List.of(versions.first(planned), versions.present())) {
+        Image image = group.server().image(each).orElseThrow(() -> noImage(group.server(), each));
+        if (!images.containsKey(image)) {
+          images.put(image, ImageBuilder.ensure(engine, image, folder));
+        }
       }
     }
     return images;
   }
 
-  private static IOException noImage(ServerDefinition system, Map<String, String> settings) {
-    String missing = system.launcher().missing(settings);
+  private static IOException noImage(ServerDefinition server, Map<String, String> settings) {
+    String missing = server.launcher().missing(settings);
     return new EnvironmentException(
         missing.isEmpty()
-            ? "the system " + system.name() + " has no container image: use --cluster process"
+            ? "the system " + server.name() + " has no container image: use --cluster process"
             : missing);
   }
 
@@ -196,17 +177,12 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
   }
 
   @Override
-  protected void startAll() throws IOException, InterruptedException {
-    Parallel.each(nodes.values(), ContainerNode::start);
-  }
-
-  @Override
   public void close() {
     dispatcher.close();
-    clocks.close();
+    devices.clocks().close();
     nodes.values().forEach(ContainerNode::retire);
     layout.close(nodes.values());
-    disks.close();
+    devices.disks().close();
     network.close();
   }
 

@@ -1,7 +1,7 @@
 package dev.assay.cluster.docker;
 
-import dev.assay.cluster.clock.NodeClocks;
-import dev.assay.cluster.disk.NodeDisks;
+import dev.assay.cluster.node.NodeDevices;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
@@ -16,15 +16,11 @@ interface NodeContainers {
   /** The proxy between clients and nodes. */
   LinkProxy proxy();
 
-  List<NodePlan> plans();
+  List<PlannedNode> plans();
 
   /** Creates a node without starting it. {@code first} is its plan until it is upgraded. */
   ContainerNode node(
-      NodePlan plan,
-      NodePlan first,
-      NodeClocks clocks,
-      NodeDisks disks,
-      Consumer<NodeEvent> events);
+      PlannedNode node, NodePlan first, NodeDevices devices, Consumer<NodeEvent> events);
 
   void close(Collection<ContainerNode> nodes);
 }

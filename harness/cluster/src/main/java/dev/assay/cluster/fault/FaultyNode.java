@@ -7,6 +7,7 @@ import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -19,6 +20,15 @@ public interface FaultyNode {
     return statusPlan().name();
   }
 
+  ServerDefinition server();
+
+  /** Those of the nodes that are in its group, including itself. */
+  default <N extends FaultyNode> List<N> groupAmong(Collection<N> nodes) {
+    return nodes.stream()
+        .filter(node -> node.statusPlan().numbers().equals(statusPlan().numbers()))
+        .toList();
+  }
+
   /** Its plan, with a client port on 127.0.0.1 for status queries that bypass all faults. */
   NodePlan statusPlan();
 
@@ -28,8 +38,8 @@ public interface FaultyNode {
   }
 
   /** Queries its status. */
-  default NodeStatus status(ServerDefinition system) {
-    return system.probe().status(statusPlan());
+  default NodeStatus status() {
+    return server().probe().status(statusPlan());
   }
 
   /** The file that holds its output. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * {@code membership}: removes a member from the cluster, stops it and deletes its data; healing
  * adds it back as a new, empty member. Another node's member list proves both.
  */
-public record MembershipFaults(NodeFaults processes, Membership membership) implements FaultFamily {
+public record MembershipFaults(NodeFaults processes) implements FaultFamily {
 
   /** A membership change needs a majority, which another fault may prevent for a while. */
   private static final Duration LEAVE_LIMIT = Duration.ofSeconds(8);
@@ -35,7 +35,11 @@ public record MembershipFaults(NodeFaults processes, Membership membership) impl
     return Set.of(ActionKind.MEMBERSHIP);
   }
 
-  /** A request that any running node can serve. */
+  private Membership membership(String node) {
+    return processes.node(node).server().ability(Membership.class).orElseThrow();
+  }
+
+  /** A request that any running node of the group can serve. */
   private interface Request<T> {
     T ask(NodePlan node) throws IOException, InterruptedException;
   }
@@ -47,7 +51,7 @@ public record MembershipFaults(NodeFaults processes, Membership membership) impl
     List<T> said = new ArrayList<>();
     boolean answered =
         deadline.poll(() -> {
-          for (FaultyNode other : processes.nodes()) {
+          for (FaultyNode other : processes.node(except).groupAmong(processes.nodes())) {
             if (!other.name().equals(except) && other.running().isPresent()) {
               try {
                 said.add(request.ask(other.statusPlan()));
@@ -71,8 +75,8 @@ public record MembershipFaults(NodeFaults processes, Membership membership) impl
             name,
             LEAVE_LIMIT,
             other -> {
-              membership.leave(processes.node(name).statusPlan(), other);
-              return membership.members(other);
+              membership(name).leave(processes.node(name).statusPlan(), other);
+              return membership(name).members(other);
             });
     if (left == null || left.contains(name)) {
       return Evidence.unproven(name + " could not be removed from the cluster");
@@ -89,7 +93,7 @@ public record MembershipFaults(NodeFaults processes, Membership membership) impl
   @Override
   public Evidence heal(FaultAction action) throws IOException, InterruptedException {
     String name = action.nodes().getFirst();
-    List<String> members = askOthers(name, JOIN_LIMIT, membership::members);
+    List<String> members = askOthers(name, JOIN_LIMIT, membership(name)::members);
     if (members != null && !members.contains(name)) {
       if (processes.node(name).running().isPresent()) {
         var _ = processes.kill(action);
@@ -101,7 +105,7 @@ public record MembershipFaults(NodeFaults processes, Membership membership) impl
               name,
               JOIN_LIMIT,
               other -> {
-                membership.join(processes.node(name).statusPlan(), other);
+                membership(name).join(processes.node(name).statusPlan(), other);
                 return true;
               });
     }
@@ -123,7 +127,7 @@ public record MembershipFaults(NodeFaults processes, Membership membership) impl
   /** The member list; throws unless it contains {@code name}. */
   private List<String> complete(NodePlan other, String name)
       throws IOException, InterruptedException {
-    List<String> members = membership.members(other);
+    List<String> members = membership(name).members(other);
     if (!members.contains(name)) {
       throw new IOException(name + " is not a member: " + members);
     }

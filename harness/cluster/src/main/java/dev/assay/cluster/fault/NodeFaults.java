@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +52,6 @@ public final class NodeFaults implements FaultFamily {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeFaults.class);
   private final Map<String, FaultyNode> nodes;
-  private final NodeHealth health;
   private final ProcessControl control;
   private final Duration patience;
 
@@ -62,22 +62,17 @@ public final class NodeFaults implements FaultFamily {
 
   private final List<Consumer<String>> killListeners = new ArrayList<>();
   private volatile Predicate<String> stalled = _ -> false;
-  private volatile Deadline.Condition majority = this::majorityRuns;
+  private volatile Function<FaultyNode, Deadline.Condition> majority =
+      node -> () -> majorityRuns(node);
 
-  public NodeFaults(
-      Map<String, ? extends FaultyNode> nodes, NodeHealth health, ProcessControl control) {
-    this(nodes, health, control, PATIENCE);
+  public NodeFaults(Map<String, ? extends FaultyNode> nodes, ProcessControl control) {
+    this(nodes, control, PATIENCE);
   }
 
   /** Takes a custom timeout for events that may never come. */
-  NodeFaults(
-      Map<String, ? extends FaultyNode> nodes,
-      NodeHealth health,
-      ProcessControl control,
-      Duration patience) {
+  NodeFaults(Map<String, ? extends FaultyNode> nodes, ProcessControl control, Duration patience) {
     this.patience = patience;
     this.nodes = new LinkedHashMap<>(nodes);
-    this.health = health;
     this.control = control;
   }
 
@@ -205,7 +200,7 @@ public final class NodeFaults implements FaultFamily {
 
   /** Replaces the test of whether most nodes run, for a cluster that has nodes elsewhere. */
   public void majorityIf(Deadline.Condition test) {
-    majority = test;
+    majority = _ -> test;
   }
 
   /** Until {@link #allow}, only the healing of this fault may start the node. */
@@ -255,7 +250,8 @@ public final class NodeFaults implements FaultFamily {
       }
       life = begin(node);
     }
-    boolean answers = health.started(node, life, majority, stalled) == NodeHealth.Started.ANSWERS;
+    boolean answers =
+        NodeHealth.started(node, life, majority.apply(node), stalled) == NodeHealth.Started.ANSWERS;
     return answers ? Tried.ANSWERS : Tried.DOES_NOT_ANSWER;
   }
 
@@ -308,7 +304,7 @@ public final class NodeFaults implements FaultFamily {
     for (Map.Entry<FaultyNode, Life> start : started.entrySet()) {
       FaultyNode node = start.getKey();
       Life life = start.getValue();
-      NodeHealth.Started came = health.started(node, life, majority, stalled);
+      NodeHealth.Started came = NodeHealth.started(node, life, majority.apply(node), stalled);
       long millis = (MonotonicClock.nanos() - began) / 1_000_000;
       String what = node.name() + " was restarted as pid " + life.pid();
       proven &= came != NodeHealth.Started.NOT || endedAgain(node, life);
@@ -354,9 +350,9 @@ public final class NodeFaults implements FaultFamily {
     return started;
   }
 
-  private boolean majorityRuns() {
-    long running = nodes.values().stream().filter(node -> node.running().isPresent()).count();
-    return 2 * running > nodes.size();
+  private boolean majorityRuns(FaultyNode member) {
+    List<FaultyNode> group = member.groupAmong(nodes.values());
+    return 2 * group.stream().filter(node -> node.running().isPresent()).count() > group.size();
   }
 
   /** Whether another fault has killed or starved it meanwhile. */

@@ -16,26 +16,29 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /** Queries the status of nodes on their own ports. Calls block for a bounded time. */
-public record NodeHealth(ServerDefinition system) {
+public final class NodeHealth {
   private static final int LOG_LINES = 3;
   private static final int LOG_BYTES = 1_000;
 
   private static final String FOREGROUND = ": run the server in the foreground";
   private static final String LEFT = "; it had daemonized" + FOREGROUND;
 
-  public NodeStatus status(FaultyNode node) {
+  private NodeHealth() {}
+
+  public static NodeStatus status(FaultyNode node) {
     return node.listens()
-        ? node.status(system)
+        ? node.status()
         : new NodeStatus(false, "", -1, "nothing listens on its client port");
   }
 
   /**
-   * Bootstraps a freshly started cluster and waits up to the system's recovery time for each node
-   * to serve. Returns the problem, or the empty string. An exit is reported at once.
+   * Bootstraps a freshly started group and waits up to its recovery time for each node to serve.
+   * Returns the problem, or the empty string. An exit is reported at once.
    */
-  public String awaitStart(List<FaultyNode> nodes) throws IOException, InterruptedException {
+  public static String awaitStart(List<FaultyNode> nodes) throws IOException, InterruptedException {
+    ServerDefinition server = nodes.getFirst().server();
     try {
-      Abilities.Bootstrap bootstrap = system.ability(Abilities.Bootstrap.class).orElse(null);
+      Abilities.Bootstrap bootstrap = server.ability(Abilities.Bootstrap.class).orElse(null);
       if (bootstrap != null) {
         bootstrap.initialize(
             nodes.stream().map(FaultyNode::statusPlan).toList(), () -> exited(nodes).isEmpty());
@@ -47,7 +50,7 @@ public record NodeHealth(ServerDefinition system) {
       AtomicReference<NodeStatus> last =
           new AtomicReference<>(new NodeStatus(false, "", -1, "not asked"));
       boolean over =
-          Deadline.in(Duration.ofMillis(system.claims().recoveryMillis()))
+          Deadline.in(Duration.ofMillis(server.claims().recoveryMillis()))
               .poll(
                   () -> exited(nodes).isPresent() || last.updateAndGet(_ -> status(node)).serves());
       Optional<String> exited = exited(nodes);
@@ -59,7 +62,7 @@ public record NodeHealth(ServerDefinition system) {
         return "%s is not serving after %d ms (%s)%s%s"
             .formatted(
                 node.name(),
-                system.claims().recoveryMillis(),
+                server.claims().recoveryMillis(),
                 last.get().detail(),
                 life.leftItsProcess() ? LEFT : "",
                 withLog(node));
@@ -101,19 +104,20 @@ public record NodeHealth(ServerDefinition system) {
   }
 
   /** Waits for the outcome of a start. {@code majority} tests whether most nodes run. */
-  Started started(
+  static Started started(
       FaultyNode node, FaultyNode.Life life, Deadline.Condition majority, Predicate<String> stalled)
       throws IOException, InterruptedException {
+    ServerDefinition server = node.server();
     AtomicReference<Started> found = new AtomicReference<>(Started.NOT);
     var _ =
-        Deadline.in(Duration.ofMillis(system.claims().recoveryMillis()))
+        Deadline.in(Duration.ofMillis(server.claims().recoveryMillis()))
             .poll(() -> {
               if (stalled.test(node.name())) {
                 found.set(Started.STALLED);
                 return true;
               }
               boolean answers = life.running() && status(node).reachable();
-              boolean alone = !answers && !system.probe().answersAlone() && !majority.holds();
+              boolean alone = !answers && !server.probe().answersAlone() && !majority.holds();
               if (!life.running()) {
                 return true;
               }

@@ -2,7 +2,11 @@ package dev.assay.cluster.fault;
 
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.Topology;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,8 +25,29 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
     older = new TreeMap<>(older);
   }
 
+  public static NodeVersions of(NodeGroup group) {
+    return of(group.settings(), group.server());
+  }
+
+  /** The topology in which only the groups that these fault kinds upgrade have an older version. */
+  public static Topology upgrading(Topology topology, List<String> faults) {
+    String upgrade = ActionKind.UPGRADE.word();
+    List<NodeGroup> others =
+        topology.others().stream()
+            .map(group ->
+                faults.contains(group.name() + ":" + upgrade) ? group : withoutOlder(group))
+            .toList();
+    NodeGroup main = faults.contains(upgrade) ? topology.main() : withoutOlder(topology.main());
+    return new Topology(main, others, topology.clientsFollowLeader());
+  }
+
+  private static NodeGroup withoutOlder(NodeGroup group) {
+    var server = group.server().with(Abilities.Upgrade.class, new Abilities.Upgrade(Map.of(), ""));
+    return new NodeGroup(group.name(), server, group.count(), of(group).present(), group.side());
+  }
+
   /** Splits the user's settings; throws {@code IllegalArgumentException} for a bare prefix. */
-  public static NodeVersions of(Map<String, String> settings, ServerDefinition system) {
+  public static NodeVersions of(Map<String, String> settings, ServerDefinition server) {
     Map<String, String> present = new TreeMap<>();
     Map<String, String> named = new TreeMap<>();
     settings.forEach((name, value) -> {
@@ -33,15 +58,15 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
         present.put(name, value);
       }
     });
-    return new NodeVersions(present, named.isEmpty() ? system.upgrade().olderVersion() : named);
+    return new NodeVersions(present, named.isEmpty() ? server.upgrade().olderVersion() : named);
   }
 
   /**
    * Throws {@code IllegalArgumentException} if an upgrade is planned and the user has set, for all
    * nodes, a setting by which the system selects its older version.
    */
-  public void requireApart(Set<ActionKind> planned, ServerDefinition system) {
-    if (!planned.contains(ActionKind.UPGRADE) || !older.equals(system.upgrade().olderVersion())) {
+  public void requireApart(Set<ActionKind> planned, ServerDefinition server) {
+    if (!planned.contains(ActionKind.UPGRADE) || !older.equals(server.upgrade().olderVersion())) {
       return;
     }
     for (String made : older.keySet()) {
@@ -58,8 +83,8 @@ public record NodeVersions(Map<String, String> present, Map<String, String> olde
 
   /** The actions that a system with these settings does not support, with the reasons. */
   public static Map<ActionKind, String> unsupportedActions(
-      Map<String, String> settings, ServerDefinition system) {
-    Map<ActionKind, String> unsupported = system.unsupportedActions();
+      Map<String, String> settings, ServerDefinition server) {
+    Map<ActionKind, String> unsupported = server.unsupportedActions();
     if (namedIn(settings)) {
       unsupported.remove(ActionKind.UPGRADE);
     }

@@ -16,11 +16,8 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * {@code upgrade}: kills a node that runs an older version and restarts it on the version under
  * test. As proof, its reported version or its running program must change.
- *
- * @param line the prefix of the status line that has a node's version
  */
-public record UpgradeFaults(NodeFaults processes, NodeHealth health, String line)
-    implements FaultFamily {
+public record UpgradeFaults(NodeFaults processes) implements FaultFamily {
 
   /** How long to wait for a node that another fault holds down. */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -76,11 +73,11 @@ public record UpgradeFaults(NodeFaults processes, NodeHealth health, String line
 
   /** The version that a node reports, or its running program; empty if it does not respond. */
   private String version(String name) throws IOException {
+    String line = processes.node(name).server().upgrade().versionLine();
     if (line.isEmpty()) {
       return processes.node(name).program();
     }
-    return health
-        .status(processes.node(name))
+    return NodeHealth.status(processes.node(name))
         .detail()
         .lines()
         .filter(said -> said.startsWith(line))

@@ -17,15 +17,13 @@ final class NodeTrigger {
   private static final int MOST_BYTES = 1 << 20;
 
   private final FaultyNode node;
-  private final NodeHealth health;
   private final String kind;
   private final String wanted;
   private long offset;
   private boolean hadOtherRole;
 
-  NodeTrigger(FaultyNode node, NodeHealth health, String trigger) {
+  NodeTrigger(FaultyNode node, String trigger) {
     this.node = node;
-    this.health = health;
     this.kind = trigger.substring(0, trigger.indexOf(':') + 1);
     this.wanted = trigger.substring(kind.length());
     this.offset = node.log().toFile().length();
@@ -45,7 +43,7 @@ final class NodeTrigger {
   }
 
   private boolean changed() {
-    boolean has = health.status(node).mode().equals(wanted);
+    boolean has = NodeHealth.status(node).mode().equals(wanted);
     hadOtherRole |= !has;
     return has && hadOtherRole;
   }

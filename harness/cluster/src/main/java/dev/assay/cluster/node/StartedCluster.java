@@ -1,6 +1,7 @@
 package dev.assay.cluster.node;
 
 import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.Parallel;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultDispatcher;
@@ -18,7 +19,6 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.Membership;
-import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,35 +43,29 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   /** The nodes by name; filled by the subclass's constructor. */
   protected final Map<String, N> nodes = new LinkedHashMap<>();
 
-  protected final NodeHealth health;
   private final Topology topology;
-  private final ServerDefinition system;
+
   private volatile Consumer<NodeEvent> listener = _ -> {};
 
   protected StartedCluster(Topology topology, LinkProxy proxy) {
     super(proxy);
     this.topology = topology;
-    this.system = topology.main().server();
-    this.health = new NodeHealth(system);
   }
 
   /** The faults that processes and containers have in common. */
   protected final List<FaultFamily> nodeFaults(
-      NodeVersions versions,
-      NodeFaults processes,
-      NodeDisks disks,
-      NodeClocks clocks,
-      Optional<ResourceLimiter> limiter) {
+      NodeFaults processes, NodeDevices devices, Optional<ResourceLimiter> limiter) {
     List<FaultFamily> families = new ArrayList<>(List.of(processes));
-    families.addAll(disks.faults(system, processes));
-    families.addAll(clocks.faults(processes));
+    families.addAll(devices.disks().faults(processes));
+    families.addAll(devices.clocks().faults(processes));
     limiter.ifPresent(limits -> families.add(new ResourceFaults(processes, limits)));
-    if (!versions.older().isEmpty()) {
-      families.add(new UpgradeFaults(processes, health, system.upgrade().versionLine()));
+    if (topology.groups().stream().anyMatch(group -> !NodeVersions.of(group).older().isEmpty())) {
+      families.add(new UpgradeFaults(processes));
     }
-    system
-        .ability(Membership.class)
-        .ifPresent(members -> families.add(new MembershipFaults(processes, members)));
+    if (nodes.values().stream()
+        .anyMatch(node -> node.server().ability(Membership.class).isPresent())) {
+      families.add(new MembershipFaults(processes));
+    }
     return families;
   }
 
@@ -85,7 +80,14 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
 
   @Override
   public final List<String> nodes() {
-    return List.copyOf(nodes.keySet());
+    return topology.nodes(topology.main());
+  }
+
+  @Override
+  public final Map<String, List<String>> otherGroups() {
+    Map<String, List<String>> groups = new LinkedHashMap<>();
+    topology.others().forEach(group -> groups.put(group.name(), topology.nodes(group)));
+    return groups;
   }
 
   protected final N node(String name) {
@@ -95,7 +97,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   @Override
   protected final Supplier<NodeStatus> question(String node) {
     N asked = node(node);
-    return () -> health.status(asked);
+    return () -> NodeHealth.status(asked);
   }
 
   @Override
@@ -115,8 +117,16 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
 
   private String started() {
     try {
-      startAll();
-      return health.awaitStart(List.copyOf(nodes.values()));
+      for (List<String> names :
+          Stream.concat(otherGroups().values().stream(), Stream.of(nodes())).toList()) {
+        List<FaultyNode> group = names.stream().<FaultyNode>map(this::node).toList();
+        startAll(group);
+        String problem = NodeHealth.awaitStart(group);
+        if (!problem.isEmpty()) {
+          return problem;
+        }
+      }
+      return "";
     } catch (IOException e) {
       return String.valueOf(e.getMessage());
     } catch (InterruptedException _) {
@@ -137,8 +147,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   @Override
   public final void awaitMoment(String moment, long nanos, Consumer<String> done) {
     String[] parts = moment.split(" ", 2);
-    NodeTrigger trigger =
-        parts.length < 2 ? null : new NodeTrigger(node(parts[0]), health, parts[1]);
+    NodeTrigger trigger = parts.length < 2 ? null : new NodeTrigger(node(parts[0]), parts[1]);
     dispatcher.execute(
         () -> done.accept(trigger != null && trigger.await(nanos) ? parts[0] : ""),
         () -> done.accept(""));
@@ -154,6 +163,8 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     return topology.clientsFollowLeader();
   }
 
-  /** Starts the processes of all nodes. */
-  protected abstract void startAll() throws IOException, InterruptedException;
+  /** Starts the processes of a group. */
+  protected void startAll(List<FaultyNode> group) throws IOException, InterruptedException {
+    Parallel.each(group, FaultyNode::start);
+  }
 }

@@ -7,14 +7,14 @@ import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.linux.TemporaryFolders;
-import dev.assay.cluster.node.AddressedPlans;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.packet.NetworkFaults;
 import dev.assay.cluster.packet.NetworkedNode;
 import dev.assay.cluster.packet.NodeNetworks;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
-import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,28 +44,21 @@ final class BridgeWiring implements Wiring {
   private final LinkProxy status;
 
   private final LinkProxy proxy;
-  private final List<NodePlan> plans;
+  private final List<PlannedNode> planned;
   private final Sandbox.Owner owner;
   private final TemporaryFolders temporary;
-  private final boolean knownPort;
+
   private final Map<String, Long> holders = new TreeMap<>();
   private @Nullable NodeNetworks network;
 
-  BridgeWiring(
-      ServerDefinition system,
-      int count,
-      Path parent,
-      Map<String, String> settings,
-      Sandbox.Owner owner,
-      TemporaryFolders temporary)
+  BridgeWiring(Topology topology, Path parent, Sandbox.Owner owner, TemporaryFolders temporary)
       throws IOException, InterruptedException {
     this.owner = owner;
     this.temporary = temporary;
-    this.knownPort = system.launcher().ports().client().isEmpty();
-    this.plans =
-        AddressedPlans.of(
-            system, count, parent, settings, number -> SUBNET + (FIRST_HOST + number));
-    connect();
+    this.planned =
+        PlannedNode.addressed(topology, parent, number -> SUBNET + (FIRST_HOST + number));
+    List<NodePlan> plans = planned.stream().map(PlannedNode::plan).toList();
+    connect(plans);
     StringBuilder hosts = new StringBuilder("127.0.0.1 localhost " + Sandbox.hostName() + "\n");
     List<Route> routes = new ArrayList<>();
     for (NodePlan plan : plans) {
@@ -73,20 +66,21 @@ final class BridgeWiring implements Wiring {
       routes.add(Route.ofClients(plan.name(), plan.listenHost(), plan.clientPort()));
     }
     Path file = Files.writeString(parent.resolveSibling("hosts"), hosts);
+    Files.setAttribute(file, "unix:mode", 0644);
     var _ = Program.run("", List.of("mount", "--bind", file.toString(), "/etc/hosts"));
     this.status = LinkProxy.open(routes);
     this.proxy = LinkProxy.open(routes);
   }
 
-  private void connect() throws IOException, InterruptedException {
+  private void connect(List<NodePlan> plans) throws IOException, InterruptedException {
     String ip = Program.path("ip");
     StringBuilder commands = new StringBuilder("link add " + BRIDGE + " type bridge\n");
     commands.append(up(BRIDGE, SUBNET + 1));
     for (NodePlan plan : plans) {
       holders.put(plan.name(), hold(plan.name()));
       commands.append(
-          "link add %s master %s up type veth peer eth0 netns %d\n"
-              .formatted(plan.name(), BRIDGE, holder(plan.name())));
+          "link add node%d master %s up type veth peer eth0 netns %d\n"
+              .formatted(holders.size(), BRIDGE, holder(plan.name())));
     }
     var _ = Program.run(commands.toString(), List.of(ip, "-batch", "-"));
     for (NodePlan plan : plans) {
@@ -128,8 +122,13 @@ final class BridgeWiring implements Wiring {
   }
 
   @Override
-  public List<NodePlan> plans() {
-    return plans;
+  public List<PlannedNode> nodes() {
+    return planned;
+  }
+
+  @Override
+  public Sandbox.Owner owner() {
+    return owner;
   }
 
   /** Servers get their user's ids back: some refuse to run as root, and none may change rules. */
@@ -148,8 +147,8 @@ final class BridgeWiring implements Wiring {
   }
 
   @Override
-  public boolean listens(NodePlan plan) {
-    return !knownPort || Wiring.super.listens(plan);
+  public boolean listens(PlannedNode node) {
+    return node.server().launcher().ports().client().isPresent() || Wiring.super.listens(node);
   }
 
   @Override

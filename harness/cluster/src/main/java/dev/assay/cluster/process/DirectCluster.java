@@ -1,12 +1,13 @@
 package dev.assay.cluster.process;
 
 import dev.assay.cluster.Ports;
-import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.linux.KernelText;
+import dev.assay.cluster.node.NodeDevices;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.cluster.resource.NodeCgroups;
 import dev.assay.core.spi.Cluster.NodeStatus;
-import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,26 +23,25 @@ import java.util.concurrent.TimeUnit;
 public final class DirectCluster implements AutoCloseable {
   private static final long KILL_SECONDS = 30;
 
-  private final ServerDefinition system;
   private final Ports ports;
   private final RunRecord run;
   private final Map<String, NodeProcess> nodes = new LinkedHashMap<>();
 
   /** Lays out the nodes in an existing folder, without starting them. */
   public DirectCluster(
-      ServerDefinition system, int count, Path folder, Map<String, String> settings)
+      ServerDefinition server, int count, Path folder, Map<String, String> settings)
       throws IOException {
-    this.system = system;
+
     this.ports = Ports.anywhere();
     this.run = RunRecord.open(folder);
     NodeCgroups none = NodeCgroups.open(Set.of(), Set.of(), run.mark());
-    NodeDisks disks = NodeDisks.open(Set.of(), Set.of(), run.mark(), false);
+    NodeGroup group = new NodeGroup(server.name(), server, count, settings, false);
     Placement free = plan -> ProxyWiring.release(ports, plan);
     Path parent = folder.toAbsolutePath().resolve("nodes");
-    for (NodePlan plan : ProcessLayout.of(system, count, parent, settings, ports).plans(null)) {
+    for (PlannedNode node : ProcessLayout.of(group, parent, ports).plans(null)) {
       nodes.put(
-          plan.name(),
-          new NodeProcess(system, plan, plan, Map.of(), none, disks, free, run, _ -> {}));
+          node.name(),
+          new NodeProcess(node, node.plan(), NodeDevices.none(), none, free, run, _ -> {}));
     }
   }
 
@@ -55,7 +55,7 @@ public final class DirectCluster implements AutoCloseable {
   }
 
   public NodeStatus status(String node) {
-    return system.probe().status(node(node).statusPlan());
+    return node(node).status();
   }
 
   /** Starts a node's process without waiting for it to serve. */

@@ -4,6 +4,7 @@ import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.linux.Privileges;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
  * One node on this machine's own address, in a cluster whose other nodes are on other machines. The
  * harness breaks its links, so its proxy has no routes.
  */
-record HostWiring(LinkProxy proxy, List<NodePlan> plans, Deadline.Condition most)
+record HostWiring(LinkProxy proxy, List<PlannedNode> nodes, Deadline.Condition most)
     implements Wiring {
   /** A server must not inherit the capabilities with which faults are injected. */
   private static final List<String> UNPRIVILEGED =

@@ -2,11 +2,13 @@ package dev.assay.cluster.process;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
-import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.TemporaryFolders;
+import dev.assay.cluster.node.NodeDevices;
+import dev.assay.cluster.node.NodeUser;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.reaper.MarkedProcesses;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.cluster.resource.NodeCgroups;
@@ -20,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +30,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,17 +45,14 @@ final class NodeProcess implements FaultyNode {
   /** The environment variable that distinguishes the processes of a run's nodes. */
   static final String NODE_VARIABLE = "ASSAY_NODE";
 
-  private final ServerDefinition system;
+  private final PlannedNode node;
   private final NodePlan plan;
 
   /** The plan for the next start. */
   private NodePlan version;
 
-  /** Environment variables in addition to the system's own. */
-  private final Map<String, String> environment;
-
   private final NodeCgroups groups;
-  private final NodeDisks disks;
+  private final NodeDevices devices;
   private final Placement placement;
   private final RunRecord run;
   private final Consumer<NodeEvent> events;
@@ -62,21 +63,18 @@ final class NodeProcess implements FaultyNode {
 
   /** Creates a node without starting it. {@code first} is its plan until it is upgraded. */
   NodeProcess(
-      ServerDefinition system,
-      NodePlan plan,
+      PlannedNode node,
       NodePlan first,
-      Map<String, String> environment,
+      NodeDevices devices,
       NodeCgroups groups,
-      NodeDisks disks,
       Placement placement,
       RunRecord run,
       Consumer<NodeEvent> events) {
-    this.system = system;
-    this.plan = plan;
+    this.node = node;
+    this.plan = node.plan();
     this.version = first;
-    this.environment = environment;
     this.groups = groups;
-    this.disks = disks;
+    this.devices = devices;
     this.placement = placement;
     this.run = run;
     this.events = events;
@@ -86,13 +84,18 @@ final class NodeProcess implements FaultyNode {
   }
 
   @Override
+  public ServerDefinition server() {
+    return node.server();
+  }
+
+  @Override
   public NodePlan statusPlan() {
     return placement.statusPlan(plan);
   }
 
   @Override
   public boolean listens() {
-    return placement.listens(plan);
+    return placement.listens(node);
   }
 
   @Override
@@ -143,7 +146,7 @@ final class NodeProcess implements FaultyNode {
       throw new IllegalStateException(name() + " is already running");
     }
     SystemUnderTest.Command command =
-        disks.configuring(name(), () -> system.launcher().command(version));
+        devices.configure(name(), () -> server().launcher().command(version));
     Process process = launch(command);
     ServerLifetime started =
         new ServerLifetime(
@@ -158,8 +161,13 @@ final class NodeProcess implements FaultyNode {
   private Process launch(SystemUnderTest.Command command) throws IOException {
     List<String> words = new ArrayList<>(List.of(LAUNCHER));
     List<String> wired = new ArrayList<>(placement.starting(plan));
+    Map<String, String> environment = devices.clocks().environment(name());
+    NodeUser user = devices.users().get(name());
+    if (user != null) {
+      wired.addAll(user.entering(paths(command, user)));
+    }
     // libfaketime creates files in /dev/shm, so it must not be loaded before the node has its own.
-    boolean late = TemporaryFolders.isEntering(wired) && !environment.isEmpty();
+    boolean late = (user != null || TemporaryFolders.isEntering(wired)) && !environment.isEmpty();
     if (late) {
       wired.add("env");
       environment.forEach((name, value) -> wired.add(name + "=" + value));
@@ -167,7 +175,7 @@ final class NodeProcess implements FaultyNode {
     wired.addAll(command.words());
     words.addAll(groups.inside(name(), wired));
     ProcessBuilder builder = new ProcessBuilder(words);
-    if (!system.launcher().inheritsEnvironment()) {
+    if (!server().launcher().inheritsEnvironment()) {
       CleanEnvironment.clean(builder.environment());
     }
     builder.environment().putAll(command.environment());
@@ -184,6 +192,18 @@ final class NodeProcess implements FaultyNode {
     } catch (IOException e) {
       throw new EnvironmentException("cannot start " + name() + ": " + e.getMessage(), e);
     }
+  }
+
+  /** The texts that name the files which the server needs. */
+  private List<String> paths(SystemUnderTest.Command command, NodeUser user) throws IOException {
+    List<Path> files = new ArrayList<>(server().launcher().programs());
+    devices.clocks().library().ifPresent(files::add);
+    String here = command.environment().get("ASSAY_HERE");
+    files.addAll(here == null ? List.of() : user.scripts(Path.of(here)));
+    return Stream.of(files, command.words(), command.environment().values())
+        .flatMap(Collection::stream)
+        .map(String::valueOf)
+        .toList();
   }
 
   /**
@@ -212,6 +232,7 @@ final class NodeProcess implements FaultyNode {
     return !command.isEmpty()
         && !command.getFirst().matches("env|.*(" + LAUNCHER + "|nsenter|unshare|setpriv)")
         && !TemporaryFolders.isEntering(command)
+        && !NodeUser.isEntering(command)
         && !NodeCgroups.entering(command);
   }
 

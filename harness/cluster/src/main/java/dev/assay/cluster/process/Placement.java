@@ -1,6 +1,7 @@
 package dev.assay.cluster.process;
 
 import dev.assay.cluster.linux.SocketTable;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
 import java.util.List;
@@ -17,7 +18,8 @@ interface Placement {
   }
 
   /** False if the node is known not to listen, though its status port accepts connections. */
-  default boolean listens(NodePlan plan) {
+  default boolean listens(PlannedNode node) {
+    NodePlan plan = node.plan();
     OptionalLong pid = namespace(plan);
     try {
       return pid.isEmpty() || SocketTable.listens(pid.getAsLong(), plan.clientPort());

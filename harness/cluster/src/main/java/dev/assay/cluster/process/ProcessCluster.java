@@ -5,12 +5,12 @@ import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisk;
-import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.fault.NodeFaults;
+import dev.assay.cluster.fault.NodeHealth;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.fault.ProcessControl;
 import dev.assay.cluster.linux.Cgroup;
@@ -19,12 +19,15 @@ import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.linux.Signal;
 import dev.assay.cluster.linux.TemporaryFolders;
+import dev.assay.cluster.node.NodeDevices;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.node.StartedCluster;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.cluster.resource.NodeCgroups;
 import dev.assay.cluster.resource.ResourceLimiter;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;
@@ -36,7 +39,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -57,54 +59,37 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
 
   private final Wiring wiring;
   private final RunRecord run;
-  private final NodeDisks disks;
-  private final NodeClocks clocks;
+  private final NodeDevices devices;
   private final NodeCgroups groups;
   private Signal stopSignal = Signal.TERM;
 
-  private ProcessCluster(
-      Topology topology,
-      Wiring wiring,
-      RunRecord run,
-      NodeVersions versions,
-      Set<ActionKind> planned)
+  private ProcessCluster(Topology topology, Wiring wiring, RunRecord run, Set<ActionKind> planned)
       throws IOException, InterruptedException {
     super(topology, wiring.proxy());
     this.wiring = wiring;
     this.run = run;
-    List<SystemUnderTest.NodePlan> plans = wiring.plans();
-    this.clocks = NodeClocks.open(planned, plans);
-    this.disks = NodeDisks.open(planned, plans, run.mark(), false);
-    this.groups = groups(planned, plans);
-    for (SystemUnderTest.NodePlan plan : plans) {
+    this.devices =
+        NodeDevices.open(planned, wiring.nodes(), run.mark(), wiring.owner().uid(), false);
+    this.groups = groups(planned);
+    for (PlannedNode node : wiring.nodes()) {
       nodes.put(
-          plan.name(),
-          new NodeProcess(
-              topology.main().server(),
-              plan,
-              plan.withSettings(versions.first(planned)),
-              clocks.environment(plan.name()),
-              groups,
-              disks,
-              wiring,
-              run,
-              this::tell));
+          node.name(),
+          new NodeProcess(node, node.first(planned), devices, groups, wiring, run, this::tell));
     }
     Optional<ResourceLimiter> limiter = groups.used() ? Optional.of(groups) : Optional.empty();
-    NodeFaults processes = new NodeFaults(nodes, health, new SignalControl());
+    NodeFaults processes = new NodeFaults(nodes, new SignalControl());
     wiring.majority().ifPresent(processes::majorityIf);
-    List<FaultFamily> families = nodeFaults(versions, processes, disks, clocks, limiter);
-    families.add(wiring.linkFaults(nodes, name -> health.status(node(name))));
+    List<FaultFamily> families = nodeFaults(processes, devices, limiter);
+    families.add(wiring.linkFaults(nodes, name -> NodeHealth.status(node(name))));
     dispatcher.add(families);
   }
 
-  private NodeCgroups groups(Set<ActionKind> planned, List<SystemUnderTest.NodePlan> plans)
-      throws IOException {
+  private NodeCgroups groups(Set<ActionKind> planned) throws IOException {
     try {
-      List<String> names = plans.stream().map(SystemUnderTest.NodePlan::name).toList();
+      List<String> names = wiring.nodes().stream().map(PlannedNode::name).toList();
       return NodeCgroups.open(planned, names, run.mark());
     } catch (IOException e) {
-      disks.close();
+      devices.disks().close();
       throw e;
     }
   }
@@ -123,9 +108,8 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     Path folder = Files.createDirectories(runFolder.toAbsolutePath().normalize());
     RunRecord run = RunRecord.open(folder);
     try {
-      NodeGroup main = topology.main();
-      return open(
-          topology, folder, planned, run, ProxyWiring.of(main.server(), main.count(), firstPort));
+      Arguments.refuse(!topology.others().isEmpty(), "groups of nodes need --cluster namespace");
+      return open(topology, folder, planned, run, ProxyWiring.of(topology.main(), firstPort));
     } catch (IOException | RuntimeException e) {
       run.close();
       throw e;
@@ -146,14 +130,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
       List<Path> temporary)
       throws IOException {
     Wiring.Factory bridge =
-        (parent, present) ->
-            new BridgeWiring(
-                topology.main().server(),
-                topology.main().count(),
-                parent,
-                present,
-                owner,
-                new TemporaryFolders(temporary, mark));
+        parent -> new BridgeWiring(topology, parent, owner, new TemporaryFolders(temporary, mark));
     return open(
         topology,
         runFolder.toAbsolutePath().normalize(),
@@ -164,22 +141,20 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
 
   /**
    * Lays out one node of a cluster whose other nodes are on other machines. The plan's folder is
-   * {@code nodes/<name>} in a run's folder; {@code majority} tests whether most of all nodes run.
+   * {@code nodes/<name>} in a run's folder; {@code majority} tests whether most of its group runs.
    */
   public static ProcessCluster onHost(
-      ServerDefinition system,
+      ServerDefinition server,
       SystemUnderTest.NodePlan plan,
       Set<ActionKind> planned,
       Deadline.Condition majority)
       throws IOException {
     Path folder = plan.folder().resolve("../..").normalize();
-    Wiring.Factory alone =
-        (_, present) ->
-            new HostWiring(
-                LinkProxy.open(List.of()), List.of(plan.withSettings(present)), majority);
-    NodeGroup node = new NodeGroup(system.name(), system, 1, plan.settings(), false);
+    NodeGroup group = new NodeGroup(server.name(), server, 1, plan.settings(), false);
+    var node = new PlannedNode(group, plan.withSettings(NodeVersions.of(group).present()));
+    Wiring.Factory alone = _ -> new HostWiring(LinkProxy.open(List.of()), List.of(node), majority);
     return open(
-        new Topology(node, List.of(), false), folder, planned, RunRecord.open(folder), alone);
+        new Topology(group, List.of(), false), folder, planned, RunRecord.open(folder), alone);
   }
 
   /** The cgroup in which a node starts, if a resource fault is planned. */
@@ -199,18 +174,15 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
       RunRecord run,
       Wiring.Factory factory)
       throws IOException {
-    ServerDefinition system = topology.main().server();
-    Map<String, String> settings = topology.main().settings();
-    String missing = system.launcher().missing(settings);
+    String missing = topology.missing();
     EnvironmentException.refuse(!missing.isEmpty(), missing);
     EnvironmentException.refuse(
         !Program.isThere("setsid"),
         "the program setsid is missing (install the package util-linux)");
-    NodeVersions versions = NodeVersions.of(settings, system);
     try {
-      Wiring wiring = factory.open(folder.resolve("nodes"), versions.present());
+      Wiring wiring = factory.open(folder.resolve("nodes"));
       try {
-        return new ProcessCluster(topology, wiring, run, versions, planned);
+        return new ProcessCluster(topology, wiring, run, planned);
       } catch (IOException e) {
         wiring.close();
         throw e;
@@ -222,8 +194,8 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   }
 
   @Override
-  protected void startAll() throws IOException, InterruptedException {
-    for (NodeProcess node : nodes.values()) {
+  protected void startAll(List<FaultyNode> group) throws IOException, InterruptedException {
+    for (FaultyNode node : group) {
       var _ = node.start();
     }
   }
@@ -254,7 +226,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   @Override
   public void close() {
     dispatcher.close();
-    clocks.close();
+    devices.clocks().close();
     nodes.values().forEach(NodeProcess::retire);
     try {
       stopAll();
@@ -273,7 +245,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
       NodeClocks.removeLeftovers(run.children());
     }
     if (processes().isEmpty()) {
-      disks.close();
+      devices.disks().close();
       groups.close();
       run.close();
     }

@@ -1,12 +1,14 @@
 package dev.assay.cluster.process;
 
 import dev.assay.cluster.Ports;
+import dev.assay.cluster.fault.NodeVersions;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.NodePorts.Reach;
-import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The ports of all nodes, and the routes of the proxy between them. */
-record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings) {
+record ProcessLayout(List<Node> nodes, Reach reach, NodeGroup group) {
 
   /** A node's folder and its own ports. */
   record Node(String name, int number, Path folder, int clientPort, Map<String, Integer> listen) {
@@ -31,17 +33,15 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
     }
   }
 
-  static ProcessLayout of(
-      ServerDefinition system, int count, Path parent, Map<String, String> settings, Ports ports)
-      throws IOException {
-    Reach reach = system.launcher().ports().reach();
+  static ProcessLayout of(NodeGroup group, Path parent, Ports ports) throws IOException {
+    Reach reach = group.server().launcher().ports().reach();
     List<Node> nodes = new ArrayList<>();
-    for (int number = 1; number <= count; number++) {
+    for (int number = 1; number <= group.count(); number++) {
       String name = "n" + number;
       Path folder = Files.createDirectories(parent.resolve(name));
       int clientPort = ports.take();
       Map<String, Integer> listen = new TreeMap<>();
-      for (String port : system.launcher().ports().peers()) {
+      for (String port : group.server().launcher().ports().peers()) {
         listen.put(port, ports.take());
       }
       if (reach == Reach.BY_SOURCE) {
@@ -49,7 +49,7 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
       }
       nodes.add(new Node(name, number, folder, clientPort, listen));
     }
-    return new ProcessLayout(nodes, reach, settings);
+    return new ProcessLayout(nodes, reach, group);
   }
 
   /** A route for each peer port of each ordered node pair, and a client route per node. */
@@ -105,7 +105,7 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
   }
 
   /** Without a proxy, nodes reach each other's own ports on 127.0.0.1. */
-  List<NodePlan> plans(@Nullable LinkProxy proxy) throws IOException {
+  List<PlannedNode> plans(@Nullable LinkProxy proxy) throws IOException {
     Map<String, Integer> numbers = new TreeMap<>();
     Map<String, String> hosts = new TreeMap<>();
     for (Node node : nodes) {
@@ -128,9 +128,9 @@ record ProcessLayout(List<Node> nodes, Reach reach, Map<String, String> settings
               numbers,
               hosts,
               proxy == null ? 0 : gateway(node, proxy),
-              settings));
+              NodeVersions.of(group).present()));
     }
-    return plans;
+    return plans.stream().map(plan -> new PlannedNode(group, plan)).toList();
   }
 
   private Map<String, Map<String, Integer>> peers(Node node, @Nullable LinkProxy proxy) {

@@ -5,11 +5,12 @@ import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.fault.ProxyBypass;
 import dev.assay.cluster.linux.ProcessState;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Route;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
-import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.NodeGroup;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,13 +19,13 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /** Nodes on the loopback interface, whose links all lead through the proxy. */
-record ProxyWiring(Ports ports, LinkProxy proxy, List<NodePlan> plans) implements Wiring {
+record ProxyWiring(Ports ports, LinkProxy proxy, List<PlannedNode> nodes) implements Wiring {
 
-  static Wiring.Factory of(ServerDefinition system, int count, OptionalInt firstPort) {
-    return (parent, settings) -> {
+  static Wiring.Factory of(NodeGroup group, OptionalInt firstPort) {
+    return parent -> {
       Ports ports = firstPort.isPresent() ? Ports.from(firstPort.getAsInt()) : Ports.anywhere();
       try {
-        ProcessLayout layout = ProcessLayout.of(system, count, parent, settings, ports);
+        ProcessLayout layout = ProcessLayout.of(group, parent, ports);
         LinkProxy proxy = LinkProxy.open(layout.routes());
         try {
           return new ProxyWiring(ports, proxy, layout.plans(proxy));

@@ -13,13 +13,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Private network, mount and PID namespaces for one run, inside a user namespace unless the harness
- * is root. A JVM cannot enter a user namespace, because it has threads, so a new process must be
- * started in the sandbox. When that process ends, the kernel kills all others in it.
+ * Private network, mount, IPC and PID namespaces for one run, inside a user namespace unless the
+ * harness is root. A JVM cannot enter a user namespace, because it has threads, so a new process
+ * must be started in the sandbox. When that process ends, the kernel kills all others in it.
  */
 public final class Sandbox {
   private static final List<String> UNSHARE =
-      List.of("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc");
+      List.of(
+          "unshare",
+          "--net",
+          "--mount",
+          "--ipc",
+          "--pid",
+          "--fork",
+          "--kill-child",
+          "--mount-proc");
 
   /** As pid 1 the shell reaps orphans. The {@code exit} keeps it from exec'ing the command. */
   private static final List<String> INIT = List.of("sh", "-c", "\"$@\"; exit", "sh");

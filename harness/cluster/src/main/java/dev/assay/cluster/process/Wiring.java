@@ -2,8 +2,8 @@ package dev.assay.cluster.process;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.fault.FaultFamily;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.proxy.LinkProxy;
-import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,13 +15,18 @@ import java.util.function.Consumer;
 interface Wiring extends Placement, AutoCloseable {
   /** Creates a wiring, with the nodes' folders in {@code parent}. */
   interface Factory {
-    Wiring open(Path parent, Map<String, String> settings) throws IOException, InterruptedException;
+    Wiring open(Path parent) throws IOException, InterruptedException;
   }
 
   /** Carries the connections of clients. */
   LinkProxy proxy();
 
-  List<NodePlan> plans();
+  List<PlannedNode> nodes();
+
+  /** The user who runs the harness. */
+  default Sandbox.Owner owner() {
+    return Sandbox.Owner.current();
+  }
 
   /** Called once. {@code status} is a blocking query of a node's status. */
   FaultFamily linkFaults(Map<String, NodeProcess> nodes, Consumer<String> status)
@@ -31,7 +36,7 @@ interface Wiring extends Placement, AutoCloseable {
     return true;
   }
 
-  /** The test of whether most nodes run, if some are not among the {@link #plans}. */
+  /** The test of whether most nodes run, if some are not among the {@link #nodes}. */
   default Optional<Deadline.Condition> majority() {
     return Optional.empty();
   }

@@ -4,6 +4,7 @@ import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.MonotonicClock;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.Privileges;
+import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.linux.SocketGroup;
 import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.packet.HostFilter;
@@ -22,6 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -147,6 +149,11 @@ final class Agent implements AgentCalls {
     }
     RunFiles.empty(Files.createDirectories(directory.resolve(RUNS)));
     prune(order.bundles());
+    for (String bundle : order.user() == null ? Set.<String>of() : order.bundles()) {
+      // The folder above them stays closed to all but the node.
+      var _ =
+          Program.run("", List.of("chmod", "-R", "a+rX", "" + directory.resolve(FILES, bundle)));
+    }
     Path folder = Files.createDirectories(order.plan().folder());
     ProcessCluster cluster =
         ProcessCluster.onHost(
@@ -203,7 +210,7 @@ final class Agent implements AgentCalls {
   @Override
   public byte[] read(String name) {
     Path file = hosted().node().statusPlan().folder().resolve(name);
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
       return in.readNBytes(NodeReporter.CHUNK_BYTES);
     } catch (IOException _) {
       return new byte[0];

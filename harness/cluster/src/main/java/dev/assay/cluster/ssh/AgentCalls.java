@@ -10,6 +10,7 @@ import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Claims;
 import java.io.IOException;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The calls of the harness to the agent on a host, which runs one node at a time. */
 interface AgentCalls {
@@ -27,7 +28,8 @@ interface AgentCalls {
       Claims claims,
       boolean answersAlone,
       boolean inheritsEnvironment,
-      Abilities.Upgrade upgrade) {}
+      Abilities.Upgrade upgrade,
+      Abilities.@Nullable User user) {}
 
   /**
    * What the agent finds on its host.

@@ -34,7 +34,7 @@ interface HarnessCalls {
 
   SystemUnderTest.DurableFiles durableFiles(List<String> names) throws IOException;
 
-  /** Whether most nodes of the cluster run or are being restarted. */
+  /** Whether most nodes of its group run or are being restarted. */
   boolean majorityRuns() throws IOException;
 
   /** Shows the user a warning about the host, unless it is empty. */

@@ -4,8 +4,7 @@ import dev.assay.checker.history.Disconnection;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.fault.LinkFaults;
-import dev.assay.cluster.fault.NodeVersions;
-import dev.assay.cluster.node.AddressedPlans;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.node.StartedCluster;
 import dev.assay.cluster.packet.HostStack;
 import dev.assay.cluster.packet.NetworkFaults;
@@ -16,6 +15,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.HostClock;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Abilities;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -48,12 +49,16 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   /** The parts of a cluster that exist before its proxy. */
   private record Layout(
       List<HostConnection> hosts,
-      List<NodePlan> plans,
-      Shipment shipment,
+      List<PlannedNode> plans,
+      Map<String, Shipment> shipments,
       Map<String, Tunnel> tunnels,
       Consumer<String> user) {
-    HostConnection host(NodePlan plan) {
-      return hosts.get(plan.number() - 1);
+    HostConnection host(PlannedNode node) {
+      return hosts.get(plans.indexOf(node));
+    }
+
+    Shipment shipment(PlannedNode node) {
+      return Objects.requireNonNull(shipments.get(node.group().name()));
     }
 
     int tunnel(String node) {
@@ -62,7 +67,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
 
     List<Route> routes() {
       return plans.stream()
-          .map(NodePlan::name)
+          .map(PlannedNode::name)
           .map(node -> Route.ofClients(node, "127.0.0.1", tunnel(node)))
           .toList();
     }
@@ -72,12 +77,11 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     super(topology, LinkProxy.open(layout.routes()));
     this.tunnels = layout.tunnels();
     RemoteNode.Peers peers = new RemoteNode.Peers(this::tell, this::majorityRuns, layout.user());
-    for (NodePlan plan : layout.plans()) {
+    for (PlannedNode plan : layout.plans()) {
       int tunnel = layout.tunnel(plan.name());
       nodes.put(
           plan.name(),
-          new RemoteNode(
-              layout.host(plan), topology.main().server(), plan, layout.shipment(), tunnel, peers));
+          new RemoteNode(layout.host(plan), plan, layout.shipment(plan), tunnel, peers));
     }
     Set<ActionKind> ofNodes =
         new TreeSet<>(layout.hosts().getFirst().facts.capabilities().actions());
@@ -101,26 +105,27 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
       Set<ActionKind> planned,
       Consumer<String> user)
       throws IOException, InterruptedException {
-    ServerDefinition system = topology.main().server();
-    Map<String, String> settings = topology.main().settings();
+    String missing = topology.missing();
+    EnvironmentException.refuse(!missing.isEmpty(), missing);
     List<HostConnection> hosts = Hosts.connect(names);
     hosts.forEach(host -> host.warn(host.facts.warning(), user));
-    NodeVersions versions = NodeVersions.of(settings, system);
     Path parent = runFolder.toAbsolutePath().normalize().resolve("nodes");
-    List<NodePlan> plans =
-        AddressedPlans.of(
-            system,
-            hosts.size(),
-            parent,
-            versions.present(),
-            n -> hosts.get(n - 1).survey.address());
-    Shipment shipment = shipment(system, plans.getFirst(), versions.first(planned));
-    Layout layout = new Layout(hosts, plans, shipment, new ConcurrentHashMap<>(), user);
+    List<PlannedNode> plans =
+        PlannedNode.addressed(topology, parent, n -> hosts.get(n - 1).survey.address());
+    Map<String, Shipment> shipments = new TreeMap<>();
+    for (PlannedNode node : plans) {
+      if (node.plan().number() == 1) {
+        shipments.put(
+            node.group().name(),
+            shipment(node.server(), node.plan(), node.first(planned).settings()));
+      }
+    }
+    Layout layout = new Layout(hosts, plans, shipments, new ConcurrentHashMap<>(), user);
     HostCluster cluster = null;
     try {
       connect(layout, planned);
       cluster = new HostCluster(topology, layout);
-      cluster.prepare(system, layout, settings, planned);
+      cluster.prepare(layout, planned);
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
       if (cluster != null) {
@@ -132,28 +137,26 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   }
 
   /** The folder in which a description's command starts; null for a built-in system. */
-  private static @Nullable String descriptionFolder(ServerDefinition system, NodePlan plan) {
-    return system.launcher().command(plan).environment().get("ASSAY_HERE");
+  private static @Nullable String descriptionFolder(ServerDefinition server, NodePlan plan) {
+    return server.launcher().command(plan).environment().get("ASSAY_HERE");
   }
 
   private static Shipment shipment(
-      ServerDefinition system, NodePlan plan, Map<String, String> first)
+      ServerDefinition server, NodePlan plan, Map<String, String> first)
       throws IOException, InterruptedException {
-    String missing = system.launcher().missing(plan.settings());
-    EnvironmentException.refuse(!missing.isEmpty(), missing);
     Shipment shipment = new Shipment();
     Path nodes = plan.folder().resolveSibling("");
-    String here = descriptionFolder(system, plan);
+    String here = descriptionFolder(server, plan);
     if (here != null) {
       shipment.addFolder(
           Path.of(here),
           file -> nodes.startsWith(file) || ("" + file.getFileName()).matches("\\..*|results"));
     }
-    for (Path program : system.launcher().programs()) {
+    for (Path program : server.launcher().programs()) {
       shipment.addProgram(program);
     }
     for (Map<String, String> version : Stream.of(plan.settings(), first).distinct().toList()) {
-      shipment.addCommand(system.launcher().command(plan.withSettings(version)).words(), nodes);
+      shipment.addCommand(server.launcher().command(plan.withSettings(version)).words(), nodes);
     }
     return shipment;
   }
@@ -164,11 +167,11 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
         layout.plans(),
         plan -> {
           HostConnection host = layout.host(plan);
-          host.requireFree(plan);
-          host.copy(layout.shipment());
-          host.requireLoadable(layout.shipment(), layout.user());
-          HostClock.write(plan.folder(), host.clockOffset());
-          layout.tunnels().put(plan.name(), new Tunnel(host, plan.clientPort()));
+          host.requireFree(plan.plan());
+          host.copy(layout.shipment(plan));
+          host.requireLoadable(layout.shipment(plan), layout.user());
+          HostClock.write(plan.plan().folder(), host.clockOffset());
+          layout.tunnels().put(plan.name(), new Tunnel(host, plan.plan().clientPort()));
         });
     if (planned.stream().anyMatch(LinkFaults.KINDS::contains)) {
       Optional<EnvironmentException> problem =
@@ -179,35 +182,38 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     }
   }
 
-  private void prepare(
-      ServerDefinition system, Layout layout, Map<String, String> settings, Set<ActionKind> planned)
+  private void prepare(Layout layout, Set<ActionKind> planned)
       throws IOException, InterruptedException {
-    boolean direct = descriptionFolder(system, layout.plans().getFirst()) != null;
+    PlannedNode first = layout.plans().getFirst();
+    boolean direct = descriptionFolder(first.server(), first.plan()) != null;
     Parallel.each(
         layout.plans(),
         plan -> {
           RemoteNode node = node(plan.name());
+          ServerDefinition server = node.server();
           Set<String> bundles = new TreeSet<>(node.host.own);
-          layout.shipment().bundles().forEach(bundle -> bundles.add(bundle.checksum()));
+          layout.shipment(plan).bundles().forEach(bundle -> bundles.add(bundle.checksum()));
           node.host.channel.serve(HarnessCalls.class, node);
           node.host.open(
               new AgentCalls.Order(
-                  node.planOnHost(settings),
+                  node.planOnHost(plan.group().settings()),
                   planned,
                   access(layout, plan, direct),
                   bundles,
-                  system.claims(),
-                  system.probe().answersAlone(),
-                  system.launcher().inheritsEnvironment(),
-                  system.upgrade()));
+                  server.claims(),
+                  server.probe().answersAlone(),
+                  server.launcher().inheritsEnvironment(),
+                  server.upgrade(),
+                  server.ability(Abilities.User.class).orElse(null)));
           node.host.onLoss(why -> lost(node, why, node.host.silent()));
         });
     network.applyAll();
   }
 
-  /** Admits the run's hosts to a node, and the harness if it needs a {@code direct} route. */
-  private static HostStack.Access access(Layout layout, NodePlan plan, boolean direct)
+  /** Admits the run's hosts to a node, and the harness if hooks may need a direct route. */
+  private static HostStack.Access access(Layout layout, PlannedNode node, boolean direct)
       throws IOException, InterruptedException {
+    NodePlan plan = node.plan();
     Set<Integer> sshPorts = new TreeSet<>(Set.of(USUAL_SSH_PORT));
     Set<String> admitted = new TreeSet<>();
     for (HostConnection each : layout.hosts()) {
@@ -215,7 +221,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
       admitted.add(each.survey.address());
       admitted.addAll(each.facts.addresses());
     }
-    HostConnection host = layout.host(plan);
+    HostConnection host = layout.host(node);
     String address = host.survey.address();
     if (direct) {
       PortTrial.source(host, plan.clientPort(), address, plan.clientPort())
@@ -233,14 +239,10 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     }
   }
 
-  private boolean majorityRuns() {
-    long up = nodes.values().stream().filter(node -> node.runs() || node.healing.get() > 0).count();
-    return 2 * up > nodes.size();
-  }
-
-  @Override
-  protected void startAll() throws IOException, InterruptedException {
-    Parallel.each(nodes.values(), RemoteNode::start);
+  private boolean majorityRuns(RemoteNode member) {
+    List<RemoteNode> group = member.groupAmong(nodes.values());
+    long up = group.stream().filter(node -> node.runs() || node.healing.get() > 0).count();
+    return 2 * up > group.size();
   }
 
   @Override

@@ -113,7 +113,7 @@ final class NodeReporter implements AutoCloseable {
 
   private void send(String name, long most) throws IOException {
     long from = sent.getOrDefault(name, 0L);
-    try (InputStream in = Files.newInputStream(folder.resolve(name))) {
+    try (InputStream in = Files.newInputStream(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
       in.skipNBytes(from);
       long offset = from;
       byte[] chunk;

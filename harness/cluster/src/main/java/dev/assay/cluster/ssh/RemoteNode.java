@@ -2,6 +2,7 @@ package dev.assay.cluster.ssh;
 
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.ProcessState;
+import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.packet.NetworkStack;
 import dev.assay.cluster.packet.NetworkedNode;
 import dev.assay.core.spi.Cluster.NodeEvent;
@@ -20,8 +21,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +36,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   /** The number of faults that are being healed here, and so may restart the node. */
   final AtomicInteger healing = new AtomicInteger();
 
-  private final ServerDefinition system;
+  private final ServerDefinition server;
   private final NodePlan plan;
   private final NodePlan statusPlan;
   private final NodeMirror mirror;
@@ -44,19 +45,14 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   private volatile @Nullable RemoteLife life;
 
   /** The rest of the node's cluster. */
-  record Peers(Consumer<NodeEvent> events, BooleanSupplier majorityRuns, Consumer<String> user) {}
+  record Peers(
+      Consumer<NodeEvent> events, Predicate<RemoteNode> majorityRuns, Consumer<String> user) {}
 
-  /** {@code plan} has the node's local folder and its own client port. */
-  RemoteNode(
-      HostConnection host,
-      ServerDefinition system,
-      NodePlan plan,
-      Shipment shipment,
-      int tunnel,
-      Peers peers) {
+  /** The plan has the node's local folder and its own client port. */
+  RemoteNode(HostConnection host, PlannedNode node, Shipment shipment, int tunnel, Peers peers) {
     this.host = host;
-    this.system = system;
-    this.plan = plan;
+    this.server = node.server();
+    this.plan = node.plan();
     this.statusPlan = plan.withClientPort(tunnel);
     this.peers = peers;
     this.path = shipment.path(host.files());
@@ -86,34 +82,34 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
 
   @Override
   public Launch launch(Map<String, String> settings) throws IOException {
-    return mirror.launch(system.launcher().command(plan.withSettings(settings)), path);
+    return mirror.launch(server.launcher().command(plan.withSettings(settings)), path);
+  }
+
+  @Override
+  public ServerDefinition server() {
+    return server;
   }
 
   @Override
   public NodeStatus status() {
-    return status(system);
-  }
-
-  @Override
-  public NodeStatus status(ServerDefinition asked) {
     try {
-      for (String name : asked.probe().statusFiles()) {
+      for (String name : server.probe().statusFiles()) {
         mirror.replace(name, host.agent.read(name));
       }
     } catch (IOException e) {
       return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
     }
-    return asked.probe().status(statusPlan);
+    return server.probe().status(statusPlan);
   }
 
   @Override
   public SystemUnderTest.DurableFiles durableFiles(List<String> names) {
-    return system.ability(Abilities.CheckedFiles.class).orElseThrow().durableFiles(names);
+    return server.ability(Abilities.CheckedFiles.class).orElseThrow().durableFiles(names);
   }
 
   @Override
   public boolean majorityRuns() {
-    return peers.majorityRuns().getAsBoolean();
+    return peers.majorityRuns().test(this);
   }
 
   @Override

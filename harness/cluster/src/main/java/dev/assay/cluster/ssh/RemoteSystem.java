@@ -25,7 +25,8 @@ record RemoteSystem(AgentCalls.Order order, HarnessCalls harness)
   ServerDefinition definition() {
     return new ServerDefinition("the system", this, this, order.claims())
         .with(Abilities.CheckedFiles.class, this)
-        .with(Abilities.Upgrade.class, order.upgrade());
+        .with(Abilities.Upgrade.class, order.upgrade())
+        .with(Abilities.User.class, order.user());
   }
 
   @Override

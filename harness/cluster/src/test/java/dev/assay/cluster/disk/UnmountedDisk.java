@@ -4,8 +4,6 @@ import dev.assay.cluster.disk.NodeDisk.DiskAccess;
 import dev.assay.cluster.disk.NodeDisks.DiskFaults;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.NodeFaults;
-import dev.assay.cluster.process.FakeSystem;
-import dev.assay.core.spi.SystemUnderTest;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
@@ -62,14 +60,11 @@ public final class UnmountedDisk implements DiskAccess {
   }
 
   /** The faults of disks, as runs have them. */
-  public static List<FaultFamily> faults(
-      Map<String, UnmountedDisk> all, NodeFaults processes, SystemUnderTest system) {
+  public static List<FaultFamily> faults(Map<String, UnmountedDisk> all, NodeFaults processes) {
 
     Map<String, NodeDisk> disks = new TreeMap<>();
     all.forEach((name, each) -> disks.put(name, each.disk));
-    return List.of(
-        new DiskFaults(disks, processes),
-        new DamageFaults(disks, processes, FakeSystem.server(system)));
+    return List.of(new DiskFaults(disks, processes), new DamageFaults(disks, processes));
   }
 
   private static int answer(int code) throws IOException {

@@ -14,7 +14,9 @@ import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.DurableFiles;
+import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +66,7 @@ final class Meeting implements AutoCloseable {
   /** One of nodes that have some of these manners. */
   Meeting(Path folder, SplittableRandom dice, ServingNode.Manner... manners) throws IOException {
     this.dice = dice;
+    ServerDefinition server = FakeSystem.server(new Served()).with(Membership.class, new Served());
     for (String name : List.of(NODE, "n2")) {
       Path own = Files.createDirectories(folder.resolve(name));
       UnmountedDisk disk = UnmountedDisk.in(own);
@@ -71,20 +74,18 @@ final class Meeting implements AutoCloseable {
       story.add(name + " " + manner);
       disks.put(name, disk);
       groups.put(name, new PretendedGroup(own.resolve("group")));
-      nodes.put(name, new ServingNode(name, own, disk, manner, dice.split()));
+      nodes.put(name, new ServingNode(server, name, own, disk, manner, dice.split()));
     }
     members.addAll(nodes.keySet());
-    Served system = new Served();
-    NodeHealth health = new NodeHealth(FakeSystem.server(system));
-    this.processes = new NodeFaults(nodes, health, new ThreadGrip(), PATIENCE);
+    this.processes = new NodeFaults(nodes, new ThreadGrip(), PATIENCE);
     this.clocks = new PretendedClocks(nodes, processes);
     this.links = new TalkedLinks(NODE, "n2");
     List<FaultFamily> families =
         new ArrayList<>(List.of(processes, clocks.faults(), links.faults()));
-    families.addAll(UnmountedDisk.faults(disks, processes, system));
+    families.addAll(UnmountedDisk.faults(disks, processes));
     families.add(PretendedGroup.faults(groups, nodes, processes));
-    families.add(new UpgradeFaults(processes, health, ""));
-    families.add(new MembershipFaults(processes, system));
+    families.add(new UpgradeFaults(processes));
+    families.add(new MembershipFaults(processes));
     this.dispatcher = new FaultDispatcher(families);
     for (ServingNode node : nodes.values()) {
       node.fill(dice.nextInt(3, 40));

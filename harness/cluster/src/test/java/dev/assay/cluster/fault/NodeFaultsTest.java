@@ -6,7 +6,6 @@ import dev.assay.checker.history.Events;
 import dev.assay.cluster.disk.UnmountedDisk;
 import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.linux.Signal;
-import dev.assay.cluster.process.FakeSystem;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
@@ -37,8 +36,7 @@ class NodeFaultsTest {
   }
 
   private NodeFaults faults(Duration patience) {
-    return new NodeFaults(
-        nodes, new NodeHealth(FakeSystem.server(new PretendedNode.Always())), killing, patience);
+    return new NodeFaults(nodes, killing, patience);
   }
 
   private static FaultAction on(int id, ActionKind kind, String... names) {
@@ -162,7 +160,7 @@ class NodeFaultsTest {
   void damageWithoutASuitableFileIsSkippedWithAReason(@TempDir Path folder) throws Exception {
     UnmountedDisk disk = UnmountedDisk.in(folder);
     FaultFamily damage =
-        UnmountedDisk.faults(Map.of("n1", disk), faults, new PretendedNode.Always()).stream()
+        UnmountedDisk.faults(Map.of("n1", disk), faults).stream()
             .filter(family -> family.kinds().contains(ActionKind.TRUNCATE))
             .findFirst()
             .orElseThrow();

@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.cluster.process.FakeSystem;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.NodeGroup;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.core.system.Topology;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What nodes begin with, and what they are upgraded to. */
@@ -62,5 +68,21 @@ final class NodeVersionsTest {
             NodeVersions.unsupportedActions(
                 Map.of("older.image", "mine:1"), FakeSystem.server(system)))
         .doesNotContainKey(ActionKind.UPGRADE);
+  }
+
+  @Test
+  void onlyAGroupThatIsUpgradedStartsWithItsOlderVersion() {
+    var older = Map.of("jars", "old");
+    ServerDefinition server =
+        FakeSystem.server(new PretendedNode.Always())
+            .with(Abilities.Upgrade.class, new Abilities.Upgrade(older, ""));
+    List<NodeGroup> groups =
+        Stream.of("a", "b", "c")
+            .map(name -> new NodeGroup(name, server, 1, Map.of(), false))
+            .toList();
+    Topology topology = new Topology(groups.getFirst(), groups.subList(1, 3), false);
+    assertThat(NodeVersions.upgrading(topology, List.of("kill", "c:upgrade")).groups())
+        .map(group -> NodeVersions.of(group).first(Set.of(ActionKind.UPGRADE)))
+        .containsExactly(Map.of(), Map.of(), older);
   }
 }

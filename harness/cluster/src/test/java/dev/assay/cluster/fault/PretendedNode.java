@@ -1,9 +1,11 @@
 package dev.assay.cluster.fault;
 
+import dev.assay.cluster.process.FakeSystem;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,6 +45,11 @@ final class PretendedNode implements FaultyNode {
   @Override
   public String name() {
     return name;
+  }
+
+  @Override
+  public ServerDefinition server() {
+    return FakeSystem.server(new Always());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.assay.cluster.fault;
 import dev.assay.cluster.disk.UnmountedDisk;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class ServingNode implements FaultyNode {
   /** No process has such a number. */
   private static final AtomicLong NUMBERS = new AtomicLong(1L << 40);
 
+  private final ServerDefinition server;
   private final String name;
   private final Path folder;
   private final UnmountedDisk disk;
@@ -44,12 +46,24 @@ public final class ServingNode implements FaultyNode {
   private final Queue<String> unprovoked = new ConcurrentLinkedQueue<>();
   private @Nullable Lived life;
 
-  ServingNode(String name, Path folder, UnmountedDisk disk, Manner manner, SplittableRandom dice) {
+  ServingNode(
+      ServerDefinition server,
+      String name,
+      Path folder,
+      UnmountedDisk disk,
+      Manner manner,
+      SplittableRandom dice) {
+    this.server = server;
     this.name = name;
     this.folder = folder;
     this.disk = disk;
     this.manner = manner;
     this.dice = dice;
+  }
+
+  @Override
+  public ServerDefinition server() {
+    return server;
   }
 
   /** Gives it data before it is started for the first time. */

@@ -5,6 +5,7 @@ import dev.assay.core.spi.Cluster;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,12 @@ import java.util.stream.Stream;
 public record NodeGroups(String mainName, List<String> main, Map<String, List<String>> others) {
   public static NodeGroups of(Cluster cluster) {
     return new NodeGroups("", cluster.nodes(), cluster.otherGroups());
+  }
+
+  /** The names of the nodes of a group of this size. */
+  public static List<String> names(String group, int size) {
+    String prefix = group.isEmpty() ? "n" : group + "-";
+    return IntStream.rangeClosed(1, size).mapToObj(number -> prefix + number).toList();
   }
 
   /** A cluster without other groups. */

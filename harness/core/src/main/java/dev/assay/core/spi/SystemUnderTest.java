@@ -340,6 +340,8 @@ public interface SystemUnderTest {
    * @param gateway the port of the SOCKS5 proxy on 127.0.0.1 through which the node reaches {@code
    *     hosts} and {@code peers}; 0 if it needs none
    * @param settings the user's server settings, and {@code bug}
+   * @param groups the {@code host:port} of each node, by group and name; the other components cover
+   *     only the node's own group
    */
   record NodePlan(
       String name,
@@ -351,7 +353,34 @@ public interface SystemUnderTest {
       Map<String, Integer> numbers,
       Map<String, String> hosts,
       int gateway,
-      Map<String, String> settings) {
+      Map<String, String> settings,
+      Map<String, Map<String, String>> groups) {
+    /** A node of a cluster that has only one group. */
+    public NodePlan(
+        String name,
+        int number,
+        Path folder,
+        int clientPort,
+        Map<String, Integer> listen,
+        Map<String, Map<String, Integer>> peers,
+        Map<String, Integer> numbers,
+        Map<String, String> hosts,
+        int gateway,
+        Map<String, String> settings) {
+      this(
+          name,
+          number,
+          folder,
+          clientPort,
+          listen,
+          peers,
+          numbers,
+          hosts,
+          gateway,
+          settings,
+          Map.of());
+    }
+
     /** The address to listen on: the node's own if it has one, or else the loopback address. */
     public String listenHost() {
       String own = hosts.getOrDefault(name, "127.0.0.1");
@@ -360,12 +389,22 @@ public interface SystemUnderTest {
 
     public NodePlan withSettings(Map<String, String> changed) {
       return new NodePlan(
-          name, number, folder, clientPort, listen, peers, numbers, hosts, gateway, changed);
+          name,
+          number,
+          folder,
+          clientPort,
+          listen,
+          peers,
+          numbers,
+          hosts,
+          gateway,
+          changed,
+          groups);
     }
 
     public NodePlan withClientPort(int port) {
       return new NodePlan(
-          name, number, folder, port, listen, peers, numbers, hosts, gateway, settings);
+          name, number, folder, port, listen, peers, numbers, hosts, gateway, settings, groups);
     }
   }
 

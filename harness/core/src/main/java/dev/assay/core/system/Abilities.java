@@ -40,6 +40,9 @@ public final class Abilities {
     long initMillis();
   }
 
+  /** Runs as this user, a name or a number, when the harness is root. */
+  public record User(String name) {}
+
   /** Has known bugs. */
   public interface KnownIssues {
     /** The bug that can explain a violation, or empty. It does not change the verdict. */

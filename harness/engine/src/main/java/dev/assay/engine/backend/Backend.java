@@ -3,11 +3,13 @@ package dev.assay.engine.backend;
 import dev.assay.checker.history.Entry;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.fault.NodeVersions;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
+import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RingRuns;
@@ -22,6 +24,7 @@ import dev.assay.nemesis.Schedule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -100,10 +103,10 @@ public interface Backend {
   }
 
   /** The fault plan drawn from a run's seed. */
-  default List<PlannedFault> plan(RunSpec spec) {
+  default List<PlannedFault> plan(RunSpec spec, NodeGroups groups) {
     return Schedule.draw(
         spec.faults(),
-        spec.nodeNames(),
+        groups,
         Duration.ofMillis(spec.timeLimitMillis()),
         new Seed(spec.seed()).fork("plan"),
         List.of(),
@@ -113,6 +116,21 @@ public interface Backend {
 
   /** The faults available for a system here; null means the default reference server. */
   default FaultKinds.Means means(
+      @Nullable SystemDefinition tested, Map<String, String> settings, RunSpec.Own own) {
+    FaultKinds.Means main = groupMeans(tested, settings, own);
+    if (tested == null || tested.otherGroups().isEmpty()) {
+      return main;
+    }
+    List<FaultKinds.Group> others = new ArrayList<>();
+    for (NodeGroup group : tested.otherGroups()) {
+      FaultKinds.Means means =
+          groupMeans(new SystemDefinition(group.server(), tested.clients()), group.settings(), own);
+      others.add(new FaultKinds.Group(group.name(), group.count(), group.side(), means));
+    }
+    return main.withGroups(tested.name(), others);
+  }
+
+  private FaultKinds.Means groupMeans(
       @Nullable SystemDefinition tested, Map<String, String> settings, RunSpec.Own own) {
     Capabilities can =
         UsageException.unlessGiven(() -> RingRuns.capabilities(capabilities(own), settings));

@@ -8,6 +8,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest.Image;
+import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
@@ -43,13 +44,11 @@ final class DockerBackend extends RealBackend {
   }
 
   @Override
-  String version(SystemDefinition system, Map<String, String> settings) {
+  String version(ServerDefinition server, Map<String, String> settings) {
     Optional<String> image =
         Optional.ofNullable(settings.get("image"))
-            .or(() -> system.server().image(settings).filter(Image::there).map(Image::name));
-    return image
-        .map(name -> "image " + name)
-        .orElseGet(() -> system.server().launcher().version(settings));
+            .or(() -> server.image(settings).filter(Image::there).map(Image::name));
+    return image.map(name -> "image " + name).orElseGet(() -> server.launcher().version(settings));
   }
 
   @Override
@@ -57,7 +56,6 @@ final class DockerBackend extends RealBackend {
       throws IOException, InterruptedException {
     RunSpec spec = chosen.spec();
     Set<ActionKind> planned = planned(chosen);
-    return DockerCluster.open(
-        system.topology(spec.nodes(), settings(spec)), files.folder(), planned);
+    return DockerCluster.open(topology(system, spec), files.folder(), planned);
   }
 }

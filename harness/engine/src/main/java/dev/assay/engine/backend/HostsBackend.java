@@ -16,6 +16,7 @@ import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
+import dev.assay.engine.system.Descriptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -29,8 +30,10 @@ final class HostsBackend extends RealBackend {
     super("ssh", "no hosts: give --hosts HOST,...");
   }
 
-  /** The first {@code count} hosts; throws {@link UsageException} if there are fewer. */
-  private static List<Host> hosts(RunSpec.Own own, int count) {
+  /** One host for each node; throws {@link UsageException} if there are fewer. */
+  private static List<Host> hosts(RunSpec spec) {
+    RunSpec.Own own = spec.own();
+    int count = spec.nodes() + Descriptions.otherNodes(own);
     UsageException.refuse(
         own.hosts().size() < count,
         "%d nodes need one host each, but --hosts names %d".formatted(count, own.hosts().size()));
@@ -62,12 +65,12 @@ final class HostsBackend extends RealBackend {
 
   @Override
   public String missing(SystemDefinition system, Map<String, String> settings) {
-    return system.server().launcher().missing(settings);
+    return system.topology(1, settings).missing();
   }
 
   @Override
   SystemDefinition attach(SystemDefinition system, RunSpec spec) {
-    var _ = hosts(spec.own(), spec.nodes());
+    var _ = hosts(spec);
     return system;
   }
 
@@ -80,14 +83,10 @@ final class HostsBackend extends RealBackend {
   RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
     RunSpec spec = chosen.spec();
-    List<Host> hosts = hosts(spec.own(), spec.nodes());
+    List<Host> hosts = hosts(spec);
     try {
       return HostCluster.open(
-          system.topology(spec.nodes(), settings(spec)),
-          hosts,
-          files.folder(),
-          planned(chosen),
-          listener::tell);
+          topology(system, spec), hosts, files.folder(), planned(chosen), listener::tell);
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     }
@@ -98,13 +97,13 @@ final class HostsBackend extends RealBackend {
       throws IOException, InterruptedException {
     Consumer<List<Entry>> explain = recording.here();
     RunSpec spec = recording.run().spec();
-    Hosts.requireWritable(hosts(spec.own(), spec.nodes()));
+    Hosts.requireWritable(hosts(spec));
     return explain;
   }
 
   @Override
   public void collect(RunSpec spec, boolean data, RunListener listener)
       throws IOException, InterruptedException {
-    Hosts.collect(hosts(spec.own(), spec.nodes()), data).forEach(listener::tell);
+    Hosts.collect(hosts(spec), data).forEach(listener::tell);
   }
 }

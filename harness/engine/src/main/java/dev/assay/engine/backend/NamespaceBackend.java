@@ -59,7 +59,7 @@ final class NamespaceBackend extends RealBackend {
 
   @Override
   public String missing(SystemDefinition system, Map<String, String> settings) {
-    return unavailable().isEmpty() ? system.server().launcher().missing(settings) : unavailable();
+    return unavailable().isEmpty() ? system.topology(1, settings).missing() : unavailable();
   }
 
   @Override
@@ -80,7 +80,7 @@ final class NamespaceBackend extends RealBackend {
     SandboxedRecorder.Order inside = Objects.requireNonNull(order, "not in a sandbox");
     Set<ActionKind> planned = planned(chosen);
     return ProcessCluster.bridged(
-        system.topology(spec.nodes(), settings(spec)),
+        topology(system, spec),
         files.folder(),
         planned,
         inside.mark(),
@@ -102,7 +102,7 @@ final class NamespaceBackend extends RealBackend {
         listener.tell(
             "the nodes share %s, because your set-up uses %s (docs/clusters.md)"
                 .formatted(folder, path.get()));
-      } else if (spec.nodes() > 1 || folder.endsWith("shm")) {
+      } else if (topology(system, spec).size() > 1 || folder.endsWith("shm")) {
         // The hooks of a single node may rely on its server's default socket in /tmp.
         folders.add(folder);
       }

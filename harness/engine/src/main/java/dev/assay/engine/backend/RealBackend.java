@@ -9,7 +9,10 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.system.NodeGroup;
+import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.SystemDefinition;
+import dev.assay.core.system.Topology;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
@@ -66,8 +69,8 @@ abstract class RealBackend implements Backend {
   }
 
   /** The version of one node. */
-  String version(SystemDefinition system, Map<String, String> settings) {
-    return system.server().launcher().version(settings);
+  String version(ServerDefinition server, Map<String, String> settings) {
+    return server.launcher().version(settings);
   }
 
   /** The message for nodes that did not serve. */
@@ -100,13 +103,28 @@ abstract class RealBackend implements Backend {
 
   private String versions(SystemDefinition system, RunSpec spec) {
     Set<ActionKind> planned = FaultKinds.actions(spec.faults());
-    NodeVersions nodes = NodeVersions.of(spec.settings(), system.server());
-    nodes.requireApart(planned, system.server());
+    Topology topology = topology(system, spec);
+    StringBuilder text = new StringBuilder(versions(topology.main(), planned));
+    for (NodeGroup group : topology.others()) {
+      String version = versions(group, planned);
+      text.append(version.isEmpty() ? "" : " with " + group.server().name() + " " + version);
+    }
+    return text.toString().strip();
+  }
+
+  static Topology topology(SystemDefinition system, RunSpec spec) {
+    return NodeVersions.upgrading(system.topology(spec.nodes(), settings(spec)), spec.faults());
+  }
+
+  private String versions(NodeGroup group, Set<ActionKind> planned) {
+    ServerDefinition server = group.server();
+    NodeVersions nodes = NodeVersions.of(group);
+    nodes.requireApart(planned, server);
     if (outlivesRuns()) {
       return "";
     }
-    String first = version(system, nodes.first(planned));
-    String last = version(system, nodes.present());
+    String first = version(server, nodes.first(planned));
+    String last = version(server, nodes.present());
     return first.equals(last) ? last : first + ", upgraded to " + last;
   }
 

@@ -16,7 +16,6 @@ import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Workload;
-import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.ChosenRun;
 import dev.assay.engine.EarlyStop;
@@ -143,11 +142,7 @@ final class RealStage implements Stage {
   }
 
   private long initMillis() {
-    return system
-        .server()
-        .ability(Abilities.Bootstrap.class)
-        .map(Abilities.Bootstrap::initMillis)
-        .orElse(0L);
+    return RealBackend.topology(system, spec).initMillis();
   }
 
   private void stopEarly(Guarantee guarantee) {

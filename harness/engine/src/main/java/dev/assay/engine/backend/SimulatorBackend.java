@@ -1,6 +1,7 @@
 package dev.assay.engine.backend;
 
 import dev.assay.cluster.Capabilities;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemDefinition;
@@ -39,7 +40,7 @@ final class SimulatorBackend implements Backend {
   }
 
   @Override
-  public List<PlannedFault> plan(RunSpec spec) {
+  public List<PlannedFault> plan(RunSpec spec, NodeGroups groups) {
     return FaultPlans.of(spec);
   }
 
@@ -50,7 +51,8 @@ final class SimulatorBackend implements Backend {
         chosen.plan() != null
             ? chosen.spec()
             : UsageException.unlessGiven(() -> RandomSimulation.completed(chosen.spec()));
-    List<PlannedFault> plan = chosen.plan() == null ? plan(spec) : chosen.plan();
+    List<PlannedFault> plan =
+        chosen.plan() == null ? plan(spec, NodeGroups.of(spec.nodeNames())) : chosen.plan();
     return new Prepared(spec, null, Versions.assay(), (_, _) -> Simulation.stage(spec, plan));
   }
 }

@@ -1,5 +1,6 @@
 package dev.assay.engine.system;
 
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.NoInputException;
@@ -9,11 +10,14 @@ import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.plugin.description.Description;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Turns description files into systems, and into the defaults of their runs. */
 public final class Descriptions {
@@ -37,8 +41,35 @@ public final class Descriptions {
   static SystemProvider system(String file) throws IOException {
     Description description = read(file);
     Optional<String> protocol = description.protocol();
+    Map<String, SystemProvider> loaded = new ConcurrentHashMap<>();
     return new DescribedSystem(
-        description, protocol.isPresent() ? Systems.client(protocol.get()) : null);
+        description,
+        protocol.isPresent() ? Systems.client(protocol.get()) : null,
+        name -> loaded.computeIfAbsent(name, Descriptions::builtIn));
+  }
+
+  private static SystemProvider builtIn(String name) {
+    try {
+      return Systems.named(name);
+    } catch (UsageException unknown) {
+      throw new IllegalArgumentException(unknown.getMessage(), unknown);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The number of nodes outside the main group. */
+  public static int otherNodes(RunSpec.Own own) {
+    return of(own).stream()
+        .flatMap(file -> file.otherGroups().values().stream())
+        .mapToInt(List::size)
+        .sum();
+  }
+
+  /** The names of all nodes of a run. */
+  public static NodeGroups nodeGroups(RunSpec spec) {
+    var others = of(spec.own()).map(Description::otherGroups).orElse(Map.of());
+    return new NodeGroups(others.isEmpty() ? "" : spec.system(), spec.nodeNames(), others);
   }
 
   /** The usual run, overridden by the description's defaults. */

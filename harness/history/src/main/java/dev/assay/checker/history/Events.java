@@ -1,5 +1,6 @@
 package dev.assay.checker.history;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -197,5 +198,14 @@ public final class Events {
     return fields.get(name) instanceof List<?> list
         ? list.stream().map(String::valueOf).toList()
         : List.of();
+  }
+
+  /** The nodes of each group but the main one, from the fields of a {@code run} event. */
+  public static Map<String, List<String>> groups(Map<?, ?> run) {
+    Map<String, List<String>> nodes = new LinkedHashMap<>();
+    if (run.get(GROUPS) instanceof Map<?, ?> groups) {
+      groups.keySet().forEach(name -> nodes.put("" + name, texts(groups, "" + name)));
+    }
+    return nodes;
   }
 }

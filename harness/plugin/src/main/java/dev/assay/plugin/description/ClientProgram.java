@@ -53,7 +53,9 @@ record ClientProgram(
 
   @Override
   public Set<String> operations() {
-    return ProgramClient.operations(words(description.placeholders.withoutCluster(settings)));
+    return description.program.isEmpty()
+        ? Set.of()
+        : ProgramClient.operations(words(description.placeholders.withoutCluster(settings)));
   }
 
   /**

@@ -112,7 +112,7 @@ final class DescribedLauncher implements Launcher, Abilities.Containers {
 
   @Override
   public Optional<Path> scriptFolder() {
-    return description.hasCommand() && description.arguments.isEmpty()
+    return description.command.isPresent() && description.arguments.isEmpty()
         ? Optional.of(description.placeholders.here())
         : Optional.empty();
   }
@@ -152,7 +152,7 @@ final class DescribedLauncher implements Launcher, Abilities.Containers {
     if (!text.equals(written.get(file)) || !Files.exists(file)) {
       Files.createDirectories(file.resolveSibling(""));
       Files.deleteIfExists(file);
-      Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+      Files.writeString(file, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
       written.put(file, text);
     }
   }

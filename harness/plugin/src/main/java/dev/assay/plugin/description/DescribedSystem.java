@@ -10,10 +10,19 @@ import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.plugin.OwnSystem;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Translates a description; {@code protocol} is the built-in system that it names as client. */
-public record DescribedSystem(Description description, @Nullable SystemProvider protocol)
+/**
+ * Translates a description.
+ *
+ * @param protocol the built-in system that it names as client
+ * @param builtIns finds the systems of its groups, or throws {@link IllegalArgumentException}
+ */
+public record DescribedSystem(
+    Description description,
+    @Nullable SystemProvider protocol,
+    Function<String, SystemProvider> builtIns)
     implements SystemProvider {
   /** The file in a run's folder that lists the calls of hooks. */
   public static final String HOOKS_LOG = "hooks.log";
@@ -25,8 +34,12 @@ public record DescribedSystem(Description description, @Nullable SystemProvider 
 
   @Override
   public SystemDefinition define(Map<String, String> settings) {
-    settings.forEach(
-        (key, value) -> description.placeholders.check(key.replaceFirst("^older\\.", ""), value));
+    settings.forEach((key, value) -> {
+      if (description.groups.stream().noneMatch(group -> group.takes(key))) {
+        description.placeholders.check(key.replaceFirst("^older\\.", ""), value);
+      }
+    });
+    Map<String, String> global = description.placeholders.global(settings);
     SystemDefinition builtIn = protocol == null ? null : protocol.define(Map.of());
     NodeHooks hooks = new NodeHooks(description);
     DescribedLauncher launcher = new DescribedLauncher(description, hooks);
@@ -40,8 +53,12 @@ public record DescribedSystem(Description description, @Nullable SystemProvider 
             .with(Abilities.Containers.class, launcher)
             .with(Abilities.Bootstrap.class, clients)
             .with(Abilities.CheckedFiles.class, program.logFiles().isEmpty() ? null : checked)
-            .with(Membership.class, description.changesMembers() ? hooks : null),
-        clients);
+            .with(Membership.class, description.changesMembers() ? hooks : null)
+            .with(Abilities.User.class, description.user.orElse(null)),
+        clients,
+        description.groups.stream()
+            .map(group -> group.define(settings, global, builtIns))
+            .toList());
   }
 
   private Claims claims(@Nullable SystemDefinition builtIn) {

@@ -2,11 +2,14 @@ package dev.assay.plugin.description;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.txn.Consistency;
+import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.system.Abilities;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,9 +20,11 @@ import java.util.stream.Stream;
 
 /** A description file that was read and checked. docs/schema/description.json is its schema. */
 public final class Description {
-  private static final String KEYS =
-      "name version port command programs environment files settings lists hooks client claims"
-          + " defaults image arguments";
+  /** The keys that the top level shares with inline groups. */
+  static final String SERVER_KEYS =
+      "version port command programs environment files settings lists hooks client claims image"
+          + " arguments user";
+
   private static final String RELATIVE_PATH = "(?!(.*/)?\\.\\.?(/|$))[\\w.-]+(/[\\w.-]+)*";
   private static final Duration HOOK_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration INIT_TIMEOUT = Duration.ofSeconds(30);
@@ -40,6 +45,8 @@ public final class Description {
   final Optional<String> program;
   final boolean followsLeader;
   final Claims claims;
+  final Optional<Abilities.User> user;
+  final List<DescribedGroup> groups;
   private final Optional<String> protocol;
   private final Defaults defaults;
   private final YamlValue workloads;
@@ -63,13 +70,21 @@ public final class Description {
 
   /** Throws {@link IllegalArgumentException}, with file and line, for a mistake in the file. */
   public static Description read(Path file) throws IOException {
-    return new Description(YamlFile.read(file).withKeys(KEYS));
+    return of(YamlFile.read(file));
   }
 
-  private Description(YamlValue top) {
-    name = top.get("name").text("[a-z0-9-]{1,40}", "up to 40 lower-case letters, digits, dashes");
+  static Description of(YamlValue top) {
+    var _ = top.withKeys("name " + SERVER_KEYS + " defaults groups");
+    String name =
+        top.get("name").text("[a-z0-9-]{1,40}", "up to 40 lower-case letters, digits, dashes");
+    return new Description(top, name, DescribedGroup.names(top.get("groups"), name));
+  }
+
+  /** Reads the top level or an inline group, whose placeholders may name these groups. */
+  Description(YamlValue top, String name, List<String> groupNames) {
+    this.name = name;
     port = top.get("port").integer(1, 65_535);
-    placeholders = new Placeholders(top, port);
+    placeholders = new Placeholders(top, port, groupNames);
     Map<String, String> global = placeholders.global(Map.of());
     Map<String, String> node = placeholders.withoutCluster(Map.of());
     Set<String> known = node.keySet();
@@ -91,21 +106,41 @@ public final class Description {
     program = client.get("program").optional(value -> Template.script(value, known));
     protocol =
         word(client.get("protocol"), "protocol", List.of("zookeeper", "etcd", "redis", "nats"));
-    client.require(program.isPresent() != protocol.isPresent(), "give either program or protocol");
+    boolean omitted = !client.present() && !top.path().isEmpty();
+    client.require(
+        omitted || program.isPresent() != protocol.isPresent(), "give either program or protocol");
     Optional<String> follows = word(client.get("follows"), "value", List.of("node", "leader"));
     client.get("follows").require(follows.isEmpty() || program.isPresent(), "needs a program");
     followsLeader = follows.equals(Optional.of("leader"));
     claims = claims(top.get("claims"));
-    defaults = defaults(top.get("defaults"));
+    defaults = defaults(top.get("defaults"), groupNames);
+    user = user(top);
+    groups = groups(top.get("groups"), groupNames, global);
     workloads = top.get("defaults").get("workloads");
     var _ = workloads.list(value -> value.text("[a-z0-9-]{1,40}", "a workload's name"));
+  }
+
+  private static List<DescribedGroup> groups(
+      YamlValue all, List<String> names, Map<String, String> global) {
+    return names.stream()
+        .filter(name -> all.get(name).present())
+        .map(name -> new DescribedGroup(name, all.get(name), names, global))
+        .toList();
+  }
+
+  static Optional<Abilities.User> user(YamlValue server) {
+    YamlValue user = server.get("user");
+    user.require(
+        !user.present() || user.scalar().matches("[A-Za-z_][\\w.-]{0,31}|\\d{1,9}"),
+        "expected a user's name or number");
+    return user.optional(YamlValue::scalar).map(Abilities.User::new);
   }
 
   private static Optional<String> word(YamlValue value, String what, List<String> known) {
     return value.optional(given -> given.oneOf(what, known));
   }
 
-  private static Map<String, Template> templates(
+  static Map<String, Template> templates(
       YamlValue map, String keyPattern, String keyForm, Map<String, String> known) {
     return map.map(keyPattern, keyForm, value -> Template.of(value, value.scalar(), known));
   }
@@ -153,11 +188,14 @@ public final class Description {
     }
   }
 
-  private static Defaults defaults(YamlValue defaults) {
+  private static Defaults defaults(YamlValue defaults, List<String> groups) {
     var _ = defaults.withKeys("workloads faults nodes concurrency rate time-limit");
     List<String> faults = new ArrayList<>(FaultKind.words());
-    faults.addAll(
-        List.of("network", "process", "resources", "disk", "clock", "mixed", "all", "none"));
+    faults.addAll(List.of("network", "process", "resources", "disk", "clock", "mixed", "all"));
+    for (String fault : List.copyOf(faults)) {
+      groups.forEach(group -> faults.add(group + ":" + fault));
+    }
+    faults.add("none");
     return new Defaults(
         defaults.get("faults").list(value -> value.oneOf("fault", faults)),
         defaults.get("nodes").optional(value -> value.integer(1, 9)),
@@ -182,9 +220,21 @@ public final class Description {
     return defaults;
   }
 
-  /** Whether nodes can run in containers. */
+  /** Whether all nodes can run in containers. */
   public boolean hasImage() {
-    return image.isPresent() || !programs.isEmpty();
+    return servers().allMatch(each -> each.image.isPresent() || !each.programs.isEmpty());
+  }
+
+  private Stream<Description> servers() {
+    return Stream.concat(
+        Stream.of(this), groups.stream().flatMap(group -> group.description.stream()));
+  }
+
+  /** The nodes of each group but the main one, in start order. */
+  public Map<String, List<String>> otherGroups() {
+    Map<String, List<String>> nodes = new LinkedHashMap<>();
+    groups.forEach(group -> nodes.put(group.name, NodeGroups.names(group.name, group.nodes)));
+    return nodes;
   }
 
   /** Whether the fault {@code membership} is possible. */
@@ -192,8 +242,8 @@ public final class Description {
     return hooks.containsKey("members");
   }
 
-  /** Whether nodes can run outside containers. */
+  /** Whether all nodes can run outside containers. */
   public boolean hasCommand() {
-    return command.isPresent();
+    return servers().allMatch(each -> each.command.isPresent());
   }
 }

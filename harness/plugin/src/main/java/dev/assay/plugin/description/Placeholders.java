@@ -34,15 +34,18 @@ final class Placeholders {
 
   private final Path here;
   private final int port;
+  private final List<String> groups;
   private final Map<String, Setting> settings;
   private final Map<String, NodeList> lists;
 
   /** The first of the values is the default. */
   private record Setting(List<String> values, boolean closed) {}
 
-  private record NodeList(Template each, String separator, boolean self) {}
+  /** An empty {@code group} is the node's own. */
+  private record NodeList(Template each, String separator, boolean self, String group) {}
 
-  Placeholders(YamlValue top, int port) {
+  Placeholders(YamlValue top, int port, List<String> groups) {
+    this.groups = groups;
     this.here = top.file().path.toAbsolutePath().normalize().resolveSibling("");
     this.port = port;
     this.settings = top.get("settings").map(KEY, KEY_FORM, Placeholders::setting);
@@ -55,15 +58,18 @@ final class Placeholders {
         value.isList() ? value.list(YamlValue::scalar) : List.of(value.scalar()), value.isList());
   }
 
-  private static NodeList list(YamlValue list, Map<String, String> known) {
+  private NodeList list(YamlValue list, Map<String, String> known) {
     if (!list.isMapping()) {
-      return new NodeList(Template.of(list, list.text(), known), ",", true);
+      return new NodeList(Template.of(list, list.text(), known), ",", true, "");
     }
-    YamlValue each = list.withKeys("each separator self").get("each");
+    YamlValue each = list.withKeys("each separator self group").get("each");
+    YamlValue group = list.get("group");
+    group.require(!group.present() || !groups.isEmpty(), "the description has no groups");
     return new NodeList(
         Template.of(each, each.text(), known),
         list.get("separator").optional(YamlValue::text).orElse(","),
-        list.get("self").optional(YamlValue::bool).orElse(true));
+        list.get("self").optional(YamlValue::bool).orElse(true),
+        group.optional(value -> value.oneOf("group", groups)).orElse(""));
   }
 
   Path here() {
@@ -96,7 +102,14 @@ final class Placeholders {
     Map<String, String> values = node(plan, plan.name());
     values.put("joined", Boolean.toString(joined));
     values.put("nodes", Integer.toString(plan.numbers().size()));
-    values.put("addresses", join(plan, new NodeList(new Template("{{address}}"), ",", true)));
+    values.put("addresses", column(members(plan, ""), "address"));
+    for (String group : groups) {
+      List<Map<String, String>> members = members(plan, group);
+      values.put(group + ".nodes", Integer.toString(members.size()));
+      values.put(group + ".addresses", column(members, "address"));
+      values.put(group + ".hosts", column(members, "host"));
+      values.put(group + ".port", members.getFirst().get("port"));
+    }
     lists.forEach((name, list) -> values.put("list." + name, join(plan, list)));
     return values;
   }
@@ -116,20 +129,41 @@ final class Placeholders {
   }
 
   private String join(NodePlan plan, NodeList list) {
-    return plan.numbers().keySet().stream()
-        .sorted()
-        .filter(name -> list.self || !name.equals(plan.name()))
-        .map(name -> list.each.fill(node(plan, name)))
+    return members(plan, list.group).stream()
+        .filter(member -> list.self || !plan.name().equals(member.get("name")))
+        .map(list.each::fill)
         .collect(Collectors.joining(list.separator));
+  }
+
+  private static String column(List<Map<String, String>> members, String key) {
+    return members.stream().map(member -> member.get(key)).collect(Collectors.joining(","));
+  }
+
+  /** The values of each node of a group, in order. */
+  private List<Map<String, String>> members(NodePlan plan, String group) {
+    if (group.isEmpty()) {
+      return plan.numbers().keySet().stream().sorted().map(name -> node(plan, name)).toList();
+    }
+    List<Map<String, String>> members = new ArrayList<>();
+    new TreeMap<>(plan.groups().getOrDefault(group, Map.of("n1", "127.0.0.1:0")))
+        .forEach((name, address) -> {
+          String[] parts = address.split(":", 2);
+          members.add(node(plan, name, members.size() + 1, parts[0], parts[1]));
+        });
+    return members;
   }
 
   private Map<String, String> node(NodePlan plan, String name) {
     int number = Objects.requireNonNull(plan.numbers().get(name));
-    String host = plan.hosts().getOrDefault(name, "127.0.0.1");
+    return node(plan, name, number, plan.hosts().getOrDefault(name, "127.0.0.1"), "" + port);
+  }
+
+  private Map<String, String> node(
+      NodePlan plan, String name, int number, String host, String port) {
     Path folder = plan.folder().resolveSibling(name);
     Map<String, String> values = global(plan.settings());
     values.putAll(Map.of("name", name, "number", "" + number, "index", "" + (number - 1)));
-    values.putAll(Map.of("host", host, "port", "" + port, "address", host + ":" + port));
+    values.putAll(Map.of("host", host, "port", port, "address", host + ":" + port));
     values.put("folder", folder.toString());
     values.put("data", folder.resolve("data").toString());
     values.put("log", folder.resolve("server.log").toString());

@@ -63,7 +63,13 @@ final class DescribedSystemTest {
     String head =
         "name: a\nsettings: {mode: [strong, weak], text: ''}\nport: " + port.getLocalPort();
     Path file = Files.writeString(folder.resolve("assay.yaml"), head + "\n" + yaml);
-    return new DescribedSystem(Description.read(file), null).define(settings);
+    return new DescribedSystem(
+            Description.read(file),
+            null,
+            name -> {
+              throw new AssertionError(name);
+            })
+        .define(settings);
   }
 
   private NodePlan node(int number) throws IOException {

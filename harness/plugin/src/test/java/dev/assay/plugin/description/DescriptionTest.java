@@ -40,6 +40,9 @@ final class DescriptionTest {
       command: c
       image: d
       arguments: [e]
+      groups:
+        p: {system: etcd, nodes: 1, side: true, set: {q: r}}
+        s: {command: t, port: 2}
       programs: [f]
       environment: {G: h}
       files: {i/j: k}
@@ -217,6 +220,9 @@ final class DescriptionTest {
     for (String pointer :
         List.of(
             "",
+            "/groups",
+            "/groups/p",
+            "/groups/s",
             "/hooks",
             "/hooks/init",
             "/client",
@@ -256,7 +262,7 @@ final class DescriptionTest {
           claims: {registers: x}        | /properties/claims/properties/registers/enum
           claims: {transactions: x}     | /properties/claims/properties/transactions/enum
           defaults: {x: 1}              | /properties/defaults/properties
-          defaults: {faults: [x]}       | /properties/defaults/properties/faults/items/enum
+          defaults: {faults: [x]}       | /properties/defaults/properties/faults/items/anyOf/0/enum
           """)
   void schemaAndParserKnowTheSameNames(String wrong, String pointer) throws IOException {
     JsonNode names = JSON.readTree(SCHEMA).at(pointer);

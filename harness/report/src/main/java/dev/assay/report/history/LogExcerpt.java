@@ -49,7 +49,7 @@ public record LogExcerpt(String file, List<Line> lines) {
 
   private static final String NODES = "nodes";
   private static final String LOG = "server.log";
-  private static final int MOST_NODES = 9;
+  private static final int MOST_NODES = 45;
   private static final int MOST_LINES = 20;
   private static final long NEAR_NANOS = 5_000_000_000L;
   private static final int LONGEST_LINE = 400;

@@ -11,8 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The periods of a run in which a node was seen as leader, and in which it was down. */
-public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
+/**
+ * The periods of a run in which a node was seen as leader, and in which it was down. The {@code
+ * group} of a node that clients use is empty.
+ */
+public record NodeStory(String name, String group, List<Reign> reigns, List<Down> downs) {
 
   /** From when a leader was first seen until another was, or until it died. */
   public record Reign(long from, long to, String epoch) {}
@@ -20,9 +23,10 @@ public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
   /** From a node's death until it was started again. */
   public record Down(long from, long to, boolean provoked, String detail) {}
 
-  /** The timelines of all nodes that the history mentions, sorted by name. */
+  /** The timelines of all nodes that the history mentions, sorted by group and name. */
   public static List<NodeStory> of(RunHistory history) {
     Narrator narrator = new Narrator(history.end());
+    history.groups().forEach((group, names) -> names.forEach(name -> narrator.node(name, group)));
     for (Entry event : history.events()) {
       if (event.actor() instanceof Actor.Node(String name)) {
         narrator.hear(event, narrator.node(name).name);
@@ -36,7 +40,7 @@ public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
       }
     }
     history.faults().forEach(fault -> fault.nodes().forEach(narrator::node));
-    return List.copyOf(narrator.nodes.values());
+    return narrator.nodes.values().stream().sorted(Comparator.comparing(NodeStory::group)).toList();
   }
 
   /** Builds the timelines from the events, in order. */
@@ -100,8 +104,12 @@ public record NodeStory(String name, List<Reign> reigns, List<Down> downs) {
     }
 
     NodeStory node(String name) {
+      return node(name, "");
+    }
+
+    NodeStory node(String name, String group) {
       return nodes.computeIfAbsent(
-          name, _ -> new NodeStory(name, new ArrayList<>(), new ArrayList<>()));
+          name, _ -> new NodeStory(name, group, new ArrayList<>(), new ArrayList<>()));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.assay.report.history;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.judge.OperationTally;
 import java.util.ArrayList;
@@ -61,6 +62,11 @@ public record RunHistory(
         operations.stream()
             .map(each -> new OperationRecord(each.invocation(), each.completion()))
             .toList());
+  }
+
+  /** The nodes of each group but the main one. */
+  public Map<String, List<String>> groups() {
+    return Events.groups(Events.run(events));
   }
 
   public boolean interrupted() {

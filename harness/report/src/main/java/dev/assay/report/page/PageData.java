@@ -134,6 +134,7 @@ public record PageData(
   private static NodeStory node(NodeStory node) {
     return new NodeStory(
         Wording.visible(node.name()),
+        Wording.visible(node.group()),
         node.reigns().stream()
             .map(r -> new Reign(micros(r.from()), micros(r.to()), Wording.visible(r.epoch())))
             .toList(),

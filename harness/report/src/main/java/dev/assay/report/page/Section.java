@@ -143,6 +143,10 @@ public record Section(String id, String title, Consumer<Html> content) {
       }
       html.fact("System", picture.input().system().name());
       html.fact("Cluster", spec.cluster() + ", " + Wording.count(spec.nodes(), "node"));
+      picture
+          .history()
+          .groups()
+          .forEach((group, nodes) -> html.fact("Group " + group, String.join(", ", nodes)));
       optional(html, "Endpoints", String.join(", ", spec.own().endpoints()));
       optional(html, "Client", spec.own().client());
       optional(html, "Description", spec.own().file());

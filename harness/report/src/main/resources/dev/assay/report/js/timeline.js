@@ -145,6 +145,12 @@ function timeline(canvas, data, operations, view) {
       label(kind, faultsTop + row * layout.faultRow + layout.faultRow / 2 - 0.5, colours.fault));
     data.nodes.forEach((node, row) =>
       label(node.name, nodesTop + row * layout.nodeRow + layout.nodeRow / 2 - 1, colours.ink));
+    data.nodes.forEach((node, row) => {
+      if (row > 0 && node.group !== data.nodes[row - 1].group) {
+        pen.fillStyle = colours.soft;
+        pen.fillRect(9, nodesTop + row * layout.nodeRow - 1, stage.width, 1);
+      }
+    });
     const every = Math.ceil(14 / layout.clientRow);
     data.rows.forEach((name, row) => {
       if (row % every === 0) {

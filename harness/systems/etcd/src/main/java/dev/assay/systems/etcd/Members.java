@@ -10,6 +10,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +73,11 @@ final class Members implements Membership {
 
   @Override
   public void join(NodePlan member, NodePlan asked) throws IOException, InterruptedException {
-    Files.writeString(member.folder().resolve(JOINS), "This node joins an existing cluster.\n");
+    Files.writeString(
+        member.folder().resolve(JOINS),
+        "This node joins an existing cluster.\n",
+        StandardOpenOption.CREATE,
+        LinkOption.NOFOLLOW_LINKS);
     String url = EtcdSystem.peerUrl(asked, member.name());
     if (!ids(asked).containsKey(url)) {
       var _ = post(asked, "cluster/member/add", "{\"peerURLs\":[\"" + url + "\"]}");

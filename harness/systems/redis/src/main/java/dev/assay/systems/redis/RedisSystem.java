@@ -16,6 +16,7 @@ import dev.assay.plugin.OperationClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -148,7 +149,7 @@ public final class RedisSystem extends InstalledSystem {
       Files.createDirectories(plan.folder().resolve("data"));
       Files.writeString(plan.folder().resolve("sentinel.conf"), common + sentinel(plan, majority));
       StringBuilder server = new StringBuilder(common + serverLines(plan.clientPort(), own));
-      server.append(plan.number() == 1 ? "" : "replicaof " + server(plan, "n1") + "\n");
+      server.append(plan.number() == 1 ? "" : "replicaof " + server(plan, first(plan)) + "\n");
       settings.forEach((key, value) -> server.append(key + " " + value + "\n"));
       Files.writeString(plan.folder().resolve("redis.conf"), server);
     }
@@ -159,6 +160,11 @@ public final class RedisSystem extends InstalledSystem {
         program.word(plan.settings()));
   }
 
+  /** The initial master. */
+  private static String first(NodePlan plan) {
+    return Collections.min(plan.numbers().keySet());
+  }
+
   /** Lists all other nodes, which the Sentinel would take ten seconds to discover. */
   private static String sentinel(NodePlan plan, int majority) {
     StringBuilder text =
@@ -167,10 +173,10 @@ public final class RedisSystem extends InstalledSystem {
                 Objects.requireNonNull(plan.listen().get(SENTINEL)),
                 Objects.requireNonNull(plan.hosts().get(plan.name())),
                 id(plan, plan.name()),
-                server(plan, "n1"),
+                server(plan, first(plan)),
                 majority));
     plan.numbers().keySet().stream()
-        .filter(node -> !node.equals("n1"))
+        .filter(node -> !node.equals(first(plan)))
         .forEach(node -> text.append("sentinel known-replica assay " + server(plan, node) + "\n"));
     plan.peers()
         .forEach((node, ports) ->

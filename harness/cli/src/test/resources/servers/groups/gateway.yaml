@@ -1,0 +1,13 @@
+name: gateway
+programs: [etcd]
+port: 23790
+user: daemon
+groups:
+  etcd: {system: etcd, nodes: 2, side: true, user: nobody}
+environment: {ETCD_UNSUPPORTED_ARCH: arm64}
+command: >
+  : >{{folder}}/uid;
+  exec etcd gateway start --endpoints {{etcd.addresses}} --listen-addr {{address}} --retry-delay 1s
+hooks: {leader: "true"}
+client: {protocol: etcd}
+claims: {failover: none, recovery: 2m}
