@@ -22,7 +22,7 @@ if [ "$1" = --host ]; then
   ip link set eth0 up
   hostname "h$number"
   mount -t tmpfs none /run
-  mkdir /run/sshd /run/tester
+  mkdir /run/sshd /run/tester /run/admin
   cp "$folder/host-key" "$folder/key.pub" "${0%/*}/host-traffic.py" /run
   chmod a+r /run/host-traffic.py
   for name in passwd group hosts sudoers; do mount --bind "$folder/$name" "/etc/$name"; done
@@ -74,6 +74,7 @@ shift
 cd "$folder"
 for key in key other-key host-key; do ssh-keygen -q -t ed25519 -N '' -f $key; done
 { cat /etc/passwd; echo 'tester:*:4545:4545::/run/tester:/bin/sh'; } >passwd
+echo 'admin:*:0:0::/run/admin:/bin/sh' >>passwd # root, with a home that only its host has
 { cat /etc/group; echo 'tester:x:4545:'; } >group
 echo '127.0.0.1 localhost h1 h2 h3 h4 h5 h6' >hosts
 echo 'tester ALL=(ALL) NOPASSWD: ALL' >sudoers

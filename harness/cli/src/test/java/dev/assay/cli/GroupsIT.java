@@ -72,9 +72,7 @@ final class GroupsIT {
     assumeTrue(
         Program.isThere("etcd") && Backends.DOCKER.unavailable().isEmpty(),
         "it needs etcd and Docker");
-    assertThat(provenOn(List.of(), "--file gateway.yaml --nodes 1 --cluster docker", OF_GATEWAY))
-        .contains("n1", "etcd-2", "etcd-1+etcd-2");
-    assertThat(owner("n1")).isEqualTo("daemon");
+    assertGatewayRuns(List.of(), "--nodes 1 --cluster docker");
   }
 
   @Test
@@ -84,9 +82,16 @@ final class GroupsIT {
         Stream.of("etcd", "sshd", "sudo", "nft").allMatch(Program::isThere),
         "it needs etcd, sshd, sudo and nft");
     try (SshHosts hosts = new SshHosts(homes)) {
-      assertThat(provenOn(hosts.prefix(), "--file gateway.yaml --hosts h1,h2,h3", OF_GATEWAY))
-          .contains("n1", "etcd-2", "etcd-1+etcd-2");
+      assertGatewayRuns(hosts.prefix(), "--hosts admin@h1,admin@h2,h3");
     }
+  }
+
+  private void assertGatewayRuns(List<String> prefix, String options) throws Exception {
+    assertThat(provenOn(prefix, "--file gateway.yaml " + options, OF_GATEWAY))
+        .contains("n1", "etcd-2", "etcd-1+etcd-2");
+    assertThat(folder.resolve("results/latest/nodes/n1/server.log"))
+        .content()
+        .startsWith(Program.run("", List.of("id", "-u", "daemon")));
   }
 
   private String owner(String node) throws IOException {
