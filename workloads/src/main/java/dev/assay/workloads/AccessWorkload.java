@@ -46,7 +46,7 @@ public final class AccessWorkload extends BuiltInWorkload {
   @Override
   Client client(Coordination session, NodePaths paths) {
     AccessOperations operations = new AccessOperations(paths);
-    return new SessionClient(session, paths, operations::execute, operations::told);
+    return new SessionClient(session, paths, operations::execute, operations::onNotice);
   }
 
   /**
@@ -180,14 +180,12 @@ public final class AccessWorkload extends BuiltInWorkload {
     }
 
     /** Authentication lasts as long as the session. */
-    void told(Notice notice) {
+    void onNotice(Notice notice) {
       proven &= !(notice instanceof Notice.Expired || notice instanceof Notice.GivenUp);
     }
 
     void execute(Operation operation, Conversation conversation) {
-      if (!(operation.value() instanceof Map<?, ?> value)) {
-        throw new IllegalArgumentException("the operation names no user: " + operation);
-      }
+      Map<?, ?> value = required(Map.class, operation.value(), "value");
       if (proven) {
         execute(operation, value, conversation);
         return;

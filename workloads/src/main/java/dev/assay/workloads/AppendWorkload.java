@@ -49,10 +49,10 @@ public final class AppendWorkload extends BuiltInWorkload {
 
   @Override
   void execute(Operation operation, Conversation conversation) {
-    String path = conversation.paths.of(key(operation, "a list"));
+    String path = conversation.paths.of(key(operation));
     switch (operation.f()) {
       case APPEND -> {
-        long element = value(operation, "an element must be a number");
+        long element = number(operation);
         Function<String, Optional<String>> next = list -> Optional.of(list + " " + element);
         conversation.update(path, "the append", "reading the list returned", "" + element, next);
       }

@@ -78,7 +78,7 @@ public final class BankWorkload extends BuiltInWorkload {
 
   @Override
   void execute(Operation operation, Conversation conversation) {
-    String bank = key(operation, "a bank");
+    String bank = key(operation);
     switch (operation.f()) {
       case OPEN -> open(bank, operation, conversation);
       case TRANSFER -> transfer(bank, operation, conversation);
@@ -91,17 +91,9 @@ public final class BankWorkload extends BuiltInWorkload {
     return conversation.paths.of(bank + "-" + account);
   }
 
-  private static Object field(Operation operation, String name) {
-    Object field = operation.value() instanceof Map<?, ?> map ? map.get(name) : null;
-    if (field == null) {
-      throw new IllegalArgumentException(
-          "the field %s is missing in %s".formatted(name, operation));
-    }
-    return field;
-  }
-
   private static List<String> accounts(Operation operation) {
-    return ((List<?>) field(operation, "accounts")).stream().map(String::valueOf).toList();
+    return ((List<?>) field(List.class, operation.value(), "accounts"))
+        .stream().map(String::valueOf).toList();
   }
 
   private void open(String bank, Operation operation, Conversation conversation) {
@@ -117,8 +109,8 @@ public final class BankWorkload extends BuiltInWorkload {
   }
 
   private void transfer(String bank, Operation operation, Conversation conversation) {
-    String from = field(operation, "from").toString();
-    String to = field(operation, "to").toString();
+    String from = field(String.class, operation.value(), "from");
+    String to = field(String.class, operation.value(), "to");
     long amount = number(operation, "amount");
     long id = number(operation, "id");
     boolean doomed = operation.value() instanceof Map<?, ?> value && value.containsKey(DOOMED);

@@ -56,7 +56,7 @@ public final class BarrierWorkload extends BuiltInWorkload {
 
   @Override
   void execute(Operation operation, Conversation conversation) {
-    String folder = conversation.paths.of(key(operation, "a round"));
+    String folder = conversation.paths.of(key(operation));
     long party = number(operation, PARTY);
     switch (operation.f()) {
       case ENTER -> EphemeralWorkload.own(folder, party, conversation);
@@ -106,7 +106,7 @@ public final class BarrierWorkload extends BuiltInWorkload {
    * rounds} is keyed by group, and {@code parties} by slot.
    */
   record BarrierGenerator(
-      Dice dice, Map<Integer, Round> rounds, Map<Integer, Party> parties, ClientPauses rests)
+      Dice dice, Map<Integer, Round> rounds, Map<Integer, Party> parties, ClientPauses pauses)
       implements ClientGenerator {
     static final long ROUND_NANOS = 3_000_000_000L;
     private static final int GROUP = 3;
@@ -146,8 +146,8 @@ public final class BarrierWorkload extends BuiltInWorkload {
         current = Maps.with(current, group, round);
         earliest = Math.min(earliest, round.startNanos() + ROUND_NANOS);
       }
-      BarrierGenerator begun = new BarrierGenerator(dice, current, parties, rests);
-      ClientPauses.Ready ready = rests.ready(context);
+      BarrierGenerator begun = new BarrierGenerator(dice, current, parties, pauses);
+      ClientPauses.Ready ready = pauses.ready(context);
       List<Integer> choices =
           ready.processes().stream()
               .filter(
@@ -162,7 +162,7 @@ public final class BarrierWorkload extends BuiltInWorkload {
           begun.operation(context, process % context.slots()),
           process,
           context.nowNanos(),
-          new BarrierGenerator(dice.next(), current, parties, rests));
+          new BarrierGenerator(dice.next(), current, parties, pauses));
     }
 
     private Operation operation(Context context, int slot) {
@@ -224,7 +224,7 @@ public final class BarrierWorkload extends BuiltInWorkload {
       long pause =
           WAITS.equals(entry.error()) ? POLL_NANOS : dice.random().nextLong(LONGEST_PAUSE_NANOS);
       return new BarrierGenerator(
-          dice, rounds, next, rests.until(slot, context.nowNanos() + pause));
+          dice, rounds, next, pauses.until(slot, context.nowNanos() + pause));
     }
 
     private static Stage after(Stage stage, Entry entry) {

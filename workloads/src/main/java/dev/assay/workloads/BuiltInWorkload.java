@@ -46,6 +46,8 @@ public abstract class BuiltInWorkload
   public enum Calls {
     /** The workload needs a tree. */
     NONE,
+    /** As for a user's workload; the subclass overrides {@link #probe}. */
+    UNCHANGED,
     /** One call per operation; the first of {@link #needs} is the call that reads. */
     DATA,
     LOCKS,
@@ -135,29 +137,29 @@ public abstract class BuiltInWorkload
     throw new IllegalArgumentException(name + " does not run on a tree");
   }
 
-  /** An operation's key, which must be present. */
-  static String key(Operation operation, String what) {
-    String key = operation.key();
-    if (key == null) {
-      throw new IllegalArgumentException(what + " needs a key: " + operation);
-    }
-    return key;
+  static String key(Operation operation) {
+    return required(String.class, operation.key(), "key");
   }
 
-  /** An operation's numeric value; {@code rule} is the error message if it is not a number. */
-  static long value(Operation operation, String rule) {
-    if (operation.value() instanceof Long number) {
-      return number;
-    }
-    throw new IllegalArgumentException(rule + ": " + operation);
+  static long number(Operation operation) {
+    return required(Long.class, operation.value(), "value");
   }
 
-  /** A numeric field of an operation's value. */
-  static long number(Operation operation, String field) {
-    if (operation.value() instanceof Map<?, ?> map && map.get(field) instanceof Long number) {
-      return number;
+  static long number(Operation operation, String name) {
+    return field(Long.class, operation.value(), name);
+  }
+
+  static <T> T field(Class<T> type, @Nullable Object map, String name) {
+    return required(type, required(Map.class, map, name).get(name), name);
+  }
+
+  /** Casts a part of an operation. A mismatch is a bug in the generator. */
+  static <T> T required(Class<T> type, @Nullable Object part, String name) {
+    if (part == null || !type.isInstance(part)) {
+      throw new IllegalArgumentException(
+          "an operation's %s must be a %s, not %s".formatted(name, type.getSimpleName(), part));
     }
-    throw new IllegalArgumentException("the field %s is missing in %s".formatted(field, operation));
+    return type.cast(part);
   }
 
   /** Keys named {@code prefix} + number, used in turn for {@code operations} operations each. */

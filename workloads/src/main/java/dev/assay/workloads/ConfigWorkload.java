@@ -57,10 +57,10 @@ public final class ConfigWorkload extends BuiltInWorkload {
    *
    * @param changes the number of writes so far, which is also the next value
    * @param watchers by slot; a missing slot has read nothing yet
-   * @param rests the writers' pauses
+   * @param pauses the writers' pauses
    */
   record ConfigGenerator(
-      Dice dice, long changes, Map<Integer, Watcher> watchers, ClientPauses rests)
+      Dice dice, long changes, Map<Integer, Watcher> watchers, ClientPauses pauses)
       implements ClientGenerator {
     private static final List<String> KEYS = List.of("k0", "k1", "k2");
     private static final long PATIENCE_NANOS = 1_500_000_000;
@@ -85,7 +85,7 @@ public final class ConfigWorkload extends BuiltInWorkload {
     @Override
     public Next next(Context context) {
       RandomGenerator random = dice.random();
-      ClientPauses.Ready writers = rests.ready(context);
+      ClientPauses.Ready writers = pauses.ready(context);
       List<Choice> choices = new ArrayList<>();
       long earliest = writers.nextNanos();
       for (int process : context.free()) {
@@ -113,7 +113,7 @@ public final class ConfigWorkload extends BuiltInWorkload {
           choice.operation(),
           choice.process(),
           context.nowNanos(),
-          new ConfigGenerator(dice.next(), next, watchers, rests));
+          new ConfigGenerator(dice.next(), next, watchers, pauses));
     }
 
     private Watcher watcher(Context context, int process) {
@@ -133,7 +133,7 @@ public final class ConfigWorkload extends BuiltInWorkload {
       Watcher watcher = after(watcher(context, process), context.nowNanos(), entry);
       boolean wrote = entry.type().completes() && entry.f().equals(WatchWorkload.WRITE);
       long pause = wrote ? dice.random().nextLong(WRITER_PAUSE_NANOS) : 0;
-      ClientPauses later = wrote ? rests.until(slot, context.nowNanos() + pause) : rests;
+      ClientPauses later = wrote ? pauses.until(slot, context.nowNanos() + pause) : pauses;
       return new ConfigGenerator(dice, changes, Maps.with(watchers, slot, watcher), later);
     }
 

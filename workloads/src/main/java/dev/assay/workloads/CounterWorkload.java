@@ -52,7 +52,7 @@ public final class CounterWorkload extends BuiltInWorkload {
 
   @Override
   void execute(Operation operation, Conversation conversation) {
-    String path = conversation.paths.of(key(operation, "a counter"));
+    String path = conversation.paths.of(key(operation));
     switch (operation.f()) {
       case INCREASE ->
           conversation.update(

@@ -18,7 +18,7 @@ interface EagerGenerator extends ClientGenerator {
 
   Dice dice();
 
-  default ClientPauses rests() {
+  default ClientPauses pauses() {
     return ClientPauses.NONE;
   }
 
@@ -27,7 +27,7 @@ interface EagerGenerator extends ClientGenerator {
 
   @Override
   default Next next(Context context) {
-    ClientPauses.Ready ready = rests().ready(context);
+    ClientPauses.Ready ready = pauses().ready(context);
     if (ready.processes().isEmpty()) {
       return new Next.Pending(ready.nextNanos(), this);
     }

@@ -91,7 +91,7 @@ public final class ElectionWorkload extends BuiltInWorkload {
 
   @Override
   void execute(Operation operation, Conversation conversation) {
-    String key = key(operation, "an election");
+    String key = key(operation);
     String folder = conversation.paths.of(key);
     switch (operation.f()) {
       case CAMPAIGN -> {
@@ -163,14 +163,14 @@ public final class ElectionWorkload extends BuiltInWorkload {
    *
    * @param nextItem the next unique number for a candidate or a published item
    * @param candidates by slot
-   * @param rests the pauses between polls
+   * @param pauses the pauses between polls
    */
   record ElectionGenerator(
       Dice dice,
       int elections,
       long nextItem,
       Map<Integer, Candidate> candidates,
-      ClientPauses rests)
+      ClientPauses pauses)
       implements EagerGenerator {
     private static final double RESIGNS = 0.15;
     private static final double GIVES_UP = 0.02;
@@ -194,7 +194,7 @@ public final class ElectionWorkload extends BuiltInWorkload {
               : standing(candidate, random);
       return new Step(
           operation,
-          new ElectionGenerator(dice.next(), elections, nextItem + 1, candidates, rests));
+          new ElectionGenerator(dice.next(), elections, nextItem + 1, candidates, pauses));
     }
 
     private Operation standing(Candidate candidate, RandomGenerator random) {
@@ -221,8 +221,8 @@ public final class ElectionWorkload extends BuiltInWorkload {
       Map<Integer, Candidate> next = Maps.with(candidates, slot, now);
       ClientPauses later =
           WAITS.equals(entry.error()) || LockWorkload.HELD.equals(entry.error())
-              ? rests.until(slot, context.nowNanos() + PAUSE_NANOS)
-              : rests;
+              ? pauses.until(slot, context.nowNanos() + PAUSE_NANOS)
+              : pauses;
       return new ElectionGenerator(dice, elections, nextItem, next, later);
     }
 

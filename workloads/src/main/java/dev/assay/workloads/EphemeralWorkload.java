@@ -58,10 +58,7 @@ public final class EphemeralWorkload extends BuiltInWorkload {
   @Override
   void execute(Operation operation, Conversation conversation) {
     switch (operation.f()) {
-      case OWN -> {
-        long number = value(operation, "an ephemeral node's name must be a number");
-        own(folder(conversation), number, conversation);
-      }
+      case OWN -> own(folder(conversation), number(operation), conversation);
       case TOUCH -> touch(conversation);
       case LEAVE -> end(true, conversation);
       case DIE -> end(false, conversation);
@@ -136,7 +133,7 @@ public final class EphemeralWorkload extends BuiltInWorkload {
    * alive. {@code owned} counts the nodes of each process.
    */
   record EphemeralGenerator(
-      Dice dice, long nextNumber, Map<Integer, Integer> owned, ClientPauses rests)
+      Dice dice, long nextNumber, Map<Integer, Integer> owned, ClientPauses pauses)
       implements EagerGenerator {
     static final int MOST_OWNED = 3;
     static final long LONGEST_PAUSE_NANOS = 4_000_000_000L;
@@ -150,7 +147,7 @@ public final class EphemeralWorkload extends BuiltInWorkload {
     public Step step(Context context, int process, RandomGenerator random) {
       Operation operation = draw(owned.getOrDefault(process, 0), context.nodes(), random);
       long next = operation.f().equals(OWN) ? nextNumber + 1 : nextNumber;
-      return new Step(operation, new EphemeralGenerator(dice.next(), next, owned, rests));
+      return new Step(operation, new EphemeralGenerator(dice.next(), next, owned, pauses));
     }
 
     private Operation draw(int owns, List<String> nodes, RandomGenerator random) {
@@ -180,7 +177,7 @@ public final class EphemeralWorkload extends BuiltInWorkload {
       } else if (entry.type() == EntryType.OK && entry.f().equals(OWN)) {
         owns = Maps.with(owned, process, owned.getOrDefault(process, 0) + 1);
       }
-      return new EphemeralGenerator(dice, nextNumber, owns, quiet(rests, context, process, dice));
+      return new EphemeralGenerator(dice, nextNumber, owns, quiet(pauses, context, process, dice));
     }
 
     /** Whether a completion means that the process gave up its session. */
@@ -190,11 +187,11 @@ public final class EphemeralWorkload extends BuiltInWorkload {
     }
 
     /** The pauses after a completion: a quiet client starts a new one. */
-    static ClientPauses quiet(ClientPauses rests, Context context, int process, Dice dice) {
+    static ClientPauses quiet(ClientPauses pauses, Context context, int process, Dice dice) {
       int slot = process % context.slots();
       return slot % QUIET == QUIET - 1
-          ? rests.until(slot, context.nowNanos() + dice.random().nextLong(LONGEST_PAUSE_NANOS))
-          : rests;
+          ? pauses.until(slot, context.nowNanos() + dice.random().nextLong(LONGEST_PAUSE_NANOS))
+          : pauses;
     }
   }
 }

@@ -100,7 +100,7 @@ public class LockWorkload extends BuiltInWorkload {
 
   @Override
   void execute(Operation operation, Conversation conversation) {
-    String lock = key(operation, "a lock");
+    String lock = key(operation);
     long item = number(operation, ITEM);
     switch (operation.f()) {
       case ACQUIRE -> acquire(lock, item, conversation);

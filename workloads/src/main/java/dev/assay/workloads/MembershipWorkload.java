@@ -65,11 +65,7 @@ public final class MembershipWorkload extends BuiltInWorkload {
   }
 
   private static String group(Operation operation, Conversation conversation) {
-    return conversation.paths.of(key(operation, "a group"));
-  }
-
-  private static long number(Operation operation) {
-    return value(operation, "a member's name must be a number");
+    return conversation.paths.of(key(operation));
   }
 
   static void quit(String group, long number, Conversation conversation) {
@@ -82,7 +78,7 @@ public final class MembershipWorkload extends BuiltInWorkload {
    * process.
    */
   record MembershipGenerator(
-      Dice dice, long nextNumber, Map<Integer, List<Membership>> memberships, ClientPauses rests)
+      Dice dice, long nextNumber, Map<Integer, List<Membership>> memberships, ClientPauses pauses)
       implements EagerGenerator {
     static final List<String> GROUPS = List.of("g0", "g1", "g2");
     static final int MOST_MEMBERSHIPS = 3;
@@ -97,7 +93,7 @@ public final class MembershipWorkload extends BuiltInWorkload {
     public Step step(Context context, int process, RandomGenerator random) {
       Operation operation = draw(memberships.getOrDefault(process, List.of()), random);
       long next = operation.f().equals(JOIN) ? nextNumber + 1 : nextNumber;
-      return new Step(operation, new MembershipGenerator(dice.next(), next, memberships, rests));
+      return new Step(operation, new MembershipGenerator(dice.next(), next, memberships, pauses));
     }
 
     private Operation draw(List<Membership> own, RandomGenerator random) {
@@ -127,8 +123,8 @@ public final class MembershipWorkload extends BuiltInWorkload {
           nextNumber,
           Maps.with(memberships, process, own.isEmpty() ? null : own),
           entry.type().completes()
-              ? EphemeralGenerator.quiet(rests, context, process, dice)
-              : rests);
+              ? EphemeralGenerator.quiet(pauses, context, process, dice)
+              : pauses);
     }
 
     /** The memberships of a process after one of its entries. */

@@ -95,10 +95,10 @@ public class QueueWorkload extends BuiltInWorkload {
 
   @Override
   void execute(Operation operation, Conversation conversation) {
-    String folder = conversation.paths.of(key(operation, "a queue"));
+    String folder = conversation.paths.of(key(operation));
     switch (operation.f()) {
       case ENQUEUE -> {
-        byte[] element = NumberText.of(value(operation, "an element must be a number"));
+        byte[] element = NumberText.of(number(operation));
         conversation.create(
             folder + "/" + PREFIX, element, Mode.PERSISTENT_SEQUENTIAL, "the creation");
       }

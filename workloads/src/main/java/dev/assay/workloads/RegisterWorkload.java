@@ -88,7 +88,7 @@ public class RegisterWorkload extends BuiltInWorkload {
 
   @Override
   void execute(Operation operation, Conversation conversation) {
-    String path = conversation.paths.of(key(operation, "an operation on a register"));
+    String path = conversation.paths.of(key(operation));
     switch (operation.f()) {
       case "read" -> {
         Runnable read = () -> conversation.value(path, NumberText::shown, Nil.NIL);
@@ -98,23 +98,13 @@ public class RegisterWorkload extends BuiltInWorkload {
           read.run();
         }
       }
-      case "write" -> conversation.put(path, NumberText.of(number(operation.value())), "write");
+      case "write" -> conversation.put(path, NumberText.of(number(operation)), "write");
       case "cas" -> {
-        List<?> pair = (List<?>) operation.value();
-        if (pair == null || pair.size() != 2) {
-          throw new IllegalArgumentException("a cas needs two values: " + operation);
-        }
-        compareAndSet(path, number(pair.get(0)), number(pair.get(1)), conversation);
+        List<?> pair = required(List.class, operation.value(), "value");
+        compareAndSet(path, (Long) pair.get(0), (Long) pair.get(1), conversation);
       }
       default -> throw new IllegalArgumentException("unknown register operation: " + operation);
     }
-  }
-
-  private static long number(@Nullable Object value) {
-    if (value instanceof Long number) {
-      return number;
-    }
-    throw new IllegalArgumentException("a register must hold a number, not " + value);
   }
 
   private static void compareAndSet(

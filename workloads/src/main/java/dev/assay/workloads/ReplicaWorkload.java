@@ -69,25 +69,15 @@ public final class ReplicaWorkload extends BuiltInWorkload {
   @Override
   void execute(Operation operation, Conversation conversation) {
     switch (operation.f()) {
-      case CHANGE -> change(map(operation.value()), conversation);
-      case LOOK -> look(text(map(operation.value()), "path"), conversation);
+      case CHANGE -> change(required(Map.class, operation.value(), "value"), conversation);
+      case LOOK -> look(text(operation.value(), "path"), conversation);
       case INSPECT -> conversation.sync(conversation.paths.root(), new Walk(conversation)::go);
       default -> throw new IllegalArgumentException("unknown tree operation: " + operation);
     }
   }
 
-  private static Map<?, ?> map(@Nullable Object value) {
-    if (value instanceof Map<?, ?> map) {
-      return map;
-    }
-    throw new IllegalArgumentException("not a map: " + value);
-  }
-
-  private static String text(Map<?, ?> value, String field) {
-    if (value.get(field) instanceof String text) {
-      return text;
-    }
-    throw new IllegalArgumentException("the field %s is missing in %s".formatted(field, value));
+  private static String text(@Nullable Object map, String name) {
+    return field(String.class, map, name);
   }
 
   private static Request request(Map<?, ?> change, NodePaths paths) {
@@ -95,7 +85,8 @@ public final class ReplicaWorkload extends BuiltInWorkload {
       return single(change, paths);
     }
     List<?> parts = change.get("parts") instanceof List<?> asked ? asked : List.of();
-    return new Request.Multi(parts.stream().map(part -> single(map(part), paths)).toList());
+    return new Request.Multi(
+        parts.stream().map(part -> single(required(Map.class, part, "part"), paths)).toList());
   }
 
   private static Request.Single single(Map<?, ?> change, NodePaths paths) {
@@ -345,7 +336,7 @@ public final class ReplicaWorkload extends BuiltInWorkload {
 
     private static void apply(Map<?, ?> change, SortedSet<String> known) {
       if (change.get("parts") instanceof List<?> parts) {
-        parts.forEach(part -> apply(map(part), known));
+        parts.forEach(part -> apply((Map<?, ?>) part, known));
         return;
       }
       @Nullable Object created = change.get(CREATED);

@@ -80,11 +80,8 @@ public final class SequenceWorkload extends BuiltInWorkload {
 
   @Override
   void execute(Operation operation, Conversation conversation) {
-    String key = operation.key();
-    if (key == null || !(operation.value() instanceof Long number)) {
-      throw new IllegalArgumentException("a sequence needs a key and a number: " + operation);
-    }
-    String folder = conversation.paths.of(key);
+    long number = number(operation);
+    String folder = conversation.paths.of(key(operation));
     switch (operation.f()) {
       case NEXT -> next(folder, number, conversation);
       case DROP -> drop(folder, number, conversation);

@@ -55,7 +55,7 @@ public final class SessionWorkload extends BuiltInWorkload {
   @Override
   Client client(Coordination session, NodePaths paths) {
     Bursts bursts = new Bursts(paths);
-    return new SessionClient(session, paths, bursts::execute, bursts::told);
+    return new SessionClient(session, paths, bursts::execute, bursts::onNotice);
   }
 
   /**
@@ -134,7 +134,7 @@ public final class SessionWorkload extends BuiltInWorkload {
     }
 
     /** Tracks the session's state. */
-    synchronized void told(Notice notice) {
+    synchronized void onNotice(Notice notice) {
       switch (notice) {
         case Notice.Expired _, Notice.GivenUp _ -> {
           sessionsLost++;

@@ -62,7 +62,7 @@ public final class WatchWorkload extends BuiltInWorkload {
 
   @Override
   void execute(Operation operation, Conversation conversation) {
-    String path = conversation.paths.of(key(operation, "a watch operation"));
+    String path = conversation.paths.of(key(operation));
     switch (operation.f()) {
       case WRITE -> {
         long value = number(operation);
@@ -88,10 +88,6 @@ public final class WatchWorkload extends BuiltInWorkload {
       case LIST -> list(path, conversation);
       default -> throw new IllegalArgumentException("unknown watch operation: " + operation);
     }
-  }
-
-  private static long number(Operation operation) {
-    return value(operation, "the value must be a number");
   }
 
   private void observe(String path, Conversation conversation) {
@@ -214,7 +210,7 @@ public final class WatchWorkload extends BuiltInWorkload {
     @Override
     public Generator after(Context context, int process, Entry entry) {
       return switch (entry.type()) {
-        case EVENT -> told(process, entry);
+        case EVENT -> onNotice(process, entry);
         // The process is not used again, and its watches are gone.
         case INFO -> {
           List<Due> left = due.stream().filter(look -> look.process() != process).toList();
@@ -224,7 +220,7 @@ public final class WatchWorkload extends BuiltInWorkload {
       };
     }
 
-    private Generator told(int process, Entry event) {
+    private Generator onNotice(int process, Entry event) {
       String key = event.key();
       if (key == null || !event.f().equals(Notices.WATCH) || !(event.value() instanceof Map)) {
         return this;

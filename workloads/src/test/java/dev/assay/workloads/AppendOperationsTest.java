@@ -84,9 +84,9 @@ class AppendOperationsTest {
   @Test
   void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("append", null, 1L)))
-        .hasMessageContaining("a list needs a key");
+        .hasMessageContaining("key must be");
     assertThatThrownBy(() -> outcome(new Operation("append", "a1", null)))
-        .hasMessageContaining("an element must be a number");
+        .hasMessageContaining("value must be");
     assertThatThrownBy(() -> outcome(new Operation("remove", "a1", null)))
         .hasMessageContaining("remove");
   }

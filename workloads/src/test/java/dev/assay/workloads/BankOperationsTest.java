@@ -152,9 +152,9 @@ class BankOperationsTest {
   @Test
   void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("open", null, OPEN.value())))
-        .hasMessageContaining("a bank needs a key");
+        .hasMessageContaining("key must be");
     assertThatThrownBy(() -> outcome(new Operation("open", "b", null)))
-        .hasMessageContaining("the field balance is missing");
+        .hasMessageContaining("balance must be");
     assertThatThrownBy(() -> outcome(new Operation("rob", "b", null))).hasMessageContaining("rob");
   }
 }

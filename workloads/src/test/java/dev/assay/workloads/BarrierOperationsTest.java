@@ -81,8 +81,8 @@ class BarrierOperationsTest {
   void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome("wait")).hasMessageContaining("wait");
     assertThatThrownBy(() -> Replies.outcome("barrier", new Operation("enter", null, null)))
-        .hasMessageContaining("a round needs a key");
+        .hasMessageContaining("key must be");
     assertThatThrownBy(() -> Replies.outcome("barrier", new Operation("enter", "b", null)))
-        .hasMessageContaining("the field party is missing");
+        .hasMessageContaining("party must be");
   }
 }

@@ -88,7 +88,7 @@ class CounterOperationsTest {
   @Test
   void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("read", null, null)))
-        .hasMessageContaining("a counter needs a key");
+        .hasMessageContaining("key must be");
     assertThatThrownBy(() -> outcome(new Operation("reset", "c1", null)))
         .hasMessageContaining("reset");
   }

@@ -110,9 +110,9 @@ class ElectionOperationsTest {
   @Test
   void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("campaign", null, Map.of("candidate", 1L))))
-        .hasMessageContaining("an election needs a key");
+        .hasMessageContaining("key must be");
     assertThatThrownBy(() -> outcome(new Operation("lead", "e0", null), DONE))
-        .hasMessageContaining("the field candidate is missing");
+        .hasMessageContaining("candidate must be");
     assertThatThrownBy(() -> outcome(new Operation("vote", "e0", null)))
         .hasMessageContaining("vote");
   }

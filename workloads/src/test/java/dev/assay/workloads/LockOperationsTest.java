@@ -143,9 +143,9 @@ class LockOperationsTest {
   @Test
   void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> plain(new Operation("acquire", null, Map.of("item", 1L))))
-        .hasMessageContaining("a lock needs a key");
+        .hasMessageContaining("key must be");
     assertThatThrownBy(() -> plain(new Operation("acquire", "l0", null)))
-        .hasMessageContaining("the field item is missing");
+        .hasMessageContaining("item must be");
     assertThatThrownBy(() -> plain(new Operation("steal", "l0", Map.of("item", 1L))))
         .hasMessageContaining("steal");
   }

@@ -67,9 +67,9 @@ class MembershipOperationsTest {
   @Test
   void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("join", null, 7L)))
-        .hasMessageContaining("a group needs a key");
+        .hasMessageContaining("key must be");
     assertThatThrownBy(() -> outcome(new Operation("join", "g0", "seven")))
-        .hasMessageContaining("name must be a number");
+        .hasMessageContaining("value must be");
     assertThatThrownBy(() -> outcome(new Operation("own", "g0", 7L))).hasMessageContaining("own");
   }
 }

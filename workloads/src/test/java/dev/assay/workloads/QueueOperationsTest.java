@@ -98,9 +98,9 @@ class QueueOperationsTest {
   @Test
   void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("dequeue", null, null)))
-        .hasMessageContaining("a queue needs a key");
+        .hasMessageContaining("key must be");
     assertThatThrownBy(() -> outcome(new Operation("enqueue", "q1", null)))
-        .hasMessageContaining("an element must be a number");
+        .hasMessageContaining("value must be");
     assertThatThrownBy(() -> outcome(new Operation("peek", "q1", null)))
         .hasMessageContaining("peek");
   }

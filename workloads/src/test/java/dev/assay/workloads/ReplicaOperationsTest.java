@@ -156,7 +156,7 @@ class ReplicaOperationsTest {
     assertThatThrownBy(() -> outcome(change(Map.of("op", "rename", "path", "/a"))))
         .hasMessageContaining("no such change");
     assertThatThrownBy(() -> outcome(new Operation("change", null, null)))
-        .hasMessageContaining("not a map");
+        .hasMessageContaining("value must be");
     assertThatThrownBy(() -> outcome(new Operation("watch", null, null)))
         .hasMessageContaining("unknown tree operation");
   }

@@ -67,7 +67,7 @@ class SequenceOperationsTest {
   @Test
   void anInvalidOperationIsRefused() {
     assertThatThrownBy(() -> outcome(new Operation("next", "q1", null)))
-        .hasMessageContaining("a sequence needs a key and a number");
+        .hasMessageContaining("value must be");
     assertThatThrownBy(() -> outcome(new Operation("skip", "q1", 1L))).hasMessageContaining("skip");
   }
 }

@@ -46,6 +46,15 @@ final class AssayTestIT {
     void isStale() {}
 
     @AssayTest(
+        server = HttpRegisters.class,
+        workload = "frozen",
+        nodes = 1,
+        faults = "none",
+        timeLimit = "1s",
+        seeds = 7)
+    void hasItsOwnWorkload() {}
+
+    @AssayTest(
         file = "../../examples/described/assay.yaml",
         faults = "none",
         timeLimit = "2s",
@@ -169,6 +178,13 @@ final class AssayTestIT {
   @Test
   void assaysOwnSystemsAreRunInContainers() throws IOException {
     passesInContainers("isContained");
+  }
+
+  @Test
+  void aWorkloadIsFoundOnTheClassPath() {
+    Ran ran = Ran.method(Examples.class, "hasItsOwnWorkload");
+    assertThat(ran.ends()).isEmpty();
+    assertThat(ran.passed()).isEqualTo(1);
   }
 
   @Test

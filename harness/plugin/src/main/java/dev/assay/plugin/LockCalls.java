@@ -44,7 +44,7 @@ final class LockCalls implements WorkloadCalls {
   }
 
   @Override
-  public @Nullable Object carryOut(OperationClient client, Operation operation) throws Exception {
+  public @Nullable Object execute(OperationClient client, Operation operation) throws Exception {
     Map<?, ?> value = (Map<?, ?>) Objects.requireNonNull(operation.value());
     try {
       return call(client, operation.f(), scope + "-" + operation.key(), value);

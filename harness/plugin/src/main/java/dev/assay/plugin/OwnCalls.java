@@ -35,7 +35,7 @@ final class OwnCalls implements Client {
   private final WorkloadCalls workload;
   private final @Nullable SetUp setUp;
   private volatile String answeredBy = "";
-  private @Nullable OwnClient client;
+  private volatile boolean program;
   private @Nullable Opening opening;
   private @Nullable Thread calling;
   private boolean closed;
@@ -89,9 +89,9 @@ final class OwnCalls implements Client {
   }
 
   /** The errors of a client program name no Java class. */
-  private synchronized String error(Throwable thrown) {
+  private String error(Throwable thrown) {
     String words = BoundedCalls.words(thrown);
-    return client instanceof ProgramClient ? words.replaceFirst("^IOException: ", "") : words;
+    return program ? words.replaceFirst("^IOException: ", "") : words;
   }
 
   private static boolean nothingCameOf(Outcome outcome) {
@@ -104,11 +104,7 @@ final class OwnCalls implements Client {
 
   /** No operation has been sent yet, so any failure here is definite. */
   private OwnClient opened() throws NotDoneException {
-    synchronized (this) {
-      if (client != null) {
-        return client;
-      }
-    }
+
     Opening begun = opening();
     OwnClient opened;
     try {
@@ -127,13 +123,12 @@ final class OwnCalls implements Client {
       if (closed) {
         throw new NotDoneException("the client was closed");
       }
-      opening = null;
-      client = opened;
+      program = opened instanceof ProgramClient;
       return opened;
     }
   }
 
-  /** A client being opened. If that outlasts an operation, the next one keeps waiting. */
+  /** The client, once it is open. If opening outlasts an operation, the next one keeps waiting. */
   private record Opening(Thread thread, CompletableFuture<OwnClient> client) {}
 
   private Opening opening() throws NotDoneException {
@@ -178,7 +173,7 @@ final class OwnCalls implements Client {
       }
       return operation.f().equals(Operation.PROBE.f())
           ? probe(asked)
-          : new Outcome.Ok(workload.carryOut(asked, operation), null);
+          : new Outcome.Ok(workload.execute(asked, operation), null);
     } finally {
       answeredBy = Objects.requireNonNullElse(asked.answeredBy(), "");
     }
@@ -224,21 +219,14 @@ final class OwnCalls implements Client {
   }
 
   @Override
-  public void close() {
-    OwnClient last;
-    synchronized (this) {
-      closed = true;
-      last = client;
-      if (calling != null) {
-        calling.interrupt();
-      }
-      if (opening != null) {
-        opening.thread().interrupt();
-        var _ = opening.client().thenAccept(OwnCalls::close);
-      }
+  public synchronized void close() {
+    closed = true;
+    if (calling != null) {
+      calling.interrupt();
     }
-    if (last != null) {
-      close(last);
+    if (opening != null) {
+      opening.thread().interrupt();
+      var _ = opening.client().thenAccept(OwnCalls::close);
     }
   }
 

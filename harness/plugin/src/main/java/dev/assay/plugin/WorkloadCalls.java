@@ -28,8 +28,10 @@ interface WorkloadCalls {
 
   /** Any workload that is not built in gets {@link Unchanged}. */
   static WorkloadCalls of(String workload, String scope, int process) {
-    return switch (Workloads.of(workload).map(BuiltInWorkload::calls).orElse(null)) {
-      case null -> new Unchanged(scope);
+    return switch (Workloads.of(workload)
+        .map(BuiltInWorkload::calls)
+        .orElse(BuiltInWorkload.Calls.UNCHANGED)) {
+      case UNCHANGED -> new Unchanged(scope);
       case DATA -> new Data(scope, needs(workload).getFirst());
       case LOCKS -> new LockCalls(scope, process, needs(workload));
       case TRANSACTIONS -> new Transactions(scope, needs(workload).getFirst());
@@ -46,7 +48,7 @@ interface WorkloadCalls {
   void probe(OperationClient client) throws Exception;
 
   /** Returns the value of the completion; null repeats the invocation's. */
-  @Nullable Object carryOut(OperationClient client, Operation operation) throws Exception;
+  @Nullable Object execute(OperationClient client, Operation operation) throws Exception;
 
   /** The errors that count as answers, unless the client states otherwise. */
   default Set<String> refusals() {
@@ -66,7 +68,7 @@ interface WorkloadCalls {
     }
 
     @Override
-    public Object carryOut(OperationClient client, Operation operation) throws Exception {
+    public Object execute(OperationClient client, Operation operation) throws Exception {
       String key = operation.key() == null ? scope : scope + "-" + operation.key();
       return HistoryValues.plain(
           client instanceof ProgramClient program
@@ -90,7 +92,7 @@ interface WorkloadCalls {
     }
 
     @Override
-    public @Nullable Object carryOut(OperationClient client, Operation operation) throws Exception {
+    public @Nullable Object execute(OperationClient client, Operation operation) throws Exception {
       String f = operation.f().equals("read") ? read : operation.f();
       String key = scope + "-" + Objects.requireNonNullElse(operation.key(), "set");
       Object answer = client.call(f, key, operation.value());
@@ -107,11 +109,11 @@ interface WorkloadCalls {
   record Transactions(String scope, String f) implements WorkloadCalls {
     @Override
     public void probe(OperationClient client) throws Exception {
-      var _ = carryOut(client, new Operation(f, null, List.of(List.of("r", SET_UP, Nil.NIL))));
+      var _ = execute(client, new Operation(f, null, List.of(List.of("r", SET_UP, Nil.NIL))));
     }
 
     @Override
-    public Object carryOut(OperationClient client, Operation operation) throws Exception {
+    public Object execute(OperationClient client, Operation operation) throws Exception {
       List<?> steps = (List<?>) Objects.requireNonNull(operation.value());
       Object answer =
           client.call(f, scope, steps.stream().map(step -> sent((List<?>) step)).toList());

@@ -67,7 +67,7 @@ class ProgramClientTest {
     try (ProgramClient echo = saying("{\"id\":$id,\"type\":\"ok\",\"value\":'\"$line\"'}")) {
       Object value = Map.of("a", List.of("7", 1.5, true, 8L));
       assertThat(
-              WorkloadCalls.of("mine", "run", 0).carryOut(echo, new Operation("read", "k", value)))
+              WorkloadCalls.of("mine", "run", 0).execute(echo, new Operation("read", "k", value)))
           .isEqualTo(
               Map.of(
                   "id", 1L, "f", "read", "key", "run-k", "value", value, "timeoutMillis", MILLIS));

@@ -33,7 +33,7 @@ class WorkloadCallsTest {
     Object asked = Map.of("item", op);
     write(op, process, EntryType.INVOKE, f, asked);
     try {
-      Object result = clients.get(process).carryOut(client, new Operation(f, "l", asked));
+      Object result = clients.get(process).execute(client, new Operation(f, "l", asked));
       write(op, process, EntryType.OK, f, result == null ? asked : result);
     } catch (NotDoneException _) {
       write(op, process, EntryType.FAIL, f, asked);
@@ -86,7 +86,7 @@ class WorkloadCallsTest {
   @Test
   void aFencedLockNeedsItsToken() {
     Operation acquire = new Operation("acquire", "l", Map.of("item", 1L));
-    assertThatThrownBy(() -> WorkloadCalls.of("lock-fenced", "run", 0).carryOut(AGREES, acquire))
+    assertThatThrownBy(() -> WorkloadCalls.of("lock-fenced", "run", 0).execute(AGREES, acquire))
         .hasMessageContaining("must answer with the token");
   }
 
@@ -102,9 +102,9 @@ class WorkloadCallsTest {
     Operation txn =
         new Operation("txn", null, List.of(List.of("append", "k", 1L), List.of("r", "k", Nil.NIL)));
     List<?> answer = List.of(List.of("append", "run-k", "2"), List.of("r", "run-k", List.of("1")));
-    assertThat(calls.carryOut((_, _, _) -> answer, txn))
+    assertThat(calls.execute((_, _, _) -> answer, txn))
         .isEqualTo(List.of(List.of("append", "k", 1L), List.of("r", "k", List.of(1L))));
-    assertThatThrownBy(() -> calls.carryOut((_, _, _) -> answer.subList(0, 1), txn))
+    assertThatThrownBy(() -> calls.execute((_, _, _) -> answer.subList(0, 1), txn))
         .isNotInstanceOf(NotDoneException.class)
         .hasMessageContaining("all steps");
   }
