@@ -35,6 +35,9 @@
     <module>harness/report</module>
     <module>harness/engine</module>
     <module>harness/lab</module>
+    <module>reference-server/testbed</module>
+    <module>harness/output</module>
+    <module>reference-server/commands</module>
     <module>harness/bench</module>
     <module>harness/junit</module>
     <module>harness/testcontainers</module>
@@ -145,6 +148,21 @@
       <dependency>
         <groupId>dev.assay</groupId>
         <artifactId>assay-lab</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-testbed</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-output</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-commands</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

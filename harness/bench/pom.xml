@@ -20,7 +20,7 @@
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-lab</artifactId>
+      <artifactId>assay-testbed</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

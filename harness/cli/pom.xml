@@ -33,15 +33,7 @@
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-server</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.assay</groupId>
-      <artifactId>assay-ring</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.assay</groupId>
-      <artifactId>assay-simulator</artifactId>
+      <artifactId>assay-commands</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>

@@ -24,10 +24,6 @@
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>
-      <artifactId>assay-simulator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.assay</groupId>
       <artifactId>assay-cluster</artifactId>
     </dependency>
     <dependency>

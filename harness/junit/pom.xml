@@ -19,6 +19,12 @@
       <groupId>dev.assay</groupId>
       <artifactId>assay-engine</artifactId>
     </dependency>
+    <!-- Provides the simulator and the seeded bugs. -->
+    <dependency>
+      <groupId>dev.assay</groupId>
+      <artifactId>assay-testbed</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

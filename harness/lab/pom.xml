@@ -9,10 +9,9 @@
   </parent>
   <artifactId>assay-lab</artifactId>
   <name>assay-lab</name>
-  <description>Many runs: suites, simulations, searches for bugs, shrinking</description>
+  <description>Many runs: suites, exploration, published bugs, shrinking</description>
   <properties>
     <assay.module>dev.assay.lab</assay.module>
-    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency>

@@ -47,7 +47,16 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
    * @param usual the system's defaults
    * @throws IllegalArgumentException if the given times do not fit the given limit
    */
-  public RunSpec applied(RunSpec spec, List<String> words, FaultPolicy usual, boolean simulated) {
+  public RunSpec applied(RunSpec spec, List<String> words, FaultPolicy usual) {
+    RunSpec timed = timed(spec, words, usual);
+    Duration limit = Duration.ofMillis(timed.timeLimitMillis());
+    return timed.faultPolicy().paced()
+        ? timed
+        : timed.withFaults(Shortlist.of(words, spec.faults(), limit, spec.seed()));
+  }
+
+  /** Like {@link #applied}, but a run without fault timing keeps all its kinds. */
+  public RunSpec timed(RunSpec spec, List<String> words, FaultPolicy usual) {
     FaultPolicy policy =
         asked.over(usual.over(new FaultPolicy(DURATION, INTERVAL, usual.keepsData())));
     long limit = spec.timeLimitMillis();
@@ -66,12 +75,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     if (paced && asked.paced()) {
       throw new IllegalArgumentException(noRoom(policy, spec, named));
     }
-    RunSpec plain =
-        spec.withFaultPolicy(new FaultPolicy(TimeRange.NONE, TimeRange.NONE, usual.keepsData()));
-    return simulated
-        ? plain
-        : plain.withFaults(
-            Shortlist.of(words, spec.faults(), Duration.ofMillis(limit), spec.seed()));
+    return spec.withFaultPolicy(new FaultPolicy(TimeRange.NONE, TimeRange.NONE, usual.keepsData()));
   }
 
   /** Notes on a run's faults to print before it starts, one line each. */

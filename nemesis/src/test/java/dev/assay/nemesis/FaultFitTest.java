@@ -38,7 +38,7 @@ class FaultFitTest {
     RunSpec spec =
         new RunSpec(
             "x", "process", nodes, "set", kinds, 3, 0, seconds * 1_000L, seed, "", Map.of());
-    return fit.applied(spec, words, usual, false);
+    return fit.applied(spec, words, usual);
   }
 
   static List<PlannedFault> plan(RunSpec spec) {

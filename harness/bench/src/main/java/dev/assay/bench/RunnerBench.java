@@ -19,9 +19,9 @@ import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import dev.assay.engine.Run;
-import dev.assay.engine.RunRequest;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Stage;
+import dev.assay.engine.define.RunRequest;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +84,7 @@ public record RunnerBench(int clients, long millis, int rounds, long seed) {
     LongSummaryStatistics ends = times(history, EntryType::completes);
     long nanos = ends.getMax() - times(history, type -> type == EntryType.INVOKE).getMin();
     double perSecond = ends.getCount() / (Math.max(1, nanos) / 1e9);
-    Verdict verdict = Run.check(spec, history).verdict();
+    Verdict verdict = Run.check(Workloads.named(spec.workload()), history).verdict();
     if (number > 0) {
       all.add(verdict);
       listener.report(

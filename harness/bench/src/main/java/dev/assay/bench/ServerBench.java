@@ -8,10 +8,11 @@ import dev.assay.core.system.Clients;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
-import dev.assay.engine.RingRuns;
+import dev.assay.engine.Sharding;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.system.Systems;
 import dev.assay.server.broadcast.BroadcastKind;
+import dev.assay.testbed.RingRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,7 +148,10 @@ public record ServerBench(
         ProcessCluster.open(system.topology(nodes, settings), run, Set.of(), OptionalInt.empty())) {
       CompletableFuture<String> started = new CompletableFuture<>();
       try (RealTimeDriver driver = new RealTimeDriver(started::completeExceptionally)) {
-        RingRuns.around(cluster, driver, settings).start(started::complete);
+        Sharding.of(system)
+            .map(ring -> ring.around(cluster, driver))
+            .orElse(cluster)
+            .start(started::complete);
         String wrong = Load.await(started, Load.PATIENCE_MILLIS);
         if (!wrong.isEmpty()) {
           throw new IOException("the cluster did not start: " + wrong);

@@ -2,9 +2,9 @@ package dev.assay.bench;
 
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.Stopwatch;
-import dev.assay.engine.sim.RandomSimulation;
-import dev.assay.lab.SimulationBatch;
 import dev.assay.simulator.WorldSettings;
+import dev.assay.testbed.sim.RandomSimulation;
+import dev.assay.testbed.sim.SimulationBatch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -3,9 +3,10 @@ package dev.assay.cli;
 import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.formats.HistorySinks;
 import dev.assay.checker.txn.Consistency;
+import dev.assay.engine.Versions;
 import dev.assay.engine.backend.Backends;
-import dev.assay.engine.system.Versions;
-import dev.assay.server.bug.SeededBug;
+import dev.assay.testbed.bugs.Hunt;
+import dev.assay.testbed.bugs.Hunts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -80,7 +81,7 @@ final class CommandHelp implements IModelTransformer {
       case "--model" -> () -> ListCommand.names("models").iterator();
       case "--cluster" -> () -> Backends.selectable().iterator();
       case "--consistency" -> () -> Consistency.names().iterator();
-      case "--bug" -> () -> Stream.of(SeededBug.values()).map(SeededBug::word).iterator();
+      case "--bug" -> () -> Hunts.all().stream().map(Hunt::name).iterator();
       case "--output-format" -> () -> HistorySinks.names().iterator();
       case "--format", "--input-format" ->
           () -> Stream.of(HistoryFormat.values()).map(HistoryFormat::word).iterator();

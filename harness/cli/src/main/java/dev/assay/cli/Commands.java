@@ -12,7 +12,6 @@ import dev.assay.cli.results.CompareCommand;
 import dev.assay.cli.results.MergeCommand;
 import dev.assay.cli.results.ReportCommand;
 import dev.assay.cli.results.ServeCommand;
-import dev.assay.cli.ring.RingCommand;
 import dev.assay.cli.run.DoctorCommand;
 import dev.assay.cli.run.ExploreCommand;
 import dev.assay.cli.run.InitCommand;
@@ -21,15 +20,15 @@ import dev.assay.cli.run.SimulateCommand;
 import dev.assay.cli.run.SuiteCommand;
 import dev.assay.cli.run.TryCommand;
 import dev.assay.cli.shrink.ShrinkCommand;
-import dev.assay.core.run.PastedCommand;
+import dev.assay.commands.ServerCommand;
+import dev.assay.commands.backup.BackupCommands;
+import dev.assay.commands.ring.RingCommand;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.TimeSpan;
-import dev.assay.engine.UsageException;
 import dev.assay.lab.Shard;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -43,7 +42,6 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -72,7 +70,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       DoctorCommand.class,
       BenchCommand.class,
       RingCommand.class,
-      Commands.ServerCommand.class,
+      ServerCommand.class,
       BackupCommands.Create.class,
       BackupCommands.Restore.class,
       InitCommand.class,
@@ -189,20 +187,6 @@ public final class Commands implements Runnable {
         Objects.requireNonNull(addition).transferTo(System.out);
       }
       return ExitCode.VALID;
-    }
-  }
-
-  /** Listed for the help only: the launcher starts the server's own program. */
-  @Command(name = "server")
-  public static final class ServerCommand implements Runnable {
-    @Parameters(arity = "0..*", hidden = true)
-    private List<String> arguments = List.of();
-
-    @Override
-    public void run() {
-      throw new UsageException(
-          "only the launcher script can start the reference server; run "
-              + new PastedCommand("server").words(arguments));
     }
   }
 }

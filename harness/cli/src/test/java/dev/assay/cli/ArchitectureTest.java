@@ -12,7 +12,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
+import dev.assay.engine.backend.Backends;
+import dev.assay.engine.backend.RecorderMain;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,6 +44,9 @@ final class ArchitectureTest {
           Map.entry("reference-server/server", "server"),
           Map.entry("reference-server/ring", "ring"),
           Map.entry("reference-server/simulator", "simulator"),
+          Map.entry("reference-server/testbed", "testbed"),
+          Map.entry("reference-server/commands", "commands"),
+          Map.entry("harness/output", "output"),
           Map.entry("harness/history", "history"),
           Map.entry("harness/generate", "generate"),
           Map.entry("harness/checker", "checker"),
@@ -65,7 +72,9 @@ final class ArchitectureTest {
               "dev.assay.checker.formats..",
               "dev.assay.checker.edn.."),
           "generate",
-          List.of("dev.assay.checker.generate.."));
+          List.of("dev.assay.checker.generate.."),
+          "output",
+          List.of("dev.assay.cli.output.."));
 
   private static final String SYSTEMS = "harness/systems/";
 
@@ -83,14 +92,15 @@ final class ArchitectureTest {
           Map.entry("cluster", List.of("core")),
           Map.entry("plugin", List.of("workloads")),
           Map.entry("report", List.of("core")),
-          Map.entry(
-              "engine",
-              List.of("workloads", "nemesis", "cluster", "simulator", "report", "plugin")),
+          Map.entry("engine", List.of("workloads", "nemesis", "cluster", "report", "plugin")),
           Map.entry("lab", List.of("engine")),
-          Map.entry("bench", List.of("lab", "generate")),
+          Map.entry("testbed", List.of("lab", "simulator")),
+          Map.entry("output", List.of("lab")),
+          Map.entry("commands", List.of("output", "testbed")),
+          Map.entry("bench", List.of("testbed", "generate")),
           Map.entry("junit", List.of("engine")),
           Map.entry("testcontainers", List.of("junit")),
-          Map.entry("cli", List.of("bench")));
+          Map.entry("cli", List.of("bench", "commands")));
 
   /** The server's core, which the simulator runs as it is. */
   private static final String[] CORE = {
@@ -202,7 +212,7 @@ final class ArchitectureTest {
 
   /** {@code RecorderMain} is the entry point of a process of its own. */
   @ParameterizedTest
-  @ValueSource(strings = {"harness/engine", "harness/lab"})
+  @ValueSource(strings = {"harness/engine", "harness/lab", "reference-server/testbed"})
   void runsDoNotDependOnTheCommandLine(String folder) {
     noClasses()
         .that()
@@ -217,6 +227,48 @@ final class ArchitectureTest {
         .orShould()
         .accessField(System.class, "err")
         .check(imported(folder));
+  }
+
+  /** {@code RecorderMain} defines its test anew, in a process of its own. */
+  @Test
+  void theCodeThatExecutesARunLooksUpNothingByName() {
+    DescribedPredicate<JavaClass> edge =
+        resideInAnyPackage(
+                "dev.assay.engine.define..",
+                "dev.assay.engine.system..",
+                "dev.assay.engine.workload..")
+            .or(JavaClass.Predicates.belongToAnyOf(Backends.class, RecorderMain.class));
+    noClasses()
+        .that(not(edge))
+        .should()
+        .dependOnClassesThat(edge.and(not(JavaClass.Predicates.type(RecorderMain.class))))
+        .check(imported("harness/engine"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"harness/core", "harness/engine", "harness/lab"})
+  void theHarnessBuildsWithoutTheReferenceServer(String folder) {
+    assertThat(tree.lines(Path.of(folder, "pom.xml")))
+        .noneMatch(Pattern.compile("assay-(server|ring|simulator|testbed|commands)").asPredicate());
+  }
+
+  /** Other differences belong into the backend. */
+  @Test
+  void atMostThreeFilesAskWhetherARunIsSimulated() {
+    String name = "(\"sim\"|SimulatorBackend.NAME)";
+    Pattern question =
+        Pattern.compile(
+            String.join(
+                "|",
+                "(\\.|::)deterministic\\b",
+                "boolean (is)?[sS]imulated",
+                "instanceof (SimulatorBackend|\\S*InMemory)",
+                "(equals\\(|case )" + name,
+                name + "\\.equals"));
+    assertThat(tree.ending(".java"))
+        .filteredOn(file -> file.toString().contains("/src/main/"))
+        .filteredOn(file -> tree.lines(file).stream().anyMatch(question.asPredicate()))
+        .hasSizeBetween(1, 3);
   }
 
   private JavaClasses server() {

@@ -3,8 +3,8 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cli.output.ExitCode;
-import dev.assay.engine.backup.HeldFiles;
-import dev.assay.engine.backup.NodeFiles;
+import dev.assay.commands.backup.HeldFiles;
+import dev.assay.commands.backup.NodeFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -25,7 +25,7 @@ class EndpointOptionsTest {
   private static RunSpec spec(String... arguments) throws IOException {
     RunCommand options = new RunCommand();
     var _ = Commands.WrongUsage.withConverters(new CommandLine(options)).parseArgs(arguments);
-    return options.chosen().getFirst().spec();
+    return options.tests().getFirst().spec();
   }
 
   @Test
@@ -79,7 +79,7 @@ class EndpointOptionsTest {
           --server x                        | --server needs --client
           --server x --client y --endpoints a:1 | --server does not apply
           --client=                         | --client is empty
-          --cluster sim --workload list-append | needs transactions that
+          --cluster sim --workload list-append | has no transactions
           --endpoints a:1 --consistency nice | unknown consistency
           """)
   void aUsageErrorIsReportedInOneLine(String arguments, String message) {

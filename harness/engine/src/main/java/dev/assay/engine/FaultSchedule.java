@@ -14,8 +14,6 @@ import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TextFile;
 import dev.assay.core.run.TimeRange;
-import dev.assay.engine.backend.Backends;
-import dev.assay.engine.system.Descriptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -200,18 +198,16 @@ public final class FaultSchedule {
     return Optional.ofNullable(keys.get(key));
   }
 
-  /** This schedule as a run on the nodes of the run's system. */
-  public ChosenRun on(RunSpec spec) {
-    return on(spec, Descriptions.nodeGroups(spec));
+  /** This schedule as a run on a cluster with one group of nodes. */
+  public ScriptedRun on(RunSpec spec) {
+    return on(spec, NodeGroups.of(spec.nodeNames()));
   }
 
   /**
    * This schedule as a run with the cluster and clients of {@code spec}. Throws {@code
-   * UsageException} if the cluster is simulated or lacks a node that a fault names.
+   * UsageException} if the cluster lacks a node that a fault names.
    */
-  public ChosenRun on(RunSpec spec, NodeGroups groups) {
-    UsageException.refuse(
-        Backends.of(spec).simulated(), "a schedule needs real nodes, not --cluster sim");
+  public ScriptedRun on(RunSpec spec, NodeGroups groups) {
     List<PlannedFault> plan = new ArrayList<>();
     long end = 0;
     for (PlannedFault fault : WrittenPlan.stepwise(steps)) {
@@ -223,7 +219,7 @@ public final class FaultSchedule {
         new FaultPolicy(TimeRange.NONE, TimeRange.NONE, spec.faultPolicy().keepsData());
     List<String> kinds = plan.stream().map(PlannedFault::kind).distinct().sorted().toList();
     RunSpec run = spec.withFaults(kinds).withFaultPolicy(unpaced).withTimeLimitMillis(millis);
-    return new ChosenRun(run, kinds.isEmpty() ? List.of("none") : kinds, plan);
+    return new ScriptedRun(run, plan);
   }
 
   private boolean isSet(String flag) {

@@ -13,11 +13,9 @@ import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.StillBroken;
 import dev.assay.core.run.TimeRange;
-import dev.assay.engine.backend.Backends;
-import dev.assay.engine.system.Versions;
+import dev.assay.engine.backend.Backend;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.report.JUnitXml;
 import dev.assay.report.ReportInput;
@@ -43,28 +41,34 @@ import java.util.TreeMap;
  * A checked run, with its result and its files.
  *
  * @param seeded whether the fault plan is the one drawn from the seed
- * @param unavailable the fault kinds of the named groups that could not be used, with reasons
+ * @param rerun as in {@link TestDefinition}
  */
 public record JudgedRun(
-    ChosenRun chosen,
+    RunDescription description,
+    Backend hosting,
+    boolean seeded,
+    String rerun,
     RunFiles files,
     Judgement judgement,
-    long millis,
-    boolean seeded,
-    Map<String, String> unavailable) {
+    long millis) {
   /** Starts the reason for a fault kind that did not fit into the run. Stored in run.json. */
   static final String NO_TIME = "no time for it in ";
 
   public RunSpec spec() {
-    return chosen.spec();
+    return description.spec();
+  }
+
+  /** The fault kinds of the named groups that could not be used, with reasons. */
+  public Map<String, String> unavailable() {
+    return description.unavailable();
   }
 
   /** The unavailable fault kinds, one line per reason. Kinds that did not fit are only counted. */
   public List<String> leftOut() {
-    SortedMap<String, String> impossible = new TreeMap<>(unavailable);
+    SortedMap<String, String> impossible = new TreeMap<>(unavailable());
     impossible.values().removeIf(why -> why.startsWith(NO_TIME));
     List<String> lines = new ArrayList<>(FaultKinds.lines(impossible));
-    int late = unavailable.size() - impossible.size();
+    int late = unavailable().size() - impossible.size();
     if (late > 0) {
       lines.add(
           "%d fault %s that did not fit into %s (see the report); another seed selects others"
@@ -76,8 +80,6 @@ public record JudgedRun(
 
   /** Writes verdict.json, report.html, summary.md, junit.xml, trace.json and any failure.dot. */
   public void write(List<Entry> history) {
-    RunDescription run =
-        NoInputException.unlessRead(files.run(), () -> RunSpecJson.read(files.run()));
     ReportInput input =
         new ReportInput(
             spec(),
@@ -86,16 +88,16 @@ public record JudgedRun(
             judgement.reason(),
             judgement.guarantees(),
             repeatCommand(),
-            versions(run.versions()),
-            unavailable,
-            logs(run.started(), history),
+            versions(description.versions()),
+            unavailable(),
+            logs(description.started(), history),
             messages(),
             judgement.worth(),
             stillBroken());
     try {
-      Files.writeString(files.verdict(), JudgementJson.toLine(judgement, unavailable) + "\n");
+      Files.writeString(files.verdict(), JudgementJson.toLine(judgement, unavailable()) + "\n");
       Files.writeString(files.summary(), RunMarkdown.of(input));
-      JUnitXml.write(input, run.started(), files.junit());
+      JUnitXml.write(input, description.started(), files.junit());
       TraceWriter.write(input, files.trace());
       // A run that is checked again may no longer fail.
       Files.deleteIfExists(files.failure());
@@ -110,7 +112,7 @@ public record JudgedRun(
   }
 
   /** The evidence of the first violation that has any; empty if there is none. */
-  static List<Entry> evidence(Judgement judgement) {
+  public static List<Entry> evidence(Judgement judgement) {
     return ReportOrder.violations(judgement.guarantees()).stream()
         .map(Guarantee::evidence)
         .filter(lines -> !lines.isEmpty())
@@ -179,9 +181,9 @@ public record JudgedRun(
   public Optional<String> replayCommand() {
     boolean again =
         judgement.verdict() == Verdict.INVALID
-            && seeded
-            && chosen.brought() == null
-            && !Backends.of(spec()).simulated();
+            && rerun.isEmpty()
+            && !hosting.deterministic()
+            && seeded;
     return again ? Optional.of(fromCommand()) : Optional.empty();
   }
 
@@ -192,17 +194,17 @@ public record JudgedRun(
 
   /** The command that repeats the run. */
   public String repeatCommand() {
-    if (chosen.brought() != null) {
-      return chosen.brought().again() + spec().seed();
+    if (!rerun.isEmpty()) {
+      return rerun + spec().seed();
     }
-    return !seeded ? fromCommand() : RepeatCommand.of(spec(), chosen.faultWords());
+    return !seeded ? fromCommand() : RepeatCommand.of(spec(), description.faultWords());
   }
 
   /** The run as {@code --json} prints it. Fields may be added, never renamed. */
   public Map<String, Object> json() {
     record Checked(String name, String verdict, String anomaly, String reason) {}
     record Faults(int asked, int proven, List<String> kinds) {}
-    Map<String, Object> json = JudgementJson.toMap(judgement, unavailable);
+    Map<String, Object> json = JudgementJson.toMap(judgement, unavailable());
     json.keySet().retainAll(Set.of("verdict", "reason", "operations", "leaders", "worth"));
     List<Checked> checked =
         judgement.guarantees().stream()

@@ -7,6 +7,9 @@ import java.util.List;
 
 /** Writes the command line that repeats a run. */
 public final class RepeatCommand {
+  /** The system of a command that names none. */
+  public static final String DEFAULT_SYSTEM = "reference";
+
   private RepeatCommand() {}
 
   /** {@code faultWords} are the faults as the user named them. */
@@ -41,7 +44,7 @@ public final class RepeatCommand {
         .option(
             "--system",
             own.client().isEmpty() && own.file().isEmpty() ? spec.system() : "",
-            "reference")
+            DEFAULT_SYSTEM)
         .option("--cluster", started ? spec.cluster() : "", "process");
   }
 }

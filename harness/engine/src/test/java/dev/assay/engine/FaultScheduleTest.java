@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.engine.define.RunRequest;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FaultScheduleTest {
-  private static ChosenRun onGroups(String text) {
+  private static ScriptedRun onGroups(String text) {
     Map<String, List<String>> others = Map.of("etcd", List.of("etcd-1", "etcd-2"));
     return FaultSchedule.parse("s", text)
         .on(RunRequest.DEFAULTS, new NodeGroups("db", List.of("n1", "n2", "n3"), others));
@@ -35,7 +36,7 @@ class FaultScheduleTest {
     "db:kill, all, kill, n1+n2+n3"
   })
   void aStepBelongsToTheGroupOfItsFirstRole(String word, String roles, String kind, String nodes) {
-    ChosenRun run = onGroups(word + " 1 1 roles=" + roles);
+    ScriptedRun run = onGroups(word + " 1 1 roles=" + roles);
     PlannedFault fault = Objects.requireNonNull(run.plan()).getFirst();
     assertThat(run.spec().faults()).containsExactly(kind);
     assertThat(String.join("+", fault.texts(PlanStep.ROLES))).isEqualTo(nodes);
@@ -58,7 +59,7 @@ class FaultScheduleTest {
     String text =
         "# comment\nrate = 20\n\nclock-jump 700 100 roles=leader\nkill 100 500 roles=f1+n3 # why\n";
     FaultSchedule schedule = FaultSchedule.parse("s", text);
-    ChosenRun run = schedule.on(RunRequest.DEFAULTS);
+    ScriptedRun run = schedule.on(RunRequest.DEFAULTS);
     List<PlannedFault> plan = Objects.requireNonNull(run.plan());
     assertThat(schedule.get("rate")).contains("20");
     assertThat(PlanStep.isStepwise(plan)).isTrue();

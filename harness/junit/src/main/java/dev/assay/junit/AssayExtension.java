@@ -2,10 +2,9 @@ package dev.assay.junit;
 
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.docker.UsersContainers;
-import dev.assay.engine.ChosenRun;
-import dev.assay.engine.RunRequest;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.system.Systems;
+import dev.assay.engine.define.RunRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
@@ -58,10 +57,9 @@ final class AssayExtension implements TestTemplateInvocationContextProvider {
     List<TestTemplateInvocationContext> all = new ArrayList<>();
     for (long seed : requests.seeds()) {
       RunRequest request = requests.request(seed);
-      for (ChosenRun chosen :
-          (declared == null ? request : request.on(declared, requests.again())).chosen()) {
-        Systems.requireReady(chosen);
-        all.add(new SeededTest(test, chosen, Path.of(test.out()), requests.again()));
+      for (TestDefinition definition :
+          request.tests(requests.server(), declared, requests.again())) {
+        all.add(new SeededTest(test, definition, Path.of(test.out()), requests.again()));
       }
     }
     return all;

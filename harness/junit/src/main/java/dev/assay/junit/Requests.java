@@ -3,14 +3,10 @@ package dev.assay.junit;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
-import dev.assay.core.system.SystemAdapter;
-import dev.assay.engine.ChosenRun;
-import dev.assay.engine.RunRequest;
 import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.UserSystem;
+import dev.assay.engine.define.RunRequest;
 import dev.assay.plugin.OwnServer;
-import dev.assay.plugin.OwnSystem;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.InvocationTargetException;
@@ -25,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** The run requests of a test; {@code again} followed by a seed is the command to repeat it. */
-record Requests(
-    AssayTest test, List<Long> seeds, String again, ChosenRun.@Nullable Brought brought) {
+record Requests(AssayTest test, List<Long> seeds, String again, @Nullable OwnServer server) {
   /** The property that overrides the annotation's seeds. */
   static final String SEEDS = "assay.seeds";
 
@@ -41,7 +36,7 @@ record Requests(
             .filter(text -> !text.isBlank())
             .map(Requests::parsed)
             .orElseGet(() -> seeds(test));
-    return new Requests(test, seeds, again, brought(test, again));
+    return new Requests(test, seeds, again, server(test));
   }
 
   /** The request for this seed, as the command line would build it. */
@@ -58,7 +53,7 @@ record Requests(
         seed,
         given(test.bug()),
         settings(test.settings()),
-        new UserSystem(RunSpec.Own.described(test.file()), brought),
+        RunSpec.Own.described(test.file()),
         null,
         new FaultPolicy(range(test.faultDuration()), range(test.faultInterval()), true));
   }
@@ -101,7 +96,7 @@ record Requests(
     return new SecureRandom().ints(runs, 0, Integer.MAX_VALUE).mapToObj(Long::valueOf).toList();
   }
 
-  private static ChosenRun.@Nullable Brought brought(AssayTest test, String again) {
+  private static @Nullable OwnServer server(AssayTest test) {
     if (test.server() == OwnServer.class) {
       return null;
     }
@@ -109,9 +104,7 @@ record Requests(
       String other = test.file().isEmpty() ? "system" : "file";
       throw new UsageException("@AssayTest takes either server or " + other);
     }
-    OwnServer server = made(test.server());
-    return new ChosenRun.Brought(
-        UsageException.unlessGiven(() -> new SystemAdapter(new OwnSystem(server))), again);
+    return made(test.server());
   }
 
   private static OwnServer made(Class<? extends OwnServer> server) {

@@ -5,10 +5,10 @@ import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NotStartedException;
+import dev.assay.engine.TestDefinition;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,13 +28,13 @@ import org.opentest4j.TestAbortedException;
  * One test: executes the run of one seed under {@code out}, then passes it to the test method.
  * {@code again} followed by a seed is the command to repeat the test.
  */
-record SeededTest(AssayTest test, ChosenRun chosen, Path out, String again)
+record SeededTest(AssayTest test, TestDefinition definition, Path out, String again)
     implements TestTemplateInvocationContext, BeforeTestExecutionCallback, ParameterResolver {
   private static final Namespace RUNS = Namespace.create(SeededTest.class);
 
   @Override
   public String getDisplayName(int index) {
-    return "[" + index + "] seed " + chosen.spec().seed();
+    return "[" + index + "] seed " + definition.spec().seed();
   }
 
   @Override
@@ -68,7 +68,7 @@ record SeededTest(AssayTest test, ChosenRun chosen, Path out, String again)
 
   private JudgedRun run(ExtensionContext context) throws Exception {
     try {
-      return chosen.run(out, System.err::println);
+      return definition.run(out, System.err::println);
     } catch (NotStartedException silent) {
       throw new AssertionFailedError(silent.getMessage(), silent);
     } catch (EnvironmentException lacking) {
@@ -112,7 +112,7 @@ record SeededTest(AssayTest test, ChosenRun chosen, Path out, String again)
     lines.add("  faults: " + faults(judgement));
     lines.add("  report: " + report);
     lines.add("  again:  " + again + judged.spec().seed());
-    if (judged.chosen().brought() == null) {
+    if (judged.rerun().isEmpty()) {
       lines.add("  or:     " + judged.repeatCommand());
     }
     return String.join(System.lineSeparator(), lines);

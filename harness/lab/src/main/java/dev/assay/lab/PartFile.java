@@ -5,7 +5,7 @@ import dev.assay.core.run.PastedCommand;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.system.Versions;
+import dev.assay.engine.Versions;
 import dev.assay.report.suite.MergedParts;
 import dev.assay.report.suite.Part;
 import dev.assay.report.text.Wording;

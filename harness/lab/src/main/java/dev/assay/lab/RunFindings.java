@@ -5,8 +5,8 @@ import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.bugs.Hunt;
 import java.util.List;
+import java.util.Set;
 
 /** A run's result from its history alone; each class is {@code guarantee: anomaly}. */
 public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, String reason) {
@@ -27,8 +27,8 @@ public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, S
     return verdict == Verdict.INVALID;
   }
 
-  /** Whether the run is invalid with an anomaly class that is declared for the bug. */
-  public boolean shows(Hunt hunt) {
-    return invalid() && classes.stream().anyMatch(hunt.declared()::contains);
+  /** Whether the run is invalid with one of these anomaly classes. */
+  public boolean shows(Set<String> declared) {
+    return invalid() && classes.stream().anyMatch(declared::contains);
   }
 }

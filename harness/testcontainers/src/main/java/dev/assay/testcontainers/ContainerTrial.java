@@ -3,13 +3,10 @@ package dev.assay.testcontainers;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.FaultPolicy;
-import dev.assay.core.system.SystemAdapter;
-import dev.assay.engine.ChosenRun;
+import dev.assay.core.run.RunSpec;
 import dev.assay.engine.JudgedRun;
-import dev.assay.engine.RunRequest;
-import dev.assay.engine.UserSystem;
+import dev.assay.engine.define.RunRequest;
 import dev.assay.plugin.OwnServer;
-import dev.assay.plugin.OwnSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,11 +118,6 @@ public final class ContainerTrial {
       throw new IllegalArgumentException(
           "a ContainerTrial takes either server or system, not both");
     }
-    UserSystem own =
-        new UserSystem(
-            server == null
-                ? null
-                : new ChosenRun.Brought(new SystemAdapter(new OwnSystem(server)), AGAIN));
     RunRequest request =
         new RunRequest(
             system,
@@ -139,11 +131,12 @@ public final class ContainerTrial {
             seed,
             null,
             settings,
-            own,
+            RunSpec.Own.NONE,
             null,
             FaultPolicy.DEFAULT);
     try (StartedNodes started = new StartedNodes(nodes)) {
-      JudgedRun judged = request.on(started.start(), AGAIN).chosen().getFirst().run(out, LOG::info);
+      JudgedRun judged =
+          request.tests(server, started.start(), AGAIN).getFirst().run(out, LOG::info);
       return new Outcome(judged.judgement(), judged.spec().seed(), judged.files().report());
     }
   }

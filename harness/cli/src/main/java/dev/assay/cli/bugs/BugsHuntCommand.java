@@ -9,19 +9,21 @@ import dev.assay.engine.Interruption;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
-import dev.assay.engine.bugs.Hunt;
-import dev.assay.engine.bugs.HuntTarget;
-import dev.assay.engine.bugs.Hunts;
 import dev.assay.lab.PartFile;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
-import dev.assay.lab.hunt.Chase;
-import dev.assay.lab.hunt.HuntFiles;
-import dev.assay.lab.hunt.HuntResult;
-import dev.assay.lab.hunt.HuntRunner;
-import dev.assay.lab.hunt.HuntScore;
 import dev.assay.report.text.TerminalText;
+import dev.assay.testbed.SimulatorBackend;
+import dev.assay.testbed.bugs.Hunt;
+import dev.assay.testbed.bugs.HuntTarget;
+import dev.assay.testbed.bugs.Hunts;
+import dev.assay.testbed.search.Chase;
+import dev.assay.testbed.search.HuntFiles;
+import dev.assay.testbed.search.HuntResult;
+import dev.assay.testbed.search.HuntRunner;
+import dev.assay.testbed.search.HuntScore;
+import dev.assay.testbed.search.SearchMethod;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -38,7 +40,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "hunt")
 final class BugsHuntCommand extends Subcommand.WithResults {
   private static final int MOST_BASES = 1_000;
-  private static final int USUAL_BASES = 3;
 
   @Parameters(paramLabel = "NAME", descriptionKey = "names")
   private List<String> names = List.of();
@@ -56,7 +57,7 @@ final class BugsHuntCommand extends Subcommand.WithResults {
   private boolean paxos;
 
   @Option(names = "--cluster")
-  private String cluster = Backends.SIMULATOR.name();
+  private String cluster = SimulatorBackend.NAME;
 
   @Option(names = "--time-limit")
   private Duration timeLimit = Duration.ofMinutes(30);
@@ -71,11 +72,11 @@ final class BugsHuntCommand extends Subcommand.WithResults {
     Shard.requireSeed(shard, seed);
     List<HuntTarget> all = chosen();
     long from = givenOrRandom(seed);
-    int asked = baseSeeds == null ? (simulated() ? USUAL_BASES : 1) : baseSeeds;
+    int asked = baseSeeds == null ? method().setup().baseSeeds() : baseSeeds;
     int count = UsageException.within("--base-seeds", asked, 1, MOST_BASES);
     String plan = all.stream().map(HuntTarget::name).toList().toString();
     PartFile part = new PartFile(out, shard, again(names, from, count), plan, all.size(), "hunt");
-    Trials trials = new Trials(simulated() ? Trials.CORES : 1, timeLimit);
+    Trials trials = new Trials(method().setup().parallelRuns(), timeLimit);
     try (Interruption _ = trials.cancelOnInterrupt()) {
       HuntFiles hunted = hunt(part.shard().dealt(all), from, count, trials, part.folder());
       hunted.write();
@@ -107,8 +108,8 @@ final class BugsHuntCommand extends Subcommand.WithResults {
         folder, runner.backend(), from, bases, watch.began(), watch.millis(), command, scores);
   }
 
-  private boolean simulated() {
-    return Backends.named(cluster).simulated();
+  private SearchMethod method() {
+    return SearchMethod.on(Backends.named(cluster));
   }
 
   private List<HuntTarget> chosen() {
@@ -121,8 +122,7 @@ final class BugsHuntCommand extends Subcommand.WithResults {
         (paxos ? Hunts.onPaxos(named) : named)
             .stream()
                 .filter(target -> !quick || target.quick())
-                .filter(target ->
-                    simulated() || (target instanceof Hunt hunt && hunt.where().contains(cluster)))
+                .filter(target -> method().budget(target) > 0)
                 .toList();
     String given = "--cluster " + cluster + (quick ? " --quick" : "") + (paxos ? " --paxos" : "");
     UsageException.refuse(chosen.isEmpty(), "no selected bug can be tested with " + given);
@@ -140,8 +140,8 @@ final class BugsHuntCommand extends Subcommand.WithResults {
         .words(named)
         .flag("--quick", quick)
         .flag("--paxos", paxos)
-        .option("--cluster", cluster, Backends.SIMULATOR.name())
-        .option("--base-seeds", count, "" + USUAL_BASES)
+        .option("--cluster", cluster, SimulatorBackend.NAME)
+        .option("--base-seeds", count, "" + method().setup().baseSeeds())
         .option("--seed", from)
         .toString();
   }

@@ -5,7 +5,7 @@ import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.engine.NewFile;
 import dev.assay.engine.UsageException;
-import dev.assay.lab.hunt.WorthMeasurement;
+import dev.assay.testbed.search.WorthMeasurement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -33,7 +33,7 @@ import dev.assay.engine.JsonText;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.system.Versions;
+import dev.assay.engine.Versions;
 import dev.assay.report.RecordedInput;
 import dev.assay.report.ReportInput;
 import dev.assay.report.ReportWriter;

@@ -4,15 +4,14 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.JudgedRun;
-import dev.assay.engine.RingRuns;
-import dev.assay.engine.RunRequest;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.backend.Backends;
-import dev.assay.engine.system.Systems;
+import dev.assay.engine.backend.Backend;
+import dev.assay.engine.define.RunRequest;
+import dev.assay.testbed.RingRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,13 +70,10 @@ public final class RunCommand extends Subcommand.WithNodeData {
   @Override
   public Integer call() throws Exception {
     List<Integer> codes = new ArrayList<>();
-    List<ChosenRun> all = chosen();
-    for (ChosenRun chosen : all) {
-      requireStoppable(chosen);
-      Systems.requireReady(chosen);
-    }
-    for (ChosenRun chosen : all) {
-      JudgedRun judged = chosen.run(out, new TerminalListener(dataLimit(), keep, stopEarly));
+    List<TestDefinition> all = tests();
+    all.forEach(this::requireStoppable);
+    for (TestDefinition test : all) {
+      JudgedRun judged = test.run(out, new TerminalListener(dataLimit(), keep, stopEarly));
       refreshIndex(out);
       VerdictText.print(judged, json);
       new GitHubActions(System.getenv()).summarize(Files.readString(judged.files().summary()));
@@ -89,14 +85,14 @@ public final class RunCommand extends Subcommand.WithNodeData {
     return ExitCode.gravest(codes);
   }
 
-  private void requireStoppable(ChosenRun chosen) {
+  private void requireStoppable(TestDefinition test) {
     if (!stopEarly) {
       return;
     }
-    if (Backends.of(chosen.spec()).simulated()) {
+    if (!test.hosting().supports(Backend.Feature.EARLY_STOP)) {
       throw new UsageException("--stop-early does not work in the simulator; omit the option");
     }
-    String workload = chosen.spec().workload();
+    String workload = test.spec().workload();
     if (!EarlyStop.workloads().contains(workload)) {
       throw new UsageException(
           "--stop-early works only with the workloads %s, not %s"
@@ -105,7 +101,7 @@ public final class RunCommand extends Subcommand.WithNodeData {
   }
 
   /** One run per workload. Throws {@link UsageException} for an unknown name. */
-  public List<ChosenRun> chosen() throws IOException {
+  public List<TestDefinition> tests() throws IOException {
     if (schedule == null) {
       return requested();
     }
@@ -119,14 +115,18 @@ public final class RunCommand extends Subcommand.WithNodeData {
     target.nodes = given(target.nodes, file.get("nodes").map(Integer::valueOf));
     concurrency = given(concurrency, file.get("concurrency").map(Integer::valueOf));
     rate = given(rate, file.get("rate").map(Double::valueOf));
-    return requested().stream().map(run -> file.on(run.spec())).toList();
+    List<TestDefinition> tests = requested();
+    UsageException.refuse(
+        !tests.getFirst().hosting().supports(Backend.Feature.SCHEDULES),
+        "a schedule needs real nodes, not --cluster " + tests.getFirst().hosting().name());
+    return tests.stream().map(test -> test.with(file.on(test.spec(), test.nodeGroups()))).toList();
   }
 
   private static <T> @Nullable T given(@Nullable T option, Optional<T> inFile) {
     return option == null ? inFile.orElse(null) : option;
   }
 
-  private List<ChosenRun> requested() throws IOException {
+  private List<TestDefinition> requested() throws IOException {
     return new RunRequest(
             system,
             target.cluster,
@@ -142,6 +142,6 @@ public final class RunCommand extends Subcommand.WithNodeData {
             target.own(),
             replay,
             target.times())
-        .chosen();
+        .tests();
   }
 }

@@ -6,16 +6,17 @@ import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.engine.JudgedRun;
-import dev.assay.engine.RingRuns;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.bugs.Hunts;
-import dev.assay.engine.sim.Simulation;
-import dev.assay.lab.SeedSearch;
 import dev.assay.lab.Shard;
-import dev.assay.lab.SimulationBatch;
 import dev.assay.lab.Trials;
 import dev.assay.lab.shrink.ShrinkRuns;
+import dev.assay.testbed.RingRuns;
+import dev.assay.testbed.bugs.Hunts;
+import dev.assay.testbed.sim.SeedSearch;
+import dev.assay.testbed.sim.SimulatedShrinker;
+import dev.assay.testbed.sim.Simulation;
+import dev.assay.testbed.sim.SimulationBatch;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -107,7 +108,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
         failed.spec().concurrency());
     Trials trials = new Trials(Trials.CORES, Trials.UNLIMITED);
     ShrinkRuns.Shrunk shrunk =
-        ShrinkRuns.simulated(
+        SimulatedShrinker.inMemory(
             failed, Simulation.Inside.WATCHED, trials, step -> System.err.println("  " + step));
     List<PlannedFault> plan = shrunk.smallest().plan();
     System.err.printf(

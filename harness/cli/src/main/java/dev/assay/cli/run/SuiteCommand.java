@@ -15,6 +15,7 @@ import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.Shard;
@@ -24,6 +25,7 @@ import dev.assay.lab.suite.Profile;
 import dev.assay.lab.suite.Suite;
 import dev.assay.lab.suite.SuiteRequest;
 import dev.assay.lab.suite.SuiteRun;
+import dev.assay.lab.suite.SuiteSizing;
 import dev.assay.lab.suite.SuiteSummary;
 import dev.assay.lab.suite.Waivers;
 import dev.assay.lab.suite.Waivers.Waiver;
@@ -49,11 +51,6 @@ import picocli.CommandLine.Option;
 public final class SuiteCommand extends Subcommand.WithNodeData {
   private static final int MOST_KEPT = 1_000_000;
   private static final int MOST_SEEDS = 1_000;
-
-  /** The servers and clients of a real cluster use all the CPU time that they can get. */
-  private static final int CORES_OF_A_RUN = 4;
-
-  private static final String REFERENCE = "reference";
 
   @Option(names = "--system", split = ",")
   private List<String> systems = List.of();
@@ -103,7 +100,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     DataLimit dataLimit = dataLimit();
     int _ = UsageException.within("--keep-runs", keepRuns == null ? 0 : keepRuns, 0, MOST_KEPT);
     int _ = UsageException.within("--keep-days", keepDays == null ? 0 : keepDays, 0, MOST_KEPT);
-    int atOnce = target.parallel(parallel, Trials.CORES / (simulated() ? 1 : CORES_OF_A_RUN));
+    int atOnce = target.parallel(parallel, Trials.CORES / sizing().coresPerRun());
     Shard.requireSeed(shard, seed);
     long from = givenOrRandom(seed);
     SuiteRequest request = request(from);
@@ -134,20 +131,21 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     }
   }
 
-  private boolean simulated() {
-    return Backends.SIMULATOR.name().equals(target.cluster);
+  private SuiteSizing sizing() {
+    return SuiteSizing.of(
+        target.cluster == null ? Backends.PROCESS : Backends.named(target.cluster));
   }
 
   private Duration budget() {
-    return timeBudget == null ? Duration.ofMillis(Profile.of(profile).budgetMillis()) : timeBudget;
+    return timeBudget == null ? Profile.of(profile).budget() : timeBudget;
   }
 
   /** Throws {@link UsageException} for an unknown name. */
   private SuiteRequest request(long seed) throws IOException {
     Profile known = Profile.of(profile);
-    int asked = seeds == null ? known.seeds(simulated()) : seeds;
+    int asked = seeds == null ? sizing().seeds(known) : seeds;
     int each = UsageException.within("--seeds", asked, 1, MOST_SEEDS);
-    WorkloadCatalog catalog = WorkloadCatalog.of(target.own().given().plugin());
+    WorkloadCatalog catalog = WorkloadCatalog.of(target.own().plugin());
     workloads.forEach(catalog::named);
     RunSpec first = target.place(systems.isEmpty() ? null : systems.getFirst());
     List<SuiteRequest.Tested> tested = new ArrayList<>(List.of(SuiteRequest.Tested.of(first)));
@@ -162,7 +160,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
         !named.isEmpty()
             ? named
             : catalog.withOwn(transactions ? Workloads.strict() : Workloads.names());
-    long millis = timeLimit == null ? known.timeLimitMillis(simulated()) : timeLimit.toMillis();
+    long millis = timeLimit == null ? sizing().timeLimitMillis(known) : timeLimit.toMillis();
     RunSpec shared = first.withTimeLimitMillis(millis).withSeed(seed);
     return new SuiteRequest(
         known,
@@ -178,9 +176,9 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
   private PastedCommand again(long seed) {
     return new PastedCommand("suite")
         .option("--cluster", target.cluster, Backends.PROCESS.name())
-        .option("--system", String.join(",", systems), REFERENCE)
-        .words(target.own().given().options())
-        .option("--nodes", target.nodes, target.own().given().file().isEmpty() ? "3" : "")
+        .option("--system", String.join(",", systems), RunRequest.DEFAULTS.system())
+        .words(target.own().options())
+        .option("--nodes", target.nodes, target.own().file().isEmpty() ? "3" : "")
         .option("--profile", profile)
         .option("--workload", String.join(",", workloads))
         .option("--faults", String.join(",", faults))

@@ -4,16 +4,13 @@ import dev.assay.cluster.command.FaultCommands;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
-import dev.assay.engine.RunRequest;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.UserSystem;
-import dev.assay.engine.bugs.Hunts;
+import dev.assay.engine.define.RunRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -79,7 +76,7 @@ final class TargetOptions {
   private Map<String, String> connect = Map.of();
 
   /** Throws {@link UsageException} for an option with an empty value. */
-  UserSystem own() {
+  RunSpec.Own own() {
     UsageException.refuse(endpoints != null && endpoints.isEmpty(), "--endpoints is empty");
     UsageException.refuse(hosts != null && hosts.isEmpty(), "--hosts is empty");
     String set = given("--fault-set", faultSet);
@@ -87,55 +84,44 @@ final class TargetOptions {
         set.isEmpty()
             ? faultCommands
             : UsageException.unlessGiven(() -> FaultCommands.readySet(set, faultCommands));
-    return new UserSystem(
-        new RunSpec.Own(
-            endpoints == null ? List.of() : endpoints,
-            given("--client", client),
-            given("--plugin", plugin),
-            given("--server", server),
-            given("--consistency", consistency),
-            commands,
-            nodeNames,
-            faultTimeout == null ? 0 : faultTimeout.toMillis(),
-            connect,
-            given("--file", file),
-            given("--compose", compose),
-            hosts == null ? List.of() : hosts),
-        null);
+    return new RunSpec.Own(
+        endpoints == null ? List.of() : endpoints,
+        given("--client", client),
+        given("--plugin", plugin),
+        given("--server", server),
+        given("--consistency", consistency),
+        commands,
+        nodeNames,
+        faultTimeout == null ? 0 : faultTimeout.toMillis(),
+        connect,
+        given("--file", file),
+        given("--compose", compose),
+        hosts == null ? List.of() : hosts);
   }
 
   /** A template run with the cluster, the seeded bug and the system (null for the default). */
   RunSpec place(@Nullable String system) throws IOException {
-    String seeded = Objects.requireNonNullElse(bug, "");
-    if (!seeded.isEmpty()) {
-      var _ = UsageException.unlessGiven(() -> Hunts.bug(seeded));
-    }
-    RunSpec base =
-        new RunRequest(
-                system,
-                cluster,
-                nodes,
-                List.of(),
-                List.of("none"),
-                null,
-                null,
-                null,
-                null,
-                null,
-                settings,
-                own(),
-                null,
-                FaultPolicy.DEFAULT)
-            .place();
-    UsageException.refuse(
-        !seeded.isEmpty() && !base.system().equals(RunRequest.DEFAULTS.system()),
-        "only the reference server has seeded bugs; to test " + base.system() + ", omit --bug");
-    return base.withBug(seeded);
+    return new RunRequest(
+            system,
+            cluster,
+            nodes,
+            List.of(),
+            List.of("none"),
+            null,
+            null,
+            null,
+            null,
+            bug,
+            settings,
+            own(),
+            null,
+            FaultPolicy.DEFAULT)
+        .place();
   }
 
   /** The number of concurrent runs: one on shared machines, where runs would break each other. */
   int parallel(@Nullable Integer asked, int usual) {
-    boolean commands = !own().given().faultCommands().isEmpty();
+    boolean commands = !own().faultCommands().isEmpty();
     if (commands || hosts != null) {
       UsageException.refuse(
           asked != null && asked != 1,

@@ -13,14 +13,12 @@ import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NotStartedException;
-import dev.assay.engine.RunRequest;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.UserSystem;
+import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.system.Descriptions;
-import dev.assay.engine.system.Systems;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.report.text.TerminalText;
 import java.io.IOException;
@@ -69,7 +67,7 @@ public final class TryCommand extends Subcommand {
             .changesMembers();
     List<String> faults = List.of(members ? "membership" : "none");
     List<Integer> codes = new ArrayList<>();
-    for (ChosenRun chosen :
+    for (TestDefinition test :
         new RunRequest(
                 null,
                 cluster,
@@ -82,14 +80,14 @@ public final class TryCommand extends Subcommand {
                 null,
                 null,
                 settings,
-                new UserSystem(own, null),
+                own,
                 null,
                 FaultPolicy.DEFAULT)
-            .chosen()) {
-      Systems.requireReady(chosen);
+            .tests()) {
+
       JudgedRun judged;
       try {
-        judged = chosen.run(out, new TerminalListener());
+        judged = test.run(out, new TerminalListener());
       } catch (NotStartedException failed) {
         printHooks(out.resolve("latest"));
         throw failed;

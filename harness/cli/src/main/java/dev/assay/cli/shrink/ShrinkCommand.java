@@ -11,12 +11,11 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.JudgedRun;
-import dev.assay.engine.RecordedRun;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.backend.Backends;
+import dev.assay.engine.define.RecordedRun;
 import dev.assay.lab.Trials;
-import dev.assay.lab.shrink.ShrinkRuns;
 import dev.assay.lab.shrink.ShrinkRuns.Shrunk;
+import dev.assay.lab.shrink.Shrinking;
 import dev.assay.report.text.TerminalText;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -50,13 +49,12 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
     DataLimit dataLimit = dataLimit();
     int _ = UsageException.within("--tries", tries, 1, MOST_TRIES);
     RecordedRun recorded = RecordedRun.read(run);
-    boolean simulated = Backends.of(recorded.description().spec()).simulated();
-    Trials trials = new Trials(simulated ? Trials.CORES : 1, budget);
+    Shrinking shrinking = Shrinking.of(recorded.hosting());
+    Trials trials = new Trials(shrinking.parallelRuns(), budget);
     Consumer<String> progress = line -> System.err.println("shrink: " + TerminalText.line(line));
     try (Interruption _ = trials.cancelOnInterrupt()) {
       Shrunk shrunk =
-          new ShrinkRuns(trials, out, () -> new TerminalListener(dataLimit), progress)
-              .recorded(recorded, tries);
+          shrinking.shrink(recorded, tries, trials, out, new TerminalListener(dataLimit), progress);
       refreshIndex(out);
       String spent = "the time budget of " + TimeRange.text(budget.toMillis()) + " is used up";
       String stopped = trials.cancelled() ? "interrupted" : trials.over() ? spent : "";

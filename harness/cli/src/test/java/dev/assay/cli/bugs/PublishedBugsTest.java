@@ -15,7 +15,7 @@ import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.fault.PlanStep;
-import dev.assay.engine.ChosenRun;
+import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.UsageException;
 import dev.assay.lab.published.DrillRunner;
 import dev.assay.lab.published.PublishedBug;
@@ -48,7 +48,7 @@ final class PublishedBugsTest {
   void everyScriptedScheduleIsStepwiseWithoutSimultaneousSteps() throws IOException {
     String page = Files.readString(Path.of("../../docs/published.md"));
     for (PublishedBug bug : PublishedBug.ALL) {
-      ChosenRun run = bug.on(bug.has(), 1, Path::of);
+      ScriptedRun run = bug.on(bug.has(), 1, Path::of);
       assertThat(PlanStep.of(Objects.requireNonNull(run.plan())))
           .as(bug.name())
           .extracting(PlanStep::atNanos)

@@ -7,8 +7,8 @@ import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.FaultSchedule;
+import dev.assay.engine.ScriptedRun;
 import dev.assay.plugin.description.Description;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +75,7 @@ final class StoredFilesTest {
   void aScheduleGivesThePlanThatItsReleaseRecorded(String name) throws IOException {
     Path schedules = STORED.resolve("1e6fade6/schedules");
     RunDescription before = RunSpecJson.read(schedules.resolve(name + ".json"));
-    ChosenRun now = FaultSchedule.read(schedules.resolve(name + ".schedule")).on(before.spec());
+    ScriptedRun now = FaultSchedule.read(schedules.resolve(name + ".schedule")).on(before.spec());
     assertThat(now.plan()).isNotEmpty().isEqualTo(before.plan());
     assertThat(now.spec()).isEqualTo(before.spec());
   }

@@ -7,10 +7,11 @@ import dev.assay.checker.judge.LeaderSeen;
 import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.JudgedRun;
+import dev.assay.engine.backend.Backends;
 import dev.assay.nemesis.FaultKinds;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -119,9 +120,16 @@ final class VerdictTextTest {
   private static String text(Judgement judgement, String bug, Map<String, String> unavailable) {
     RunSpec spec =
         new RunSpec("reference", "sim", 3, "set", List.of(), 2, 0, 1_000, 7, bug, Map.of());
-    ChosenRun chosen = new ChosenRun(spec, List.of());
+    var description = new RunDescription(spec, List.of(), "", Map.of(), List.of(), unavailable);
     JudgedRun judged =
-        new JudgedRun(chosen, new RunFiles(Path.of("run")), judgement, 1, true, unavailable);
+        new JudgedRun(
+            description,
+            Backends.named(spec.cluster()),
+            true,
+            "",
+            new RunFiles(Path.of("run")),
+            judgement,
+            1);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     VerdictText.text(
         judged, new PrintStream(bytes, true, StandardCharsets.UTF_8), new Screen(false, false));

@@ -1,23 +1,20 @@
 package dev.assay.engine.backend;
 
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
-import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.ChosenRun;
-import dev.assay.engine.RingRuns;
-import dev.assay.engine.Run;
+import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.RunListener;
-import dev.assay.engine.Stopwatch;
-import dev.assay.engine.UsageException;
-import dev.assay.engine.system.Systems;
+import dev.assay.engine.Sharding;
+import dev.assay.engine.TestDefinition;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.Schedule;
@@ -27,10 +24,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
-/** A kind of cluster. Implementations hold no state and are called from any thread. */
+/** A way to host nodes. Implementations are immutable and are called from any thread. */
 public interface Backend {
   /** Its name in {@code --cluster} and {@code run.json}. */
   String name();
@@ -38,28 +34,62 @@ public interface Backend {
   /** The actions that it supports on this machine, and why it lacks others. */
   Capabilities capabilities(RunSpec.Own own);
 
-  /**
-   * Checks that a run is possible, and removes what killed runs left in {@code out}. Starts no node
-   * and writes no file.
-   */
-  Prepared prepare(ChosenRun chosen, Path out, RunListener listener)
-      throws IOException, InterruptedException;
+  /** The version of the servers that a test starts; empty if unknown. */
+  String version(TestDefinition test);
 
   /**
-   * A run that is ready to start. {@code spec} includes the settings that the backend draws, {@code
-   * system} is null in the simulator, and the system's {@code version} is empty if unknown.
+   * Checks that a run is possible, removes what killed runs left in {@code out}, and adapts the
+   * clients to nodes that are already running. Starts no node and writes no file.
    */
-  record Prepared(RunSpec spec, @Nullable SystemDefinition system, String version, Opener opener) {}
-
-  /** Opens the cluster of one run. Called once. */
-  interface Opener {
-    /** The history's time 0 is the start of {@code clock}. */
-    Stage open(RunFiles files, Stopwatch clock) throws IOException, InterruptedException;
+  default TestDefinition prepare(TestDefinition test, Path out, RunListener listener)
+      throws IOException, InterruptedException {
+    return test;
   }
 
-  /** Whether it runs the reference server on virtual time, so that a seed repeats a run exactly. */
-  default boolean simulated() {
+  /** Starts the nodes, records the history, and stops them. */
+  Sequel record(Recording recording) throws IOException, InterruptedException;
+
+  /** The work that depends on the check of a history. */
+  interface Sequel {
+    /** Adds files that explain a counterexample, before the report is written. */
+    default void explain(List<Entry> evidence) {}
+
+    /** Keeps or deletes the nodes' data, after the report is written. */
+    default void cleanUp(Verdict verdict) throws IOException, InterruptedException {}
+  }
+
+  /** The ways to control a run that only some backends offer. */
+  enum Feature {
+    SCHEDULES,
+    EARLY_STOP,
+    EXPLORATION
+  }
+
+  boolean supports(Feature feature);
+
+  /** This backend as an optional interface that it implements, or else {@code usual}. */
+  default <T> T as(Class<T> type, T usual) {
+    return type.isInstance(this) ? type.cast(this) : usual;
+  }
+
+  /** Whether a seed repeats a run exactly. */
+  default boolean deterministic() {
     return false;
+  }
+
+  /** The system that is part of this backend, if it can host no other. */
+  default Optional<SystemProvider> embeddedSystem() {
+    return Optional.empty();
+  }
+
+  /** The run with its fault timing, and the fault kinds that it has time for. */
+  default RunSpec fitted(FaultFit fit, RunSpec spec, List<String> words, FaultPolicy usual) {
+    return fit.applied(spec, words, usual);
+  }
+
+  /** Adds the settings that the backend draws from the seed. */
+  default RunSpec completed(RunSpec spec) {
+    return spec;
   }
 
   /** Why {@code --cluster} cannot select it; empty if it can. */
@@ -67,33 +97,18 @@ public interface Backend {
     return "";
   }
 
-  /**
-   * Records a run's history, by default in this process. Returns a callback that adds files to
-   * explain a counterexample.
-   */
-  default Consumer<List<Entry>> record(Run.Recording recording)
-      throws IOException, InterruptedException {
-    return recording.here();
-  }
-
-  /**
-   * Called after a run is checked, if its nodes' files are elsewhere: fetches their {@code data}.
-   */
-  default void collect(RunSpec spec, boolean data, RunListener listener)
-      throws IOException, InterruptedException {}
-
   /** Why it does not work on this machine at all; empty if it does. May take a second. */
   default String unavailable() {
     return "";
   }
 
   /** Whether the harness can break the links between a system's nodes. */
-  default boolean controlsLinks(@Nullable SystemDefinition tested) {
-    return tested == null || !tested.server().launcher().ports().peers().isEmpty();
+  default boolean controlsLinks(SystemDefinition tested) {
+    return !tested.server().launcher().ports().peers().isEmpty();
   }
 
   /** Whether it can run a user-supplied system. */
-  default boolean runs(SystemDefinition brought, Map<String, String> settings) {
+  default boolean runs(SystemDefinition supplied, Map<String, String> settings) {
     return true;
   }
 
@@ -114,40 +129,39 @@ public interface Backend {
         spec.faultPolicy());
   }
 
-  /** The faults available for a system here; null means the default reference server. */
+  /** The faults available for a system here. */
   default FaultKinds.Means means(
-      @Nullable SystemDefinition tested, Map<String, String> settings, RunSpec.Own own) {
+      SystemDefinition tested, Map<String, String> settings, RunSpec.Own own) {
     FaultKinds.Means main = groupMeans(tested, settings, own);
-    if (tested == null || tested.otherGroups().isEmpty()) {
-      return main;
-    }
     List<FaultKinds.Group> others = new ArrayList<>();
     for (NodeGroup group : tested.otherGroups()) {
       FaultKinds.Means means =
           groupMeans(new SystemDefinition(group.server(), tested.clients()), group.settings(), own);
       others.add(new FaultKinds.Group(group.name(), group.count(), group.side(), means));
     }
-    return main.withGroups(tested.name(), others);
+    return others.isEmpty() ? main : main.withGroups(tested.name(), others);
   }
 
   private FaultKinds.Means groupMeans(
-      @Nullable SystemDefinition tested, Map<String, String> settings, RunSpec.Own own) {
+      SystemDefinition tested, Map<String, String> settings, RunSpec.Own own) {
+    Capabilities here = capabilities(own);
     Capabilities can =
-        UsageException.unlessGiven(() -> RingRuns.capabilities(capabilities(own), settings));
-    FaultPolicy usual = FaultPolicy.DEFAULT;
-    if (tested != null) {
-      can = can.without(NodeVersions.unsupportedActions(settings, tested.server()));
-      // Built-in systems' plans ignore their settings, so that seeds keep their meaning.
-      long failover = Systems.isBuiltIn(tested) ? 0 : tested.claims().failoverMillis();
-      usual = FaultFit.usual(failover, tested.claims().keepsData());
-    }
+        Sharding.of(tested)
+            .map(shards -> shards.capabilities(here))
+            .orElse(Sharding.withChanges(here, 1));
+    can = can.without(NodeVersions.unsupportedActions(settings, tested.server()));
+    // Built-in systems' plans ignore their settings, so that seeds keep their meaning.
+    boolean builtIn =
+        tested.server().launcher().getClass().getName().startsWith("dev.assay.systems.");
+    long failover = builtIn ? 0 : tested.claims().failoverMillis();
+    FaultPolicy usual = FaultFit.usual(failover, tested.claims().keepsData());
     boolean peers = controlsLinks(tested);
     return new FaultKinds.Means(
         can.actions(),
         can.lacking(),
         peers,
-        tested == null || tested.server().probe().reportsLeader(),
-        tested == null || !tested.clients().followsLeader(),
+        tested.server().probe().reportsLeader(),
+        !tested.clients().followsLeader(),
         usual);
   }
 }

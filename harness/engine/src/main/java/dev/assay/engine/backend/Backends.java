@@ -1,22 +1,26 @@
 package dev.assay.engine.backend;
 
-import dev.assay.core.run.RunSpec;
 import dev.assay.engine.UsageException;
 import java.util.List;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
 
-/** All backends. */
+/** The built-in backends, and those that the service loader finds. */
 public final class Backends {
   public static final Backend PROCESS = new ProcessBackend();
   public static final Backend NAMESPACE = new NamespaceBackend(null);
   public static final Backend DOCKER = new DockerBackend();
   public static final Backend COMPOSE = new ComposeBackend();
   public static final Backend HOSTS = new HostsBackend();
-  public static final Backend SIMULATOR = new SimulatorBackend();
   public static final Backend ENDPOINTS = new EndpointBackend();
-  public static final Backend BORROWED = new BorrowedBackend();
 
   private static final List<Backend> ALL =
-      List.of(PROCESS, NAMESPACE, DOCKER, COMPOSE, HOSTS, SIMULATOR, ENDPOINTS, BORROWED);
+      Stream.concat(
+              Stream.of(
+                  PROCESS, NAMESPACE, DOCKER, COMPOSE, HOSTS, ENDPOINTS, new BorrowedBackend(null)),
+              ServiceLoader.load(Backend.class, Backend.class.getClassLoader()).stream()
+                  .map(ServiceLoader.Provider::get))
+          .toList();
 
   private Backends() {}
 
@@ -31,9 +35,5 @@ public final class Backends {
         .filter(each -> each.name().equals(name))
         .findFirst()
         .orElseThrow(() -> UsageException.unknown("cluster", name, selectable()));
-  }
-
-  public static Backend of(RunSpec spec) {
-    return named(spec.cluster());
   }
 }

@@ -6,17 +6,21 @@ import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import java.io.IOException;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Containers that a user's test has started. */
-final class BorrowedBackend extends RealBackend {
-  BorrowedBackend() {
+public final class BorrowedBackend extends RealBackend {
+  /** Null for a recorded run, which can be checked but not repeated. */
+  private final @Nullable UsersContainers users;
+
+  public BorrowedBackend(@Nullable UsersContainers users) {
     super("testcontainers", "this run used a test's own containers: rerun that test instead");
+    this.users = users;
   }
 
   @Override
@@ -25,13 +29,12 @@ final class BorrowedBackend extends RealBackend {
   }
 
   @Override
-  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(TestDefinition test, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
-    UsersContainers users = chosen.brought() == null ? null : chosen.brought().containers();
     if (users == null) {
       throw new UsageException(notSelectable());
     }
     return DockerCluster.borrow(
-        system.topology(chosen.spec().nodes(), Map.of()), users, files.folder());
+        test.system().topology(test.spec().nodes(), Map.of()), users, files.folder());
   }
 }

@@ -7,16 +7,15 @@ import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The containers of a user's Compose file. */
 public final class ComposeBackend extends RealBackend {
@@ -44,16 +43,19 @@ public final class ComposeBackend extends RealBackend {
   }
 
   @Override
-  public boolean controlsLinks(@Nullable SystemDefinition tested) {
+  public boolean controlsLinks(SystemDefinition tested) {
     return true;
   }
 
   @Override
-  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(TestDefinition test, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
     try {
-      return read(chosen.spec().own())
-          .open(system.topology(chosen.spec().nodes(), Map.of()), files.folder(), listener::tell);
+      return read(test.spec().own())
+          .open(
+              test.system().topology(test.spec().nodes(), Map.of()),
+              files.folder(),
+              listener::tell);
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     }

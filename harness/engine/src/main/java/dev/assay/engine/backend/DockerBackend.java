@@ -4,18 +4,16 @@ import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.docker.ContainerEngine;
 import dev.assay.cluster.docker.DockerCluster;
 import dev.assay.cluster.node.RealCluster;
-import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.TestDefinition;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Containers that the harness creates. */
 final class DockerBackend extends RealBackend {
@@ -39,8 +37,8 @@ final class DockerBackend extends RealBackend {
   }
 
   @Override
-  public boolean runs(SystemDefinition brought, Map<String, String> settings) {
-    return brought.server().image(settings).isPresent();
+  public boolean runs(SystemDefinition supplied, Map<String, String> settings) {
+    return supplied.server().image(settings).isPresent();
   }
 
   @Override
@@ -52,10 +50,8 @@ final class DockerBackend extends RealBackend {
   }
 
   @Override
-  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(TestDefinition test, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
-    RunSpec spec = chosen.spec();
-    Set<ActionKind> planned = planned(chosen);
-    return DockerCluster.open(topology(system, spec), files.folder(), planned);
+    return DockerCluster.open(test.topology(), files.folder(), planned(test));
   }
 }

@@ -14,8 +14,8 @@ import dev.assay.core.run.StillBroken;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
 import dev.assay.nemesis.FaultKinds;
@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** A cluster that is already running; the user's commands inject its faults. */
 final class EndpointBackend extends RealBackend {
@@ -42,7 +41,7 @@ final class EndpointBackend extends RealBackend {
   }
 
   @Override
-  public boolean controlsLinks(@Nullable SystemDefinition tested) {
+  public boolean controlsLinks(SystemDefinition tested) {
     return false;
   }
 
@@ -53,8 +52,9 @@ final class EndpointBackend extends RealBackend {
 
   /** Checks the endpoints, the client, the credentials and the fault commands. */
   @Override
-  SystemDefinition attach(SystemDefinition system, RunSpec spec)
-      throws IOException, InterruptedException {
+  SystemDefinition attach(TestDefinition test) throws IOException, InterruptedException {
+    SystemDefinition system = test.system();
+    RunSpec spec = test.spec();
     RunSpec.Own own = spec.own();
     List<Endpoint> endpoints = UserSystem.parsed(own.endpoints());
     ClientSecurity security = UsageException.unlessGiven(() -> ClientSecurity.read(own.connect()));
@@ -90,11 +90,10 @@ final class EndpointBackend extends RealBackend {
   }
 
   @Override
-  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
-      throws IOException {
-    RunSpec.Own own = chosen.spec().own();
+  RealCluster open(TestDefinition test, RunFiles files, RunListener listener) throws IOException {
+    RunSpec.Own own = test.spec().own();
     return EndpointCluster.open(
-        system.server(),
+        test.system().server(),
         UserSystem.parsed(own.endpoints()),
         files.folder(),
         commands(own),

@@ -1,6 +1,5 @@
 package dev.assay.engine.backend;
 
-import dev.assay.checker.history.Entry;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.ssh.Host;
@@ -10,19 +9,15 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.InterruptedRunException;
-import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
-import dev.assay.engine.system.Descriptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** One node on each of the user's hosts, reached over SSH. */
 final class HostsBackend extends RealBackend {
@@ -31,9 +26,9 @@ final class HostsBackend extends RealBackend {
   }
 
   /** One host for each node; throws {@link UsageException} if there are fewer. */
-  private static List<Host> hosts(RunSpec spec) {
-    RunSpec.Own own = spec.own();
-    int count = spec.nodes() + Descriptions.otherNodes(own);
+  private static List<Host> hosts(TestDefinition test) {
+    RunSpec.Own own = test.spec().own();
+    int count = test.topology().size();
     UsageException.refuse(
         own.hosts().size() < count,
         "%d nodes need one host each, but --hosts names %d".formatted(count, own.hosts().size()));
@@ -59,7 +54,7 @@ final class HostsBackend extends RealBackend {
   }
 
   @Override
-  public boolean controlsLinks(@Nullable SystemDefinition tested) {
+  public boolean controlsLinks(SystemDefinition tested) {
     return true;
   }
 
@@ -69,9 +64,9 @@ final class HostsBackend extends RealBackend {
   }
 
   @Override
-  SystemDefinition attach(SystemDefinition system, RunSpec spec) {
-    var _ = hosts(spec);
-    return system;
+  SystemDefinition attach(TestDefinition test) {
+    var _ = hosts(test);
+    return test.system();
   }
 
   @Override
@@ -80,30 +75,26 @@ final class HostsBackend extends RealBackend {
   }
 
   @Override
-  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(TestDefinition test, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
-    RunSpec spec = chosen.spec();
-    List<Host> hosts = hosts(spec);
+    List<Host> hosts = hosts(test);
     try {
       return HostCluster.open(
-          topology(system, spec), hosts, files.folder(), planned(chosen), listener::tell);
+          test.topology(), hosts, files.folder(), planned(test), listener::tell);
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     }
   }
 
   @Override
-  public Consumer<List<Entry>> record(Run.Recording recording)
-      throws IOException, InterruptedException {
-    Consumer<List<Entry>> explain = recording.here();
-    RunSpec spec = recording.run().spec();
-    Hosts.requireWritable(hosts(spec));
-    return explain;
+  void recordHistory(Recording recording) throws IOException, InterruptedException {
+    super.recordHistory(recording);
+    Hosts.requireWritable(hosts(recording.test()));
   }
 
   @Override
-  public void collect(RunSpec spec, boolean data, RunListener listener)
+  void collect(TestDefinition test, boolean data, RunListener listener)
       throws IOException, InterruptedException {
-    Hosts.collect(hosts(spec), data).forEach(listener::tell);
+    Hosts.collect(hosts(test), data).forEach(listener::tell);
   }
 }

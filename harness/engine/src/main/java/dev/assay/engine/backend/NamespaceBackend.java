@@ -1,6 +1,5 @@
 package dev.assay.engine.backend;
 
-import dev.assay.checker.history.Entry;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.linux.TemporaryFolders;
@@ -12,9 +11,8 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.ChosenRun;
-import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +45,7 @@ final class NamespaceBackend extends RealBackend {
   }
 
   @Override
-  public boolean controlsLinks(@Nullable SystemDefinition tested) {
+  public boolean controlsLinks(SystemDefinition tested) {
     return true;
   }
 
@@ -63,46 +60,44 @@ final class NamespaceBackend extends RealBackend {
   }
 
   @Override
-  public Consumer<List<Entry>> record(Run.Recording recording)
-      throws IOException, InterruptedException {
+  void recordHistory(Recording recording) throws IOException, InterruptedException {
     UsageException.refuse(
-        recording.chosen().brought() != null,
+        !recording.test().rerun().isEmpty(),
         "a server defined in Java cannot run with --cluster namespace: use a description file");
     EnvironmentException.refuse(!unavailable().isEmpty(), unavailable());
     SandboxedRecorder.record(recording);
-    return _ -> {};
   }
 
   @Override
-  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
-      throws IOException {
-    RunSpec spec = chosen.spec();
+  RealCluster open(TestDefinition test, RunFiles files, RunListener listener) throws IOException {
+
     SandboxedRecorder.Order inside = Objects.requireNonNull(order, "not in a sandbox");
-    Set<ActionKind> planned = planned(chosen);
+    Set<ActionKind> planned = planned(test);
     return ProcessCluster.bridged(
-        topology(system, spec),
+        test.topology(),
         files.folder(),
         planned,
         inside.mark(),
         inside.owner(),
-        privateFolders(system, spec, listener));
+        privateFolders(test, listener));
   }
 
   /** The temporary folders that the user's set-up does not depend on sharing. */
-  private static List<Path> privateFolders(
-      SystemDefinition system, RunSpec spec, RunListener listener) {
+  private static List<Path> privateFolders(TestDefinition test, RunListener listener) {
+    RunSpec spec = test.spec();
     RunSpec.Own own = spec.own();
     List<String> commands = new ArrayList<>(List.of(own.server(), own.client()));
     commands.addAll(spec.settings().values());
     NamedPaths named = NamedPaths.in(own.file(), commands);
     List<Path> folders = new ArrayList<>();
     for (Path folder : TemporaryFolders.ofMachine()) {
-      Optional<String> path = named.below(folder, system.server().launcher().ports().client());
+      Optional<String> path =
+          named.below(folder, test.system().server().launcher().ports().client());
       if (path.isPresent()) {
         listener.tell(
             "the nodes share %s, because your set-up uses %s (docs/clusters.md)"
                 .formatted(folder, path.get()));
-      } else if (topology(system, spec).size() > 1 || folder.endsWith("shm")) {
+      } else if (test.topology().size() > 1 || folder.endsWith("shm")) {
         // The hooks of a single node may rely on its server's default socket in /tmp.
         folders.add(folder);
       }

@@ -8,8 +8,8 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import java.io.IOException;
 import java.util.Map;
@@ -33,16 +33,17 @@ final class ProcessBackend extends RealBackend {
   }
 
   @Override
-  RealCluster open(SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
+  RealCluster open(TestDefinition test, RunFiles files, RunListener listener)
       throws IOException, InterruptedException {
-    RunSpec spec = chosen.spec();
-    Map<String, String> settings = settings(spec);
+    RunSpec spec = test.spec();
+    SystemDefinition system = test.system();
+    Map<String, String> settings = test.nodeSettings();
     String port = settings.remove("firstPort");
     UsageException.refuse(
         port != null && !port.matches("[+-]?\\d{1,9}"),
         "--set firstPort must be a port number, not " + port);
     OptionalInt first = port == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(port));
-    Set<ActionKind> planned = planned(chosen);
+    Set<ActionKind> planned = planned(test);
     if (system
         .server()
         .launcher()

@@ -1,5 +1,6 @@
 package dev.assay.engine.backend;
 
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.docker.ContainerReaper;
 import dev.assay.cluster.fault.NodeVersions;
@@ -13,18 +14,16 @@ import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.Topology;
-import dev.assay.engine.ChosenRun;
+import dev.assay.engine.Interruption;
 import dev.assay.engine.RunListener;
-import dev.assay.engine.UsageException;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UserSystem;
-import dev.assay.engine.system.Systems;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A backend whose nodes run in real time. */
@@ -48,8 +47,7 @@ abstract class RealBackend implements Backend {
   }
 
   /** Creates the cluster; its nodes are not started yet. */
-  abstract RealCluster open(
-      SystemDefinition system, ChosenRun chosen, RunFiles files, RunListener listener)
+  abstract RealCluster open(TestDefinition test, RunFiles files, RunListener listener)
       throws IOException, InterruptedException;
 
   /** Whether data may outlive a run, as in every cluster that the user supplies. */
@@ -58,9 +56,8 @@ abstract class RealBackend implements Backend {
   }
 
   /** The system as a client of this cluster. May contact the nodes. */
-  SystemDefinition attach(SystemDefinition system, RunSpec spec)
-      throws IOException, InterruptedException {
-    return system;
+  SystemDefinition attach(TestDefinition test) throws IOException, InterruptedException {
+    return test.system();
   }
 
   /** How much longer than usual injecting or healing one fault may take. */
@@ -80,40 +77,73 @@ abstract class RealBackend implements Backend {
   }
 
   @Override
-  public final Prepared prepare(ChosenRun chosen, Path out, RunListener listener)
+  public final boolean supports(Feature feature) {
+    return feature != Feature.EXPLORATION || !outlivesRuns();
+  }
+
+  @Override
+  public final TestDefinition prepare(TestDefinition test, Path out, RunListener listener)
       throws IOException, InterruptedException {
-    RunSpec spec = chosen.spec();
-    SystemDefinition configured = Systems.of(chosen);
-    String version = UsageException.unlessGiven(() -> versions(configured, spec));
-    var _ = UserSystem.claimed(spec, configured);
-    SystemDefinition system = attach(configured, spec);
+    var _ = UserSystem.claimed(test.spec(), test.system());
+    SystemDefinition system = attach(test);
     Reaper.clean(out).forEach(listener::tell);
     ContainerReaper.clean(this instanceof DockerBackend).forEach(listener::tell);
-    return prepared(chosen, system, version, listener);
+    return test.with(system);
   }
 
-  final Prepared prepared(
-      ChosenRun chosen, SystemDefinition system, String version, RunListener listener) {
-    return new Prepared(
-        chosen.spec(),
-        system,
-        version,
-        (files, clock) -> new RealStage(this, chosen, system, files, clock, listener));
+  /** Limits the nodes' data as soon as they have stopped, even if the run gets no verdict. */
+  @Override
+  public final Sequel record(Recording recording) throws IOException, InterruptedException {
+    recording.announce();
+    RunListener listener = recording.listener();
+    NodeData data = new NodeData(recording.files(), listener.dataLimit());
+    try (Interruption interruption = Interruption.watch()) {
+      boolean verdictFollows = false;
+      try {
+        recordHistory(recording);
+        verdictFollows = !interruption.asked();
+      } finally {
+        data.trim();
+        if (!verdictFollows) {
+          data.notice().ifPresent(listener::dataDropped);
+        }
+      }
+    }
+    return new Sequel() {
+      @Override
+      public void cleanUp(Verdict verdict) throws IOException, InterruptedException {
+        collect(recording.test(), verdict != Verdict.VALID, listener);
+        if (verdict == Verdict.VALID) {
+          data.discard();
+        }
+        // Data from other hosts has only just arrived.
+        data.trim();
+        data.notice().ifPresent(listener::dataDropped);
+      }
+    };
   }
 
-  private String versions(SystemDefinition system, RunSpec spec) {
+  /** By default, in this process. */
+  void recordHistory(Recording recording) throws IOException, InterruptedException {
+    recording.on(() -> new RealStage(this, recording));
+  }
+
+  /** Fetches the files of nodes on other machines, with or without their {@code data}. */
+  void collect(TestDefinition test, boolean data, RunListener listener)
+      throws IOException, InterruptedException {}
+
+  @Override
+  public final String version(TestDefinition test) {
+
+    RunSpec spec = test.spec();
     Set<ActionKind> planned = FaultKinds.actions(spec.faults());
-    Topology topology = topology(system, spec);
+    Topology topology = test.topology();
     StringBuilder text = new StringBuilder(versions(topology.main(), planned));
     for (NodeGroup group : topology.others()) {
       String version = versions(group, planned);
       text.append(version.isEmpty() ? "" : " with " + group.server().name() + " " + version);
     }
     return text.toString().strip();
-  }
-
-  static Topology topology(SystemDefinition system, RunSpec spec) {
-    return NodeVersions.upgrading(system.topology(spec.nodes(), settings(spec)), spec.faults());
   }
 
   private String versions(NodeGroup group, Set<ActionKind> planned) {
@@ -134,22 +164,13 @@ abstract class RealBackend implements Backend {
   }
 
   /** The actions for which the cluster must be prepared. */
-  final Set<ActionKind> planned(ChosenRun chosen) {
-    Set<ActionKind> planned = new TreeSet<>(FaultKinds.actions(chosen.spec().faults()));
-    if (chosen.plan() != null
-        && PlanStep.all(chosen.plan(), PlanStep.WATCH_DISKS)
-        && hasDisks(chosen.spec())) {
+  final Set<ActionKind> planned(TestDefinition test) {
+    Set<ActionKind> planned = new TreeSet<>(FaultKinds.actions(test.spec().faults()));
+    if (test.faults().fixed()
+        && PlanStep.all(test.faults().plan(), PlanStep.WATCH_DISKS)
+        && hasDisks(test.spec())) {
       planned.add(ActionKind.DISK_SLOW);
     }
     return planned;
-  }
-
-  /** The nodes' settings, with the seeded bug. */
-  static Map<String, String> settings(RunSpec spec) {
-    Map<String, String> settings = new TreeMap<>(spec.settings());
-    if (!spec.bug().isEmpty()) {
-      settings.put("bug", spec.bug());
-    }
-    return settings;
   }
 }

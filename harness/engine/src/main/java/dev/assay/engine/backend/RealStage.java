@@ -17,16 +17,14 @@ import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
-import dev.assay.engine.RingRuns;
 import dev.assay.engine.RunListener;
-import dev.assay.engine.Stopwatch;
+import dev.assay.engine.Sharding;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.workload.WorkloadCatalog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -54,6 +52,7 @@ final class RealStage implements Stage {
   private static final Duration ALLOWANCE = Duration.ofMinutes(6);
 
   private final RealBackend backend;
+  private final TestDefinition test;
   private final RunSpec spec;
   private final RunFiles files;
   private final RunListener listener;
@@ -66,29 +65,24 @@ final class RealStage implements Stage {
   private final SystemDefinition system;
   private final String scope;
 
-  RealStage(
-      RealBackend backend,
-      ChosenRun chosen,
-      SystemDefinition system,
-      RunFiles files,
-      Stopwatch clock,
-      RunListener listener)
-      throws IOException, InterruptedException {
+  RealStage(RealBackend backend, Recording recording) throws IOException, InterruptedException {
     this.backend = backend;
-    this.spec = chosen.spec();
-    this.files = files;
-    this.listener = listener;
-    this.system = system;
+    this.test = recording.test();
+    this.spec = test.spec();
+    this.files = recording.files();
+    this.listener = recording.listener();
+    this.system = test.system();
     this.scope = scope();
-    this.driver = new RealTimeDriver(clock.beganNanos(), crashed::completeExceptionally);
+    this.driver =
+        new RealTimeDriver(recording.clock().beganNanos(), crashed::completeExceptionally);
     try {
-      this.cluster = backend.open(system, chosen, files, listener);
+      this.cluster = backend.open(test, files, listener);
     } catch (IOException | InterruptedException | RuntimeException failed) {
       driver.close();
       interruption.close();
       throw failed;
     }
-    if (chosen.plan() != null && PlanStep.isStepwise(chosen.plan())) {
+    if (test.faults().fixed() && PlanStep.isStepwise(test.faults().plan())) {
       cluster.skipShutdown();
     }
   }
@@ -108,10 +102,7 @@ final class RealStage implements Stage {
 
   @Override
   public Parts parts() {
-    Workload workload =
-        RingRuns.ensembles(spec.settings()) > 0
-            ? RingRuns.workload(spec)
-            : WorkloadCatalog.find(spec.workload(), spec.own().plugin());
+    Workload workload = test.workload();
     Client.Factory clients =
         system.clients().clients(workload, cluster::address, scope, SESSION_MILLIS);
     long limit = spec.timeLimitMillis();
@@ -124,7 +115,8 @@ final class RealStage implements Stage {
             .withInit(initMillis() * 1_000_000)
             .withSlowerNemesis(
                 backend.faultTime(spec).plusMillis(slowStart + SLOW_PROOF_MILLIS).toNanos());
-    Cluster faulty = RingRuns.around(cluster, driver, spec.settings());
+    Cluster faulty =
+        Sharding.of(system).map(shards -> shards.around(cluster, driver)).orElse(cluster);
     return new Parts(driver, faulty, workload, clients, settings, true);
   }
 
@@ -142,7 +134,7 @@ final class RealStage implements Stage {
   }
 
   private long initMillis() {
-    return RealBackend.topology(system, spec).initMillis();
+    return test.topology().initMillis();
   }
 
   private void stopEarly(Guarantee guarantee) {

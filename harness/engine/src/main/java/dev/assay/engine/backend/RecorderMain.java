@@ -6,14 +6,13 @@ import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpecJson;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NotStartedException;
-import dev.assay.engine.Run;
 import dev.assay.engine.Stopwatch;
+import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.SandboxedRecorder.Order;
-import dev.assay.engine.system.Systems;
+import dev.assay.engine.define.TestSetup;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -68,12 +67,15 @@ public final class RecorderMain {
   private static void recordInside(Order order) throws IOException, InterruptedException {
     RunFiles files = new RunFiles(Path.of(order.folder()));
     RunDescription run = RunSpecJson.read(files.run());
-    ChosenRun chosen =
-        new ChosenRun(run.spec(), run.faultWords(), order.replay() ? run.plan() : null);
-    Backend.Prepared prepared =
-        new NamespaceBackend(order).prepared(chosen, Systems.of(chosen), "", order);
+    NamespaceBackend hosting = new NamespaceBackend(order);
+    TestDefinition test =
+        TestSetup.of(run.spec(), hosting)
+            .test(
+                run.spec(),
+                new TestDefinition.Faults(run.faultWords(), run.plan(), order.replay()));
     Stopwatch clock = new Stopwatch(Instant.parse(run.started()), order.beganNanos());
-    var _ = new Run.Recording(chosen, prepared, run, files, clock, order).here();
+    Recording recording = new Recording(test, run, files, clock, order);
+    recording.on(() -> new RealStage(hosting, recording));
   }
 
   static void report(String keyword, String text) {

@@ -10,7 +10,6 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
-import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
 import java.io.BufferedReader;
@@ -60,7 +59,7 @@ final class SandboxedRecorder {
     }
   }
 
-  static void record(Run.Recording recording) throws IOException, InterruptedException {
+  static void record(Recording recording) throws IOException, InterruptedException {
     RunFiles files = recording.files();
     RunListener listener = recording.listener();
     try (Interruption interruption = Interruption.watch();
@@ -93,12 +92,12 @@ final class SandboxedRecorder {
     }
   }
 
-  private static Order order(Run.Recording recording, RunRecord run) {
+  private static Order order(Recording recording, RunRecord run) {
     RunListener listener = recording.listener();
     return new Order(
         recording.files().folder().toString(),
         recording.clock().beganNanos(),
-        recording.chosen().plan() != null,
+        recording.test().faults().fixed(),
         run.mark(),
         Sandbox.Owner.current(),
         listener.statusEvery(),
@@ -130,7 +129,7 @@ final class SandboxedRecorder {
     }
   }
 
-  private static void follow(Process child, Run.Recording recording, Interruption interruption)
+  private static void follow(Process child, Recording recording, Interruption interruption)
       throws IOException {
     BufferedReader lines = child.inputReader(UTF_8);
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {

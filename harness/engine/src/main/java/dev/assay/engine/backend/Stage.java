@@ -1,8 +1,6 @@
 package dev.assay.engine.backend;
 
-import dev.assay.checker.history.Entry;
 import dev.assay.core.run.HistorySink;
-import dev.assay.core.run.RunFiles;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
@@ -10,7 +8,6 @@ import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Workload;
 import java.io.IOException;
-import java.util.List;
 
 /** The cluster and the driver of one run. Used by the thread that opened it. */
 public interface Stage extends AutoCloseable {
@@ -32,9 +29,6 @@ public interface Stage extends AutoCloseable {
 
   /** Starts the runner and returns when it has ended. Throws if the run did not complete. */
   void execute(Runner runner) throws IOException, InterruptedException;
-
-  /** Adds files that explain a counterexample. Called after {@link #close}. */
-  default void explain(List<Entry> evidence, RunFiles files) {}
 
   /** Stops the nodes. */
   @Override

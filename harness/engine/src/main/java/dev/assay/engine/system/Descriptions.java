@@ -28,7 +28,7 @@ public final class Descriptions {
     return own.file().isEmpty() ? Optional.empty() : Optional.of(read(own.file()));
   }
 
-  private static Description read(String file) {
+  static Description read(String file) {
     try {
       return Description.read(Path.of(file));
     } catch (IllegalArgumentException mistake) {
@@ -38,8 +38,7 @@ public final class Descriptions {
     }
   }
 
-  static SystemProvider system(String file) throws IOException {
-    Description description = read(file);
+  public static SystemProvider system(Description description) throws IOException {
     Optional<String> protocol = description.protocol();
     Map<String, SystemProvider> loaded = new ConcurrentHashMap<>();
     return new DescribedSystem(
@@ -59,11 +58,8 @@ public final class Descriptions {
   }
 
   /** The number of nodes outside the main group. */
-  public static int otherNodes(RunSpec.Own own) {
-    return of(own).stream()
-        .flatMap(file -> file.otherGroups().values().stream())
-        .mapToInt(List::size)
-        .sum();
+  public static int otherNodes(Description file) {
+    return file.otherGroups().values().stream().mapToInt(List::size).sum();
   }
 
   /** The names of all nodes of a run. */
@@ -86,7 +82,13 @@ public final class Descriptions {
 
   /** The given workloads if there are any, or else the description's; may be empty. */
   public static List<String> workloads(List<String> given, RunSpec.Own own) {
-    return of(own)
+    return workloads(given, of(own), own);
+  }
+
+  /** The same, for a description that has been read. */
+  public static List<String> workloads(
+      List<String> given, Optional<Description> description, RunSpec.Own own) {
+    return description
         .filter(_ -> given.isEmpty())
         .map(file ->
             UsageException.unlessGiven(

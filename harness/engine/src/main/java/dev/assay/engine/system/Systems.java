@@ -2,23 +2,17 @@ package dev.assay.engine.system;
 
 import static dev.assay.engine.UsageException.refuse;
 
-import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.backend.Backends;
 import dev.assay.engine.workload.PluginJar;
-import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.plugin.OwnServer;
 import dev.assay.plugin.OwnSystem;
-import dev.assay.workloads.Workloads;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -26,13 +20,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,22 +52,8 @@ public final class Systems {
             ServiceLoader.load(SystemUnderTest.class, loader).stream()
                 .map(released -> new SystemAdapter(released.get())))
         .filter(system -> system.name().equals(name))
-        .findFirst();
-  }
-
-  /**
-   * Throws {@code UsageException} if the run's system does not support its workload, and {@code
-   * EnvironmentException} if this machine lacks something needed to start it.
-   */
-  public static void requireReady(ChosenRun chosen) throws IOException {
-    RunSpec spec = chosen.spec();
-    if (Backends.of(spec).simulated()) {
-      return;
-    }
-    SystemDefinition system = of(chosen);
-    requireServed(system, spec);
-    String missing = Backends.of(spec).missing(system, spec.settings());
-    EnvironmentException.refuse(!missing.isEmpty(), missing);
+        .findFirst()
+        .map(system -> SystemExtension.of(name).map(it -> it.extend(system)).orElse(system));
   }
 
   /** Loads a system for client use only; the class path suffices, without a distribution. */
@@ -85,75 +62,21 @@ public final class Systems {
     return found.isPresent() ? found.get() : named(name);
   }
 
-  /** Whether a system is one of Assay's own modules. */
-  public static boolean isBuiltIn(SystemDefinition system) {
-    return system.server().launcher().getClass().getName().startsWith("dev.assay.systems.");
-  }
-
-  public static SystemDefinition of(ChosenRun chosen) throws IOException {
-    SystemProvider system =
-        chosen.brought() != null
-            ? chosen.brought().system()
-            : of(chosen.spec().own(), chosen.spec().system());
-    return define(system, chosen.spec().settings());
-  }
-
   /** Throws {@link UsageException} for an invalid setting. */
   public static SystemDefinition define(SystemProvider system, Map<String, String> settings) {
     return UsageException.unlessGiven(() -> system.define(settings));
   }
 
-  /** The user's system, or else the named one. Throws {@link UsageException} if there is none. */
-  public static SystemProvider of(RunSpec.Own own, String name) throws IOException {
-    SystemProvider brought = brought(own, name);
-    return brought == null ? named(name) : brought;
-  }
-
   /** The user's system, picked by {@code name} if there are several; null for a built-in one. */
-  public static @Nullable SystemProvider brought(RunSpec.Own own, @Nullable String name)
+  public static @Nullable SystemProvider supplied(RunSpec.Own own, @Nullable String name)
       throws IOException {
     if (!own.file().isEmpty()) {
-      return Descriptions.system(own.file());
+      return Descriptions.system(Descriptions.read(own.file()));
     }
     if (!own.client().isEmpty()) {
       return new SystemAdapter(OwnSystem.ofPrograms(own.server(), own.client()));
     }
     return PluginJar.hasSystem(own.plugin()) ? plugin(Path.of(own.plugin()), name) : null;
-  }
-
-  /** Throws {@link UsageException}, with reason and alternatives, for an unsupported workload. */
-  public static void requireServed(SystemDefinition system, RunSpec spec) {
-    String workload = spec.workload();
-    WorkloadCatalog catalog = WorkloadCatalog.of(spec.own().plugin());
-    Map<String, String> unsupported = unserved(system, catalog);
-    String why = unsupported.get(workload);
-    List<String> served = new ArrayList<>(catalog.names());
-    served.removeAll(unsupported.keySet());
-    refuse(
-        why != null,
-        "the system %s does not support the workload %s: %s; supported workloads: %s"
-            .formatted(system.name(), workload, why, String.join(", ", served)));
-  }
-
-  /** The workloads that cannot be run on a system, each with the reason; null is the simulator. */
-  public static Map<String, String> unserved(
-      @Nullable SystemDefinition system, WorkloadCatalog catalog) {
-    Map<String, String> unserved = new TreeMap<>();
-    try {
-      unserved.putAll(system == null ? Map.of() : system.clients().unsupportedWorkloads());
-      Set<String> declared = system == null ? Set.of() : system.clients().operations();
-      unserved.putAll(Workloads.unsupported(catalog.own(), declared));
-    } catch (UncheckedIOException e) {
-      // A client program that cannot start is not a bug in Assay.
-      IOException cause = Objects.requireNonNull(e.getCause());
-      throw new UncheckedIOException(
-          new EnvironmentException(String.valueOf(cause.getMessage()), cause));
-    }
-    if (system == null || system.claims().transactions().isEmpty()) {
-      Workloads.transactional()
-          .forEach(name -> unserved.put(name, "the client has no transactions with reads"));
-    }
-    return unserved;
   }
 
   /** The folder of a system's server: the one with its name, or else the reference server's. */

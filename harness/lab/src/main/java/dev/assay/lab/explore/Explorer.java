@@ -6,6 +6,7 @@ import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.Stopwatch;
+import dev.assay.engine.define.TestSetup;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.explore.Findings.Finding;
@@ -120,7 +121,9 @@ public final class Explorer {
     Job job = trial.job();
     Stopwatch watch = new Stopwatch();
     try {
-      JudgedRun run = target.run(job.script(), trial.seed()).run(files.runs(), listener.ofRun());
+      JudgedRun run =
+          TestSetup.define(target.run(job.script(), trial.seed()))
+              .run(files.runs(), listener.ofRun());
       watcher.judged(run);
       return new Observer(target, job.script(), run).outcome(job, files.link(run.files().folder()));
     } catch (NotStartedException failed) {

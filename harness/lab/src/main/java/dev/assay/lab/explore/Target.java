@@ -5,16 +5,14 @@ import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.RepeatCommand;
-import dev.assay.engine.RingRuns;
+import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.define.TestSetup;
 import dev.assay.engine.system.Descriptions;
-import dev.assay.engine.system.Systems;
-import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
@@ -46,27 +44,24 @@ public record Target(
    */
   public static Target of(RunSpec place, List<String> asked, List<String> faults)
       throws IOException {
-    Backend backend = Backends.of(place);
+    Backend backend = Backends.named(place.cluster());
     UsageException.refuse(
-        backend.simulated()
-            || (!backend.notSelectable().isEmpty() && place.own().hosts().isEmpty()),
+        !backend.supports(Backend.Feature.EXPLORATION),
         "explore must start and kill real nodes itself: use --cluster process, namespace or docker,"
             + " or use --hosts");
-    SystemDefinition system = Systems.of(new ChosenRun(place, faults));
+    TestSetup setup = TestSetup.of(place, backend);
+    SystemDefinition system = setup.system();
     List<String> workloads = new ArrayList<>(Descriptions.workloads(asked, place.own()));
-    WorkloadCatalog catalog = WorkloadCatalog.of(place.own().plugin());
     if (workloads.isEmpty()) {
-      workloads.addAll(catalog.withOwn(Workloads.strict()));
-      workloads.removeAll(Systems.unserved(system, catalog).keySet());
-      workloads.removeAll(RingRuns.unserved(place.settings()).keySet());
+      workloads.addAll(setup.workloads().withOwn(Workloads.strict()));
+      workloads.removeAll(setup.unserved().keySet());
     }
     UsageException.refuse(
         workloads.isEmpty(), "the system has no default workload: pass --workload");
     for (String workload : workloads) {
-      var _ = catalog.named(workload);
-      Systems.requireReady(new ChosenRun(place.withWorkload(workload), faults));
+      setup.requireReady(place.withWorkload(workload));
     }
-    FaultKinds.Means means = backend.means(system, place.settings(), place.own());
+    FaultKinds.Means means = setup.means(place);
     List<String> kinds =
         UsageException.unlessGiven(() -> FaultKinds.expand(faults, place.nodes(), means));
     UsageException.refuse(
@@ -155,9 +150,10 @@ public record Target(
   }
 
   /** A trial runs the text of its schedule, so a saved schedule is exactly the one tested. */
-  ChosenRun run(Script script, long seed) {
+  ScriptedRun run(Script script, long seed) {
     RunSpec spec =
         place.withWorkload(script.workload()).withRate((double) rate(script)).withSeed(seed);
-    return FaultSchedule.parse("a generated schedule", schedule(script)).on(spec);
+    return FaultSchedule.parse("a generated schedule", schedule(script))
+        .on(spec, Descriptions.nodeGroups(spec));
   }
 }

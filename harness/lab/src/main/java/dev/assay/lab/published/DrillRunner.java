@@ -10,6 +10,7 @@ import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.define.TestSetup;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
@@ -55,7 +56,7 @@ public record DrillRunner(Releases releases, Path out, RunListener listener) {
 
   public Run run(PublishedBug bug, String release, long seed)
       throws IOException, InterruptedException {
-    JudgedRun judged = bug.on(release, seed, releases::jars).run(out, listener);
+    JudgedRun judged = TestSetup.define(bug.on(release, seed, releases::jars)).run(out, listener);
     Judgement judgement = judged.judgement();
     Outcome outcome = outcome(bug, release, judgement, outputs(judged.files().nodes()));
     listener.tell(

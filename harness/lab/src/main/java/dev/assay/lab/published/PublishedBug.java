@@ -3,10 +3,10 @@ package dev.assay.lab.published;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.ChosenRun;
-import dev.assay.engine.RunRequest;
+import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.WrittenPlan;
+import dev.assay.engine.define.RunRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -122,7 +122,7 @@ public final class PublishedBug {
   }
 
   /** The scripted run on one release; {@code jars} gives the folder of a release's jars. */
-  public ChosenRun on(String release, long seed, Function<String, Path> jars) {
+  public ScriptedRun on(String release, long seed, Function<String, Path> jars) {
     Map<String, String> all = new TreeMap<>(settings);
     all.put("jars", jars.apply(release).toString());
     if (!field("older").isEmpty()) {
@@ -136,7 +136,7 @@ public final class PublishedBug {
             .withWorkload(field("workload"))
             .withFaults(plan.kinds())
             .withClients(CLIENTS, Integer.parseInt(field("rate")), plan.periodMillis());
-    return new ChosenRun(spec.withSeed(seed).withSettings(all), plan.kinds(), plan.stepwise());
+    return new ScriptedRun(spec.withSeed(seed).withSettings(all), plan.stepwise());
   }
 
   /**

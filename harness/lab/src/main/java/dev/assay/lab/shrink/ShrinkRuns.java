@@ -7,18 +7,14 @@ import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunDescription;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NotStartedException;
-import dev.assay.engine.RecordedRun;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.backend.Backends;
-import dev.assay.engine.sim.Simulation;
-import dev.assay.engine.system.Systems;
+import dev.assay.engine.define.RecordedRun;
+import dev.assay.engine.define.TestSetup;
 import dev.assay.lab.RunFindings;
-import dev.assay.lab.SimulationBatch;
 import dev.assay.lab.Trials;
 import dev.assay.lab.shrink.Shrinker.Outcome;
 import dev.assay.lab.suite.OldRunPruning;
@@ -28,21 +24,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the {@link Shrinker}'s candidates, simulated ones in memory. Of real runs, all stay on
- * disk until the original has failed again; then only the smallest failure and one per other
- * anomaly.
+ * Executes the {@link Shrinker}'s candidates on real nodes. All runs stay on disk until the
+ * original has failed again; then only the smallest failure and one per other anomaly.
  */
 public final class ShrinkRuns {
-  private static final int SIMULATED_ATTEMPTS = 8;
-
   private final Trials trials;
   private final Path out;
-  private final Supplier<RunListener> listeners;
+  private final RunListener listener;
   private final Consumer<String> progress;
   private final Map<List<String>, Path> others = new LinkedHashMap<>();
   private @Nullable JudgedRun smallest;
@@ -61,39 +53,19 @@ public final class ShrinkRuns {
       List<Path> others,
       int runs) {}
 
-  /** Shrinks one run. For a real run, {@code trials} must run one trial at a time. */
-  public ShrinkRuns(
-      Trials trials, Path out, Supplier<RunListener> listeners, Consumer<String> progress) {
+  ShrinkRuns(Trials trials, Path out, RunListener listener, Consumer<String> progress) {
     this.trials = trials;
     this.out = out;
-    this.listeners = listeners;
+    this.listener = listener;
     this.progress = progress;
   }
 
   /** Shrinks a recorded run. Throws {@link UsageException} if it did not fail. */
-  public Shrunk recorded(RecordedRun recorded, int attempts)
-      throws IOException, InterruptedException {
+  Shrunk recorded(RecordedRun recorded, int attempts) throws IOException, InterruptedException {
     RunDescription run = recorded.description();
     Judgement judgement = recorded.judgement();
-    ShrinkCandidate original = new ShrinkCandidate(run.spec(), run.plan());
-    boolean simulated = Backends.of(run.spec()).simulated();
-    if (simulated) {
-      Simulation.Result again = Simulation.run(run.spec(), run.plan(), Simulation.Inside.WATCHED);
-      if (SimulationBatch.seeded(again).failed()) {
-        Shrunk found = simulated(again, Simulation.Inside.WATCHED, trials, progress);
-        ShrinkCandidate best = found.smallest();
-        smallest = new ChosenRun(best.spec(), words(best), best.plan()).run(out, _ -> {});
-        return new Shrunk(found.anomaly(), original, best, smallest, List.of(), found.runs());
-      }
-    }
-    anomaly = violations(judgement).stream().map(RunFindings::classOf).findFirst().orElse("");
-    if (anomaly.isEmpty()) {
-      String is = recorded.files().folder() + " is " + judgement.verdict().word();
-      throw new UsageException("the run " + is + ": only an invalid run can be shrunk");
-    } else if (simulated) {
-      return new Shrunk(anomaly, original, original, null, List.of(), 1);
-    }
-    Systems.requireReady(new ChosenRun(original.spec(), List.of()));
+    anomaly = anomaly(recorded);
+    TestSetup.of(run.spec()).requireReady(run.spec());
     List<Entry> history = recorded.history().entries();
     var replay = new ShrinkCandidate(run.spec(), RecordedRun.replayed(run, history, judgement));
     Trials.Trial<ShrinkCandidate, Outcome> trial =
@@ -107,26 +79,13 @@ public final class ShrinkRuns {
     return new Shrunk(anomaly, replay, shrinker.best(), smallest, kept, shrinker.runs());
   }
 
-  /** Shrinks in memory. Throws {@link IllegalArgumentException} unless the run failed. */
-  public static Shrunk simulated(
-      Simulation.Result failed, Simulation.Inside inside, Trials trials, Consumer<String> progress)
-      throws IOException, InterruptedException {
-    String anomaly = SimulationBatch.seeded(failed).anomaly();
-    if (anomaly.isEmpty()) {
-      throw new IllegalArgumentException("cannot shrink a simulated run that did not fail");
-    }
-    ShrinkCandidate original = new ShrinkCandidate(failed.spec(), failed.plan());
-    Trials.Trial<ShrinkCandidate, Outcome> trial =
-        candidate -> {
-          Simulation.Result run = Simulation.run(candidate.spec(), candidate.plan(), inside);
-          boolean same = SimulationBatch.seeded(run).anomaly().equals(anomaly);
-          return outcome(candidate, same, run.judgement(), anomaly);
-        };
-    Outcome first = outcome(original, true, failed.judgement(), anomaly);
-    var shrinker =
-        new Shrinker(first, trials, SIMULATED_ATTEMPTS, trial, c -> progress.accept(c.text()));
-    shrinker.shrink();
-    return new Shrunk(anomaly, original, shrinker.best(), null, List.of(), shrinker.runs());
+  /** The class of a run's first violation. Throws {@link UsageException} if it has none. */
+  public static String anomaly(RecordedRun recorded) {
+    List<Guarantee> violations = violations(recorded.judgement());
+    String is = recorded.files().folder() + " is " + recorded.judgement().verdict().word();
+    UsageException.refuse(
+        violations.isEmpty(), "the run " + is + ": only an invalid run can be shrunk");
+    return RunFindings.classOf(violations.getFirst());
   }
 
   private Outcome real(ShrinkCandidate candidate, List<String> words)
@@ -134,7 +93,10 @@ public final class ShrinkRuns {
     progress.accept("run " + ++started + ": " + candidate.text());
     JudgedRun run;
     try {
-      run = new ChosenRun(candidate.spec(), words, candidate.plan()).run(out, listeners.get());
+      run =
+          TestSetup.of(candidate.spec())
+              .test(candidate.spec(), words, candidate.plan())
+              .run(out, listener);
     } catch (InterruptedRunException _) {
       return new Outcome(candidate, false, 0, 0);
     } catch (EnvironmentException | NotStartedException | IllegalStateException broken) {
@@ -170,7 +132,7 @@ public final class ShrinkRuns {
   }
 
   /** Times of the history count from the start of the run, a little before the main phase. */
-  private static Outcome outcome(
+  public static Outcome outcome(
       ShrinkCandidate candidate, boolean failed, Judgement judgement, String anomaly) {
     Stream<Guarantee> same =
         violations(judgement).stream().filter(g -> isSame(RunFindings.classOf(g), anomaly));

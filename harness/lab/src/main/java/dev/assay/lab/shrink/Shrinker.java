@@ -2,8 +2,6 @@ package dev.assay.lab.shrink;
 
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.backend.Backends;
-import dev.assay.engine.sim.RandomSimulation;
 import dev.assay.lab.Trials;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,13 +13,12 @@ import java.util.function.Consumer;
 
 /**
  * Removes faults first, since that shortens the run, then time, clients and operations, and repeats
- * until nothing changes. A simulated run also loses nodes and settings.
+ * until nothing changes.
  *
  * <p>Removing anything shifts all later events, which can hide a failure that needs a narrow
- * window. So each candidate gets several attempts; in the simulator they differ in their {@code
- * salt}.
+ * window. So each candidate gets several attempts.
  */
-final class Shrinker {
+public class Shrinker {
   /** How long clients continue after the last fault: initially, and at minimum. */
   private static final long CALM_MILLIS = 5_000;
 
@@ -30,14 +27,11 @@ final class Shrinker {
   /** The first fault needs some earlier operations to act on. */
   private static final long LEAD_MILLIS = 1_000;
 
-  private static final int MOST_SIMULATED_RUNS = 800;
-
   private final Trials trials;
   private final int attempts;
   private final Trials.Trial<ShrinkCandidate, Outcome> trial;
   private final Consumer<ShrinkCandidate> adopted;
   private final Set<ShrinkCandidate> tried = new HashSet<>();
-  private final boolean simulated;
   private Outcome last;
   private int runs = 1;
 
@@ -45,17 +39,17 @@ final class Shrinker {
    * One run's outcome. {@code failed} means that it failed as the original did; {@code shownMillis}
    * is when the counterexample was complete, or slightly later, and 0 if unknown.
    */
-  record Outcome(ShrinkCandidate candidate, boolean failed, long operations, long shownMillis) {}
+  public record Outcome(
+      ShrinkCandidate candidate, boolean failed, long operations, long shownMillis) {}
 
   /** Starts from {@code first}, the first attempt to repeat the original. */
-  Shrinker(
+  protected Shrinker(
       Outcome first,
       Trials trials,
       int attempts,
       Trials.Trial<ShrinkCandidate, Outcome> trial,
       Consumer<ShrinkCandidate> adopted) {
     this.last = first;
-    this.simulated = Backends.of(first.candidate().spec()).simulated();
     this.trials = trials;
     this.attempts = attempts;
     this.trial = trial;
@@ -63,16 +57,16 @@ final class Shrinker {
   }
 
   /** The smallest candidate that failed, or else the original. */
-  ShrinkCandidate best() {
+  protected ShrinkCandidate best() {
     return last.candidate();
   }
 
-  int runs() {
+  protected int runs() {
     return runs;
   }
 
   /** Returns false if the original did not fail again. */
-  boolean shrink() throws IOException, InterruptedException {
+  protected boolean shrink() throws IOException, InterruptedException {
     if (!last.failed() && !fails(best(), attempts - 1)) {
       return false;
     }
@@ -81,9 +75,7 @@ final class Shrinker {
     do {
       before = best();
       faults();
-      if (simulated) {
-        world();
-      }
+      environment();
       time();
       clients();
       operations();
@@ -91,17 +83,12 @@ final class Shrinker {
     return true;
   }
 
-  /** Virtual time is cheap, so drop nodes and clients while the run is long and fails easily. */
-  private void world() throws IOException, InterruptedException {
-    for (int nodes = 1; nodes < best().spec().nodes(); nodes++) {
-      adopt(best().onNodes(nodes));
-    }
-    clients();
-    for (String setting : best().spec().settings().keySet()) {
-      if (!setting.equals(RandomSimulation.SALT)) {
-        adopt(best().without(setting));
-      }
-    }
+  /** Simplifies whatever else the hosting can vary. */
+  protected void environment() throws IOException, InterruptedException {}
+
+  /** The form of a candidate for one of its attempts, counted from 0. */
+  protected ShrinkCandidate variant(ShrinkCandidate candidate, long attempt) {
+    return candidate;
   }
 
   private void cutAfterFailure() throws IOException, InterruptedException {
@@ -155,7 +142,7 @@ final class Shrinker {
   }
 
   /** Bisection: if N clients do not fail, fewer are assumed not to. */
-  private void clients() throws IOException, InterruptedException {
+  protected void clients() throws IOException, InterruptedException {
     for (int few = 0; best().spec().concurrency() - few > 1; ) {
       int middle = (few + best().spec().concurrency()) / 2;
       if (!adopt(best().with(best().spec().withConcurrency(middle)))) {
@@ -175,18 +162,13 @@ final class Shrinker {
     }
   }
 
-  private boolean adopt(ShrinkCandidate candidate) throws IOException, InterruptedException {
-    boolean spent = simulated && runs >= MOST_SIMULATED_RUNS;
-    return !spent
-        && !candidate.equals(best())
-        && tried.add(candidate)
-        && fails(candidate, attempts);
+  protected boolean adopt(ShrinkCandidate candidate) throws IOException, InterruptedException {
+    return !candidate.equals(best()) && tried.add(candidate) && fails(candidate, attempts);
   }
 
   private boolean fails(ShrinkCandidate candidate, int times)
       throws IOException, InterruptedException {
-    Trials.Trial<Long, Outcome> attempt =
-        n -> trial.run(simulated ? candidate.salted(n) : candidate);
+    Trials.Trial<Long, Outcome> attempt = n -> trial.run(variant(candidate, n));
     Optional<Outcome> failure = trials.first(times, attempt, Outcome::failed, _ -> runs++);
     last = failure.orElse(last);
     failure.map(Outcome::candidate).ifPresent(adopted);

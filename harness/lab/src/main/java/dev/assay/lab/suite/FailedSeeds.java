@@ -3,7 +3,7 @@ package dev.assay.lab.suite;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
-import dev.assay.engine.ChosenRun;
+import dev.assay.lab.PlannedRun;
 import dev.assay.lab.ResultFiles;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Runs that were invalid and have not been valid since; the next suite runs them first. Stored in
  * {@code failed-seeds.json} in the results folder, newest first, at most {@value #MOST}.
  */
-public record FailedSeeds(List<ChosenRun> runs) {
+public record FailedSeeds(List<PlannedRun> runs) {
   public static final String FILE = "failed-seeds.json";
 
   static final int MOST = 50;
@@ -40,11 +40,11 @@ public record FailedSeeds(List<ChosenRun> runs) {
     if (!Files.exists(file)) {
       return new FailedSeeds(List.of());
     }
-    List<ChosenRun> runs = new ArrayList<>();
+    List<PlannedRun> runs = new ArrayList<>();
     try {
       for (JsonNode each : MAPPER.readTree(Files.readString(file)).path(FAILED)) {
         RunDescription run = RunSpecJson.parse(each.toString());
-        runs.add(new ChosenRun(run.spec(), run.faultWords()));
+        runs.add(new PlannedRun(run.spec(), run.faultWords()));
       }
     } catch (JacksonException broken) {
       throw new IllegalArgumentException("not JSON: " + broken.getOriginalMessage(), broken);
@@ -55,7 +55,7 @@ public record FailedSeeds(List<ChosenRun> runs) {
   /** Replaces the file atomically; {@code now} is an ISO 8601 instant. */
   public void write(Path file, String now, Map<String, String> versions) {
     List<JsonNode> failed = new ArrayList<>();
-    for (ChosenRun run : runs) {
+    for (PlannedRun run : runs) {
       RunDescription description =
           new RunDescription(run.spec(), run.faultWords(), now, versions, List.of());
       failed.add(MAPPER.readTree(RunSpecJson.toText(description)));
@@ -67,7 +67,7 @@ public record FailedSeeds(List<ChosenRun> runs) {
   }
 
   /** The failed runs that this suite can repeat, then the planned runs, without duplicates. */
-  public List<ChosenRun> first(SuiteRequest request, List<ChosenRun> planned) {
+  public List<PlannedRun> first(SuiteRequest request, List<PlannedRun> planned) {
     Set<RunSpec> seen = new HashSet<>();
     return Stream.concat(runs.stream().filter(run -> asked(request, run.spec())), planned.stream())
         .filter(run -> seen.add(run.spec()))
@@ -76,14 +76,12 @@ public record FailedSeeds(List<ChosenRun> runs) {
 
   private static boolean asked(SuiteRequest request, RunSpec spec) {
     RunSpec base = request.base();
-    // In the simulator, the settings also hold what the seed drew.
     return spec.cluster().equals(base.cluster())
         && spec.bug().equals(base.bug())
         && request.workloads().contains(spec.workload())
         && spec.nodes() == base.nodes()
         && spec.own().equals(base.own())
-        && spec.settings().entrySet().containsAll(base.settings().entrySet())
-        && (request.simulated() || spec.settings().equals(base.settings()))
+        && request.sizing().matches(spec.settings(), base.settings())
         && request.systems().stream().anyMatch(tested -> possible(tested, spec));
   }
 
@@ -102,7 +100,7 @@ public record FailedSeeds(List<ChosenRun> runs) {
   /** The list after these runs: invalid ones are added, valid and waived ones removed. */
   public FailedSeeds after(List<SuiteRun> done) {
     Set<RunSpec> good = new HashSet<>();
-    Map<RunSpec, ChosenRun> kept = new LinkedHashMap<>();
+    Map<RunSpec, PlannedRun> kept = new LinkedHashMap<>();
     for (SuiteRun run : done) {
       switch (run.status()) {
         case INVALID -> kept.put(run.planned().spec(), run.planned());

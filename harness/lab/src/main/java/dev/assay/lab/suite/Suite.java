@@ -3,7 +3,6 @@ package dev.assay.lab.suite;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.TimeRange;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NoInputException;
@@ -11,8 +10,9 @@ import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.system.Versions;
+import dev.assay.engine.Versions;
 import dev.assay.lab.PartFile;
+import dev.assay.lab.PlannedRun;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
@@ -46,7 +46,7 @@ public final class Suite {
   private final Waivers waivers;
   private final PartFile part;
   private final FailedSeeds failed;
-  private final List<ChosenRun> planned;
+  private final List<PlannedRun> planned;
   private final Path folder;
 
   /** Plans the runs and creates the suite's folder; {@code command} repeats the suite. */
@@ -55,7 +55,7 @@ public final class Suite {
     this.request = request;
     this.command = command;
     this.waivers = waivers;
-    List<ChosenRun> all = UsageException.unlessGiven(() -> SuitePlan.of(request));
+    List<PlannedRun> all = UsageException.unlessGiven(() -> SuitePlan.of(request));
     String plan = all.stream().map(run -> name(run) + run.spec().faults()).toList().toString();
     part = new PartFile(out, shard, command, plan, all.size(), "run");
     Path memory = results().resolve(FailedSeeds.FILE);
@@ -103,14 +103,15 @@ public final class Suite {
           writePart(ended, Part.UNFINISHED);
           progress.accept(run);
         };
-    List<SuiteRun> runs = new SuiteRunner(trials).run(planned, run -> attempt(run, listener), keep);
+    List<SuiteRun> runs =
+        new SuiteRunner(trials, request.sizing()).run(planned, run -> attempt(run, listener), keep);
     Path memory = results().resolve(FailedSeeds.FILE);
     failed.after(runs).write(memory, watch.began().toString(), Versions.all());
     return new SuiteSummary(runs, waivers);
   }
 
   /** A broken run does not end the suite, unless nothing can be written. */
-  private SuiteRun attempt(ChosenRun run, RunListener listener) throws InterruptedException {
+  private SuiteRun attempt(PlannedRun run, RunListener listener) throws InterruptedException {
     if (!unhealed.isEmpty()) {
       return SuiteRun.notRun(run, "Skipped, because an earlier run's fault could not be healed.");
     }
@@ -151,7 +152,7 @@ public final class Suite {
     part.write(runs.stream().filter(run -> run.judged() != null).count(), cases, exitCode);
   }
 
-  private static String name(ChosenRun run) {
+  private static String name(PlannedRun run) {
     return run.spec().workload() + " on " + run.spec().system() + ", seed " + run.spec().seed();
   }
 

@@ -2,12 +2,9 @@ package dev.assay.lab.suite;
 
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
-import dev.assay.engine.ChosenRun;
-import dev.assay.engine.bugs.Hunt;
-import dev.assay.engine.bugs.Hunts;
-import dev.assay.engine.sim.RandomSimulation;
+import dev.assay.engine.system.SystemExtension;
+import dev.assay.lab.PlannedRun;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.simulator.SimCluster;
 import dev.assay.workloads.BuiltInWorkload;
 import dev.assay.workloads.Workloads;
 import java.util.ArrayList;
@@ -28,9 +25,6 @@ import java.util.TreeMap;
 public record SuitePlan(SuiteRequest request) {
   private static final int CLIENTS = 8;
 
-  /** In the simulator, operations per second over all clients. */
-  private static final double SIMULATED_RATE = 100;
-
   /** The minimum number of fault kinds paired with each workload. */
   private static final int KINDS = 3;
 
@@ -43,13 +37,13 @@ public record SuitePlan(SuiteRequest request) {
       SuiteRequest.Tested system, String workload, List<String> words, List<String> kinds) {}
 
   /** In order. Throws {@link IllegalArgumentException} for an unknown or impossible fault. */
-  public static List<ChosenRun> of(SuiteRequest request) {
+  public static List<PlannedRun> of(SuiteRequest request) {
     SuitePlan plan = new SuitePlan(request);
     List<Cell> cells = plan.cells();
-    List<ChosenRun> planned = new ArrayList<>();
+    List<PlannedRun> planned = new ArrayList<>();
     for (int number = 0; number < request.seeds(); number++) {
       for (Cell cell : cells) {
-        planned.add(new ChosenRun(plan.spec(cell, number), cell.words()));
+        planned.add(new PlannedRun(plan.spec(cell, number), cell.words()));
       }
     }
     return List.copyOf(planned);
@@ -123,22 +117,14 @@ public record SuitePlan(SuiteRequest request) {
             .withSystem(cell.system().name())
             .withWorkload(cell.workload())
             .withFaults(cell.kinds())
-            .withClients(CLIENTS, request.simulated() ? SIMULATED_RATE : 0, limit)
+            .withClients(CLIENTS, 0, limit)
             .withSeed(own);
     spec =
-        request
-            .fit()
-            .applied(spec, cell.words(), cell.system().means().usual(), request.simulated());
+        request.hosting().fitted(request.fit(), spec, cell.words(), cell.system().means().usual());
     if (!spec.own().file().isEmpty()) {
       return spec.withConcurrency(request.base().concurrency()).withRate(request.base().rate());
     }
-    if (!request.simulated()) {
-      return spec;
-    }
-    String faults = Long.toString(Math.max(1, request.profile().faultMillis(limit)));
-    Map<String, String> settings = new TreeMap<>(Map.of(RandomSimulation.FAULT_MILLIS, faults));
-    settings.putAll(request.base().settings());
-    return RandomSimulation.completed(spec.withSettings(settings));
+    return request.sizing().planned(spec, request);
   }
 
   /**
@@ -148,9 +134,6 @@ public record SuitePlan(SuiteRequest request) {
    * with too few get the least used.
    */
   private record FaultPairing(List<String> kinds, Map<String, Integer> uses) {
-    /** A cluster size at which all fault kinds of the seeded bugs are possible. */
-    private static final int MANY_NODES = 9;
-
     /** The kinds of each workload, starting with those known to break it. */
     Map<String, Set<String>> paired(List<String> workloads) {
       Map<String, Set<String>> all = new LinkedHashMap<>();
@@ -174,7 +157,7 @@ public record SuitePlan(SuiteRequest request) {
 
     /**
      * The kinds that expose seeded bugs in the workload: least used so far first, then most
-     * frequent. Bugs that need an opt-in broadcast protocol or a ring do not count.
+     * frequent.
      */
     private List<String> weakest(String workload) {
       Map<String, Integer> times = new TreeMap<>();
@@ -182,13 +165,8 @@ public record SuitePlan(SuiteRequest request) {
           .map(BuiltInWorkload::suiteFaults)
           .orElse(List.of())
           .forEach(kind -> times.put(kind.word(), 1));
-      for (Hunt hunt : Hunts.all()) {
-        if (!hunt.isEquivalent()
-            && hunt.scene().workload().equals(workload)
-            && hunt.enabling(Map.of()).isEmpty()) {
-          FaultKinds.expand(hunt.scene().faults(), MANY_NODES, SimCluster.ACTIONS)
-              .forEach(kind -> times.merge(kind, 1, Integer::sum));
-        }
+      for (SystemExtension each : SystemExtension.ALL) {
+        each.exposingFaults(workload).forEach(kind -> times.merge(kind, 1, Integer::sum));
       }
       return kinds.stream()
           .filter(times::containsKey)

@@ -1,12 +1,9 @@
 package dev.assay.lab.suite;
 
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.system.SystemDefinition;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
-import dev.assay.engine.system.Systems;
-import dev.assay.engine.workload.WorkloadCatalog;
+import dev.assay.engine.define.TestSetup;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
@@ -35,20 +32,20 @@ public record SuiteRequest(
     List<String> faults,
     int seeds,
     FaultFit fit) {
-  boolean simulated() {
-    return Backends.of(base).simulated();
+  Backend hosting() {
+    return Backends.named(base.cluster());
+  }
+
+  SuiteSizing sizing() {
+    return SuiteSizing.of(hosting());
   }
 
   /** A system, its possible faults, and the workloads that it cannot run, with reasons. */
   public record Tested(String name, FaultKinds.Means means, Map<String, String> unserved) {
     /** The system and the cluster of a run. */
     public static Tested of(RunSpec base) throws IOException {
-      Backend backend = Backends.of(base);
-      SystemDefinition system =
-          backend.simulated() ? null : Systems.of(new ChosenRun(base, List.of()));
-      FaultKinds.Means means = backend.means(system, base.settings(), base.own());
-      return new Tested(
-          base.system(), means, Systems.unserved(system, WorkloadCatalog.of(base.own().plugin())));
+      TestSetup setup = TestSetup.of(base);
+      return new Tested(base.system(), setup.means(base), setup.unserved());
     }
 
     boolean serves(String workload) {

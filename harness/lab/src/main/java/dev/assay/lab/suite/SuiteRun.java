@@ -3,9 +3,9 @@ package dev.assay.lab.suite;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RepeatCommand;
+import dev.assay.lab.PlannedRun;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.suite.Waivers.Waiver;
 import dev.assay.report.suite.SuiteTable;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * broken or not run; {@code waivers} is empty unless it is waived. {@code cause} is why it broke.
  */
 public record SuiteRun(
-    ChosenRun planned,
+    PlannedRun planned,
     Status status,
     String reason,
     @Nullable JudgedRun judged,
@@ -35,16 +35,17 @@ public record SuiteRun(
     boolean invalid = judgement.verdict() == Verdict.INVALID;
     List<Waiver> covering = invalid ? waivers.covering(judged.spec(), judgement) : List.of();
     Status status = covering.isEmpty() ? Status.valueOf(judgement.verdict().name()) : Status.WAIVED;
-    return new SuiteRun(judged.chosen(), status, judgement.reason(), judged, covering, null);
+    PlannedRun planned = new PlannedRun(judged.spec(), judged.description().faultWords());
+    return new SuiteRun(planned, status, judgement.reason(), judged, covering, null);
   }
 
   /** A run that was not started, or that the user interrupted. */
-  static SuiteRun notRun(ChosenRun planned, String reason) {
+  static SuiteRun notRun(PlannedRun planned, String reason) {
     return new SuiteRun(planned, Status.NOT_RUN, reason, null, List.of(), null);
   }
 
   /** A run that could not finish, which implies nothing about the system. */
-  static SuiteRun broken(ChosenRun planned, Throwable cause) {
+  static SuiteRun broken(PlannedRun planned, Throwable cause) {
     String reason = String.valueOf(cause.getMessage());
     return new SuiteRun(planned, Status.ERROR, reason, null, List.of(), cause);
   }

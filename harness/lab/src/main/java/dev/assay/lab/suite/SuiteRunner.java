@@ -1,8 +1,7 @@
 package dev.assay.lab.suite;
 
 import dev.assay.core.run.TimeRange;
-import dev.assay.engine.ChosenRun;
-import dev.assay.engine.backend.Backends;
+import dev.assay.lab.PlannedRun;
 import dev.assay.lab.Trials;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
@@ -17,22 +16,23 @@ import org.jspecify.annotations.Nullable;
 final class SuiteRunner {
   private static final String INTERRUPTED = "The suite was interrupted.";
 
-  /** Estimates the time of a real run outside its main phase, until one run has been measured. */
-  private static final long OVERHEAD_MILLIS = 4_000;
-
   private final Trials trials;
-  private final Map<ChosenRun, SuiteRun> done = new HashMap<>();
-  private final Map<ChosenRun, Long> began = new HashMap<>();
+  private final SuiteSizing sizing;
+  private final Map<PlannedRun, SuiteRun> done = new HashMap<>();
+  private final Map<PlannedRun, Long> began = new HashMap<>();
   private int started;
   private long spentNanos;
 
-  SuiteRunner(Trials trials) {
+  SuiteRunner(Trials trials, SuiteSizing sizing) {
+    this.sizing = sizing;
     this.trials = trials;
   }
 
   /** Returns a result for each planned run; {@code progress} receives those that were started. */
   List<SuiteRun> run(
-      List<ChosenRun> planned, Trials.Trial<ChosenRun, SuiteRun> trial, Consumer<SuiteRun> progress)
+      List<PlannedRun> planned,
+      Trials.Trial<PlannedRun, SuiteRun> trial,
+      Consumer<SuiteRun> progress)
       throws IOException, InterruptedException {
     trials.run(
         () -> started < planned.size() ? start(planned.get(started)) : null,
@@ -50,9 +50,8 @@ final class SuiteRunner {
     return planned.stream().map(run -> done.getOrDefault(run, SuiteRun.notRun(run, why))).toList();
   }
 
-  private @Nullable ChosenRun start(ChosenRun run) {
-    long estimate =
-        Backends.of(run.spec()).simulated() ? 0 : run.spec().timeLimitMillis() + OVERHEAD_MILLIS;
+  private @Nullable PlannedRun start(PlannedRun run) {
+    long estimate = sizing.expectedMillis(run.spec());
     long expected = done.isEmpty() ? estimate * 1_000_000 : spentNanos / done.size();
     if (trials.elapsedNanos() + expected > TimeUnit.NANOSECONDS.convert(trials.budget())) {
       return null;

@@ -4,7 +4,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
-import dev.assay.engine.RunRequest;
+import dev.assay.engine.define.RunRequest;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Seen;
 import dev.assay.report.suite.SuiteTable.Status;

@@ -193,4 +193,12 @@ class ShrinkerTest {
         .allSatisfy(
             form -> assertThat(tried.stream().filter(form::equals).count()).isLessThanOrEqualTo(2));
   }
+
+  @Test
+  void anUnnamedShapeMatchesAnyViolationOfItsGuarantee() {
+    String unnamed = "linearizable: non-linearizable";
+    assertThat(ShrinkRuns.isSame("linearizable: stale-read", unnamed)).isTrue();
+    assertThat(ShrinkRuns.isSame("progress: no-progress", unnamed)).isFalse();
+    assertThat(ShrinkRuns.isSame(unnamed, "linearizable: stale-read")).isFalse();
+  }
 }

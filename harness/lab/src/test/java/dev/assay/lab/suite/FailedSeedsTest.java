@@ -3,7 +3,7 @@ package dev.assay.lab.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.engine.ChosenRun;
+import dev.assay.lab.PlannedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class FailedSeedsTest {
   private static final FailedSeeds NONE = new FailedSeeds(List.of());
-  private static final ChosenRun ONE = Requests.planned("register", 1, "kill");
-  private static final ChosenRun TWO = Requests.planned("set", 2, "kill");
+  private static final PlannedRun ONE = Requests.planned("register", 1, "kill");
+  private static final PlannedRun TWO = Requests.planned("set", 2, "kill");
   @TempDir private Path folder;
 
   @Test
@@ -24,8 +24,8 @@ final class FailedSeedsTest {
     Path file = folder.resolve(FailedSeeds.FILE);
     NONE.after(List.of(invalid(TWO), valid(ONE)))
         .write(file, "2027-01-15T00:00:00Z", Map.of("assay", "test"));
-    List<ChosenRun> order = FailedSeeds.read(file).first(request("register", "set"), List.of(ONE));
-    assertThat(order.stream().map(ChosenRun::spec)).containsExactly(TWO.spec(), ONE.spec());
+    List<PlannedRun> order = FailedSeeds.read(file).first(request("register", "set"), List.of(ONE));
+    assertThat(order.stream().map(PlannedRun::spec)).containsExactly(TWO.spec(), ONE.spec());
     assertThat(order.stream().map(FailedSeeds.read(file).runs()::contains))
         .containsExactly(true, false);
   }
@@ -48,7 +48,7 @@ final class FailedSeedsTest {
   void aRunThatIsPlannedAnywayIsDoneOnce() {
     FailedSeeds failed = NONE.after(List.of(invalid(TWO)));
     assertThat(failed.first(request("register", "set"), List.of(ONE, TWO)))
-        .extracting(ChosenRun::spec)
+        .extracting(PlannedRun::spec)
         .containsExactly(TWO.spec(), ONE.spec());
   }
 
@@ -73,11 +73,11 @@ final class FailedSeedsTest {
     return Requests.process(Profile.QUICK, List.of(workloads));
   }
 
-  private static SuiteRun invalid(ChosenRun planned) {
+  private static SuiteRun invalid(PlannedRun planned) {
     return Requests.ended(planned, Requests.invalid("durable", "lost"), Waivers.NONE);
   }
 
-  private static SuiteRun valid(ChosenRun planned) {
+  private static SuiteRun valid(PlannedRun planned) {
     return Requests.ended(planned, Requests.valid(), Waivers.NONE);
   }
 }

@@ -2,7 +2,7 @@ package dev.assay.lab.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.engine.ChosenRun;
+import dev.assay.lab.PlannedRun;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +25,7 @@ final class NotRunTextTest {
   }
 
   private static SuiteRun notRun(String workload, long seed, String why) {
-    ChosenRun planned = Requests.planned(workload, seed, "kill", "pause");
+    PlannedRun planned = Requests.planned(workload, seed, "kill", "pause");
     return SuiteRun.notRun(planned, why);
   }
 }

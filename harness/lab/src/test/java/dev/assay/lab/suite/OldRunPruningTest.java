@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
-import dev.assay.engine.ChosenRun;
+import dev.assay.lab.PlannedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ final class OldRunPruningTest {
 
   private static Path run(Path kind, String verdict, int daysOld) throws IOException {
     Path run = Files.createDirectories(kind.resolve(verdict + "-" + daysOld));
-    ChosenRun planned = Requests.planned("set", daysOld);
+    PlannedRun planned = Requests.planned("set", daysOld);
     RunSpecJson.write(
         run.resolve("run.json"),
         new RunDescription(

@@ -5,15 +5,15 @@ import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.ChosenRun;
 import dev.assay.engine.JudgedRun;
-import dev.assay.engine.RunRequest;
+import dev.assay.engine.backend.Backends;
+import dev.assay.engine.define.RunRequest;
+import dev.assay.lab.PlannedRun;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.simulator.SimCluster;
-import dev.assay.workloads.Workloads;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -46,22 +46,11 @@ final class Requests {
         FaultFit.NONE);
   }
 
-  static SuiteRequest simulated(Profile profile, int seeds) {
-    return new SuiteRequest(
-        profile,
-        base("sim", 19_000),
-        List.of(tested("reference", SimCluster.ACTIONS)),
-        Workloads.names(),
-        List.of(),
-        seeds,
-        FaultFit.NONE);
-  }
-
-  static ChosenRun planned(String workload, long seed, String... faults) {
+  static PlannedRun planned(String workload, long seed, String... faults) {
     RunSpec spec =
         new RunSpec(
             "reference", "process", 3, workload, List.of(faults), 8, 0, 8_000, seed, "", Map.of());
-    return new ChosenRun(spec, List.of(faults));
+    return new PlannedRun(spec, List.of(faults));
   }
 
   static Guarantee broken(String guarantee, String anomaly) {
@@ -91,8 +80,10 @@ final class Requests {
     return RunRequest.DEFAULTS.withCluster(cluster).withTimeLimitMillis(millis).withSeed(7);
   }
 
-  static SuiteRun ended(ChosenRun run, Judgement judgement, Waivers waivers) {
+  static SuiteRun ended(PlannedRun run, Judgement judgement, Waivers waivers) {
     RunFiles files = new RunFiles(Path.of("run"));
-    return SuiteRun.of(new JudgedRun(run, files, judgement, 10, true, Map.of()), waivers);
+    var description = new RunDescription(run.spec(), run.faultWords(), "", Map.of(), List.of());
+    return SuiteRun.of(
+        new JudgedRun(description, Backends.PROCESS, true, "", files, judgement, 10), waivers);
   }
 }

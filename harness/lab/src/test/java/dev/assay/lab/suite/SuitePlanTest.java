@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.ChosenRun;
+import dev.assay.lab.PlannedRun;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.simulator.SimCluster;
 import dev.assay.workloads.Workloads;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class SuitePlanTest {
   @Test
   void quickAsksForEveryWorkloadAndEveryKindThatProcessesOffer() {
-    List<ChosenRun> runs = SuitePlan.of(Requests.process(Profile.QUICK, Workloads.names()));
+    List<PlannedRun> runs = SuitePlan.of(Requests.process(Profile.QUICK, Workloads.names()));
     assertThat(runs).hasSameSizeAs(Workloads.names());
     assertThat(workloads(runs)).containsExactlyInAnyOrderElementsOf(Workloads.names());
     assertThat(kinds(runs))
@@ -30,22 +29,8 @@ final class SuitePlanTest {
   }
 
   @Test
-  void quickAsksForEveryKindThatTheSimulatorOffers() {
-    List<ChosenRun> runs = SuitePlan.of(Requests.simulated(Profile.QUICK, 1));
-    assertThat(kinds(runs))
-        .containsExactlyInAnyOrderElementsOf(
-            FaultKinds.expand(List.of("all"), 3, SimCluster.ACTIONS));
-  }
-
-  @Test
-  void aWorkloadIsPairedWithTheFaultsOfItsSeededBugs() {
-    List<ChosenRun> runs = SuitePlan.of(Requests.process(Profile.QUICK, List.of("set")));
-    assertThat(runs.getFirst().spec().faults()).contains("kill-all");
-  }
-
-  @Test
   void aWorkloadWithoutSeededBugsIsPairedWithTheFaultsItIsSensitiveTo() {
-    List<ChosenRun> runs =
+    List<PlannedRun> runs =
         SuitePlan.of(Requests.process(Profile.QUICK, List.of("lock", "counter", "set")));
     assertThat(kinds(of("lock", runs))).contains("isolate-clients", "partition-leader");
     assertThat(kinds(of("counter", runs))).contains("reset", "kill-leader");
@@ -53,7 +38,7 @@ final class SuitePlanTest {
 
   @Test
   void oneWorkloadAloneStillGetsEveryKindAFewInEachRun() {
-    List<ChosenRun> runs = SuitePlan.of(Requests.process(Profile.QUICK, List.of("register")));
+    List<PlannedRun> runs = SuitePlan.of(Requests.process(Profile.QUICK, List.of("register")));
     assertThat(kinds(runs))
         .containsExactlyInAnyOrderElementsOf(
             FaultKinds.expand(List.of("all"), 3, Requests.PROCESS_ACTIONS));
@@ -67,7 +52,7 @@ final class SuitePlanTest {
     SuiteRequest all = Requests.process(Profile.QUICK, Workloads.names());
     SuiteRequest.Tested system =
         Requests.tested("own", Requests.PROCESS_ACTIONS, unserved.toArray(String[]::new));
-    List<ChosenRun> runs =
+    List<PlannedRun> runs =
         SuitePlan.of(
             new SuiteRequest(
                 Profile.QUICK,
@@ -90,15 +75,15 @@ final class SuitePlanTest {
 
   @Test
   void fullIsEveryWorkloadByEveryGroupAndNoFaults() {
-    List<ChosenRun> runs = SuitePlan.of(Requests.process(Profile.FULL, List.of("set", "lock")));
-    assertThat(runs.stream().map(ChosenRun::faultWords).distinct())
+    List<PlannedRun> runs = SuitePlan.of(Requests.process(Profile.FULL, List.of("set", "lock")));
+    assertThat(runs.stream().map(PlannedRun::faultWords).distinct())
         .containsExactly(List.of(), List.of("network"), List.of("process"), List.of("mixed"));
     assertThat(runs).hasSize(8);
   }
 
   @Test
   void faultsThatAreGivenAreColumnsAndPlusSignsJoin() {
-    List<ChosenRun> runs =
+    List<PlannedRun> runs =
         SuitePlan.of(Requests.process(Profile.QUICK, List.of("set"), "kill+pause", "none"));
     assertThat(runs.stream().map(run -> run.spec().faults()))
         .containsExactly(List.of("kill", "pause"), List.of());
@@ -106,19 +91,10 @@ final class SuitePlanTest {
 
   @Test
   void theSeedsFollowFromTheSuitesSeedAndTheCell() {
-    List<ChosenRun> all = SuitePlan.of(Requests.process(Profile.FULL, List.of("set", "lock")));
-    List<ChosenRun> lock = SuitePlan.of(Requests.process(Profile.FULL, List.of("lock")));
+    List<PlannedRun> all = SuitePlan.of(Requests.process(Profile.FULL, List.of("set", "lock")));
+    List<PlannedRun> lock = SuitePlan.of(Requests.process(Profile.FULL, List.of("lock")));
     assertThat(all).containsAll(lock);
     assertThat(all.stream().map(run -> run.spec().seed()).distinct()).hasSameSizeAs(all);
-  }
-
-  @Test
-  void allCellsComeBeforeAnyHasItsSecondRun() {
-    List<ChosenRun> runs = SuitePlan.of(Requests.simulated(Profile.QUICK, 2));
-    int half = runs.size() / 2;
-    assertThat(workloads(runs.subList(0, half)))
-        .containsExactlyInAnyOrderElementsOf(Workloads.names());
-    assertThat(runs.stream().map(run -> run.spec().seed()).distinct()).hasSameSizeAs(runs);
   }
 
   @Test
@@ -129,15 +105,15 @@ final class SuitePlanTest {
         .hasMessageContaining("power-loss");
   }
 
-  private static List<ChosenRun> of(String workload, List<ChosenRun> runs) {
+  private static List<PlannedRun> of(String workload, List<PlannedRun> runs) {
     return runs.stream().filter(run -> run.spec().workload().equals(workload)).toList();
   }
 
-  private static List<String> workloads(List<ChosenRun> runs) {
-    return runs.stream().map(ChosenRun::spec).map(RunSpec::workload).toList();
+  private static List<String> workloads(List<PlannedRun> runs) {
+    return runs.stream().map(PlannedRun::spec).map(RunSpec::workload).toList();
   }
 
-  private static Set<String> kinds(List<ChosenRun> runs) {
+  private static Set<String> kinds(List<PlannedRun> runs) {
     return runs.stream()
         .flatMap(run -> run.spec().faults().stream())
         .collect(Collectors.toCollection(TreeSet::new));

@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.engine.ChosenRun;
+import dev.assay.engine.backend.Backends;
+import dev.assay.lab.PlannedRun;
 import dev.assay.lab.Trials;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
@@ -75,7 +76,7 @@ final class SuiteRunnerTest {
 
   @Test
   void anExceptionEndsTheSuite() {
-    Trials.Trial<ChosenRun, SuiteRun> trial =
+    Trials.Trial<PlannedRun, SuiteRun> trial =
         _ -> {
           throw new IllegalStateException("disk full");
         };
@@ -128,19 +129,19 @@ final class SuiteRunnerTest {
   }
 
   private List<SuiteRun> run(
-      int runs, int threads, long seconds, Trials.Trial<ChosenRun, SuiteRun> trial)
+      int runs, int threads, long seconds, Trials.Trial<PlannedRun, SuiteRun> trial)
       throws Exception {
     return run(runs, new Trials(threads, Duration.ofSeconds(seconds), clock::get), trial);
   }
 
-  private List<SuiteRun> run(int runs, Trials trials, Trials.Trial<ChosenRun, SuiteRun> trial)
+  private List<SuiteRun> run(int runs, Trials trials, Trials.Trial<PlannedRun, SuiteRun> trial)
       throws Exception {
-    List<ChosenRun> planned =
+    List<PlannedRun> planned =
         IntStream.range(0, runs).mapToObj(seed -> Requests.planned("set", seed)).toList();
-    return new SuiteRunner(trials).run(planned, trial, told::add);
+    return new SuiteRunner(trials, SuiteSizing.of(Backends.PROCESS)).run(planned, trial, told::add);
   }
 
-  private static SuiteRun valid(ChosenRun run) {
+  private static SuiteRun valid(PlannedRun run) {
     return Requests.ended(run, Requests.valid(), Waivers.NONE);
   }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.TextFile;
-import dev.assay.engine.ChosenRun;
+import dev.assay.lab.PlannedRun;
 import dev.assay.lab.suite.Waivers.Waiver;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.workloads.Workloads;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class WaiversTest {
   private static final LocalDate TODAY = LocalDate.of(2027, 1, 15);
-  private static final ChosenRun RUN = Requests.planned("register", 1);
+  private static final PlannedRun RUN = Requests.planned("register", 1);
 
   @Test
   void readsCommentsEmptyLinesAndReasonsWithBars() {
@@ -122,7 +122,7 @@ final class WaiversTest {
   }
 
   private static Status status(Waivers waivers, String workload, String guarantee, String anomaly) {
-    ChosenRun run = Requests.planned(workload, 1);
+    PlannedRun run = Requests.planned(workload, 1);
     return Requests.ended(run, Requests.invalid(guarantee, anomaly), waivers).status();
   }
 

@@ -1,0 +1,90 @@
+package dev.assay.engine;
+
+import dev.assay.cluster.fault.NodeVersions;
+import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.spi.Workload;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.core.system.Topology;
+import dev.assay.engine.backend.Backend;
+import dev.assay.nemesis.FaultKinds;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Everything that one run needs. A system's definition has state, so a test runs only once.
+ *
+ * @param spec the stored form, from which the same test can be defined again
+ * @param system the servers with their launchers and claims, and the clients
+ * @param rerun for a system that exists only in this process, the command that repeats the run if
+ *     the seed is appended; otherwise empty
+ */
+public record TestDefinition(
+    RunSpec spec,
+    SystemDefinition system,
+    Backend hosting,
+    Workload workload,
+    Faults faults,
+    String rerun) {
+  /**
+   * The fault plan.
+   *
+   * @param words the faults as the user named them
+   * @param fixed whether the plan was recorded or written, so that the run may add no faults
+   */
+  public record Faults(List<String> words, List<PlannedFault> plan, boolean fixed) {
+    public Faults {
+      words = List.copyOf(words);
+      plan = List.copyOf(plan);
+    }
+  }
+
+  /** The settings of the main group's nodes, with the seeded bug, in a new map. */
+  public Map<String, String> nodeSettings() {
+    Map<String, String> settings = new TreeMap<>(spec.settings());
+    if (!spec.bug().isEmpty()) {
+      settings.put("bug", spec.bug());
+    }
+    return settings;
+  }
+
+  public Topology topology() {
+    return NodeVersions.upgrading(system.topology(spec.nodes(), nodeSettings()), spec.faults());
+  }
+
+  /** The names of all nodes. */
+  public NodeGroups nodeGroups() {
+    return means().nodeGroups(spec.nodeNames());
+  }
+
+  /** The faults that the hosting can inject into the system. */
+  public FaultKinds.Means means() {
+    return hosting.means(system, spec.settings(), spec.own());
+  }
+
+  /** The same test with a script's faults and time limit. */
+  public TestDefinition with(ScriptedRun script) {
+    Faults scripted = new Faults(script.faultWords(), script.plan(), true);
+    return new TestDefinition(script.spec(), system, hosting, workload, scripted, rerun);
+  }
+
+  public TestDefinition with(SystemDefinition other) {
+    return new TestDefinition(spec, other, hosting, workload, faults, rerun);
+  }
+
+  /**
+   * Executes and checks the run, writing its files under {@code out}.
+   *
+   * @throws UsageException for an invalid setting
+   * @throws dev.assay.cluster.EnvironmentException if this machine lacks a prerequisite
+   * @throws NotStartedException if the servers did not serve
+   * @throws InterruptedRunException if the user interrupted the run
+   */
+  public JudgedRun run(Path out, RunListener listener) throws IOException, InterruptedException {
+    return Run.execute(this, out, listener);
+  }
+}

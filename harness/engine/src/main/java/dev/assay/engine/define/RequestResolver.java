@@ -1,0 +1,277 @@
+package dev.assay.engine.define;
+
+import static dev.assay.engine.UsageException.refuse;
+import static dev.assay.engine.UsageException.unlessGiven;
+import static dev.assay.engine.UsageException.within;
+import static java.util.Objects.requireNonNullElse;
+
+import dev.assay.cluster.docker.UsersContainers;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.run.RunDescription;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.system.SystemProvider;
+import dev.assay.engine.Sharding;
+import dev.assay.engine.TestDefinition;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.backend.Backend;
+import dev.assay.engine.backend.Backends;
+import dev.assay.engine.backend.BorrowedBackend;
+import dev.assay.engine.backend.ComposeBackend;
+import dev.assay.engine.system.Descriptions;
+import dev.assay.engine.system.SystemExtension;
+import dev.assay.engine.system.Systems;
+import dev.assay.nemesis.FaultFit;
+import dev.assay.nemesis.FaultKinds;
+import dev.assay.plugin.description.DescribedSystem;
+import dev.assay.plugin.description.Description;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validates a request, and fills in its open values from a base: an earlier run, the run that
+ * exposes a seeded bug, or the defaults.
+ */
+final class RequestResolver {
+  private static final List<String> DEFAULT_FAULTS = List.of("mixed");
+  private static final int MOST_NODES = 9;
+  private static final int MOST_CLIENTS = 500;
+
+  private final RunRequest request;
+  private final @Nullable SystemProvider inProcess;
+  private final @Nullable UsersContainers containers;
+  private final String rerun;
+  private final Optional<Description> file;
+
+  /** A run whose system and nodes are resolved. */
+  private record Placed(RunSpec spec, TestSetup setup) {}
+
+  RequestResolver(
+      RunRequest request,
+      @Nullable SystemProvider inProcess,
+      @Nullable UsersContainers containers,
+      String rerun) {
+    this.request = request;
+    this.inProcess = inProcess;
+    this.containers = containers;
+    this.rerun = rerun;
+    this.file = Descriptions.of(request.own());
+  }
+
+  List<TestDefinition> tests() throws IOException {
+    long seed =
+        request.seed() == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : request.seed();
+    RunSpec base = defaults().withSeed(seed);
+    List<String> words =
+        or(file.map(each -> each.defaults().faults()).orElse(List.of()), DEFAULT_FAULTS);
+    List<String> workloads = Descriptions.workloads(request.workloads(), file, request.own());
+    List<PlannedFault> plan = null;
+    if (request.from() != null) {
+      RunDescription earlier = RecordedRun.forReplay(request.from(), request.own().plugin());
+      base = earlier.spec();
+      words = earlier.faultWords();
+      workloads = request.workloads();
+      plan = earlier.plan();
+    } else if (request.bug() != null) {
+      base = exposing(request.bug(), seed);
+      words = base.faults();
+    }
+    List<String> named = or(request.faults(), words);
+    List<TestDefinition> all = new ArrayList<>();
+    for (String workload : or(workloads, List.of(base.workload()))) {
+      Placed placed = placed(base);
+      TestSetup setup = placed.setup();
+      words = Sharding.of(setup.system()).map(shards -> shards.faultWords(named)).orElse(named);
+      RunSpec spec = completed(placed, workload, sameCluster() ? base.faults() : words);
+      setup.requireReady(spec);
+      all.add(setup.test(spec, words, spec.equals(base) ? plan : null));
+    }
+    return all;
+  }
+
+  RunSpec place() throws IOException {
+    return completed(placed(defaults()), RunRequest.DEFAULTS.workload(), request.faults());
+  }
+
+  private static List<String> or(List<String> given, List<String> otherwise) {
+    return given.isEmpty() ? otherwise : given;
+  }
+
+  private RunSpec defaults() {
+    return file.map(each -> Descriptions.defaults(each, RunRequest.DEFAULTS))
+        .orElse(RunRequest.DEFAULTS);
+  }
+
+  private RunSpec exposing(String bug, long seed) {
+    Backend remote = request.own().hosts().isEmpty() ? null : Backends.HOSTS;
+    Backend hosting = request.cluster() == null ? remote : Backends.named(request.cluster());
+    boolean customized = !request.workloads().isEmpty() || !request.faults().isEmpty();
+    return SystemExtension.of(requireNonNullElse(request.system(), RunRequest.DEFAULTS.system()))
+        .map(extension -> extension.exposing(bug, hosting, customized, seed))
+        .orElse(RunRequest.DEFAULTS);
+  }
+
+  /** Whether a run is repeated on the same cluster, and so keeps its expanded fault kinds. */
+  private boolean sameCluster() {
+    return request.from() != null
+        && request.faults().isEmpty()
+        && request.cluster() == null
+        && request.nodes() == null
+        && request.system() == null
+        && request.own().equals(RunSpec.Own.NONE);
+  }
+
+  private Placed placed(RunSpec base) throws IOException {
+    RunSpec.Own own =
+        OwnOptions.merged(
+            request.own(),
+            request.cluster() == null ? base.own() : base.own().withHosts(List.of()));
+    Backend hosting = hosting(base, own);
+
+    SystemProvider supplied = supplied(base, own);
+    if (supplied instanceof DescribedSystem described && own.compose().isEmpty()) {
+      Descriptions.requireCluster(described.description(), hosting.name());
+    }
+    int others =
+        supplied instanceof DescribedSystem it ? Descriptions.otherNodes(it.description()) : 0;
+    int nodes = nodes(base, own, others);
+    String name =
+        supplied == null ? requireNonNullElse(request.system(), base.system()) : supplied.name();
+    Map<String, String> settings = new TreeMap<>(base.settings());
+    settings.putAll(request.settings());
+    boolean usersServers = containers != null || !own.compose().isEmpty();
+    if (usersServers && Set.of(RunRequest.DEFAULTS.system(), "zookeeper").contains(name)) {
+      // The harness's short default tick would demand too fast a failover of the user's servers.
+      settings.putIfAbsent("tickTime", "2000");
+    }
+    RunSpec spec = base.withSystem(name).withCluster(hosting.name()).withNodes(nodes).withOwn(own);
+    spec = spec.withSettings(settings).withBug(requireNonNullElse(request.bug(), base.bug()));
+    return new Placed(spec, loaded(spec, supplied, hosting));
+  }
+
+  /** Loads the system, and rejects a bug, settings or a hosting that it does not support. */
+  private TestSetup loaded(RunSpec spec, @Nullable SystemProvider supplied, Backend hosting)
+      throws IOException {
+    String subject = "the system " + spec.system();
+    if (!spec.bug().isEmpty()) {
+      SystemExtension.of(spec.system())
+          .filter(_ -> supplied == null)
+          .orElseThrow(
+              () -> new UsageException(subject + " has no seeded bugs: omit --bug " + spec.bug()))
+          .requireBug(spec.bug());
+    }
+    SystemExtension.ALL.stream()
+        .filter(other -> !other.system().equals(spec.system()))
+        .forEach(other -> other.requireUnused(spec.settings()));
+    TestSetup setup = TestSetup.of(spec, supplied, hosting, rerun);
+    if (supplied == null) {
+      var known = setup.system().server().ability(SystemExtension.KnownSettings.class);
+      known.ifPresent(settings -> settings.require(request.settings()));
+    } else {
+      refuse(
+          !(supplied instanceof DescribedSystem) && !hosting.runs(setup.system(), spec.settings()),
+          subject + " runs only as local processes: use --cluster process");
+    }
+    return setup;
+  }
+
+  /** Adds the workload, the clients and the faults. */
+  private RunSpec completed(Placed placed, String workload, List<String> words) {
+    RunSpec base = placed.spec();
+    FaultKinds.Means means = placed.setup().means(base);
+    List<String> exact = sameCluster() ? means.naming(words) : words;
+    int clients = requireNonNullElse(request.concurrency(), base.concurrency());
+    double rate = requireNonNullElse(request.rate(), base.rate());
+    refuse(!(rate >= 0 && rate <= 1e6), "--rate must be between 0 and 1000000, not " + rate);
+    Duration limit = request.timeLimit();
+    long millis = limit == null ? base.timeLimitMillis() : limit.toMillis();
+    RunSpec spec =
+        base.withWorkload(placed.setup().workloads().named(workload).name())
+            .withFaults(unlessGiven(() -> FaultKinds.expand(exact, base.nodes(), means)))
+            .withClients(within("--concurrency", clients, 1, MOST_CLIENTS), rate, millis)
+            .withSeed(requireNonNullElse(request.seed(), base.seed()));
+    FaultPolicy earlier = base.faultPolicy();
+    boolean sameTimes = request.from() != null && !request.times().paced();
+    if (sameCluster() && sameTimes && limit == null) {
+      // A repeated run keeps its fault timing even if shrinking has left no room for it.
+      return spec.withFaultPolicy(
+          new FaultPolicy(earlier.duration(), earlier.interval(), means.usual().keepsData()));
+    }
+    FaultFit fit = new FaultFit(request.times().over(earlier), limit != null || sameTimes);
+    return unlessGiven(() -> placed.setup().hosting().fitted(fit, spec, words, means.usual()));
+  }
+
+  /** The size of the main group, beside {@code others} nodes of other groups. */
+  private int nodes(RunSpec base, RunSpec.Own own, int others) throws IOException {
+    if (!own.compose().isEmpty()) {
+      refuse(others > 0, "--compose cannot start a description's groups: use --cluster docker");
+      return within(
+          "the number of nodes in --compose", ComposeBackend.read(own).nodes(), 1, MOST_NODES);
+    }
+    if (!own.endpoints().isEmpty()) {
+      return within("the number of --endpoints", own.endpoints().size(), 1, MOST_NODES);
+    }
+    if (!own.hosts().isEmpty()) {
+      int hosts = own.hosts().size();
+      int needed = others + requireNonNullElse(request.nodes(), 1);
+      refuse(
+          others > 0 && hosts < needed,
+          "each node of each group needs a host of its own: give at least %d --hosts, not %d"
+              .formatted(needed, hosts));
+      int most = within("the number of --hosts", hosts, 1, MOST_NODES + others) - others;
+      int usual = request.from() == null ? most : base.nodes();
+      return within("on these hosts, --nodes", requireNonNullElse(request.nodes(), usual), 1, most);
+    }
+    int usual = containers == null ? base.nodes() : containers.ids().size();
+    return within("--nodes", requireNonNullElse(request.nodes(), usual), 1, MOST_NODES);
+  }
+
+  private Backend hosting(RunSpec base, RunSpec.Own own) {
+    if (!own.compose().isEmpty()) {
+      refuse(
+          request.cluster() != null || request.nodes() != null || request.bug() != null,
+          "--compose defines the servers: omit --cluster, --nodes and --bug");
+      return Backends.COMPOSE;
+    }
+    if (!own.endpoints().isEmpty()) {
+      String why = " does not apply to the running servers of --endpoints";
+      refuse(request.cluster() != null, "--cluster" + why);
+      refuse(request.nodes() != null, "--nodes" + why);
+      refuse(request.bug() != null || !base.bug().isEmpty(), "--bug" + why);
+      refuse(!request.settings().isEmpty() || !base.settings().isEmpty(), "--set" + why);
+      return Backends.ENDPOINTS;
+    }
+    if (!own.hosts().isEmpty()) {
+      refuse(request.cluster() != null, "--hosts sets where the nodes run: omit --cluster");
+      return Backends.HOSTS;
+    }
+    if (containers != null) {
+      return new BorrowedBackend(containers);
+    }
+    Backend named = Backends.named(requireNonNullElse(request.cluster(), base.cluster()));
+    refuse(!named.notSelectable().isEmpty(), named.notSelectable());
+    return named;
+  }
+
+  /** The user-supplied system; null for a built-in one. */
+  private @Nullable SystemProvider supplied(RunSpec base, RunSpec.Own own) throws IOException {
+    String name = request.system();
+    refuse(!own.client().isEmpty() && name != null, "give either --client or --system");
+    refuse(!own.file().isEmpty() && name != null, "give either --file or --system");
+    if (inProcess != null) {
+      return inProcess;
+    }
+    boolean same = name == null && own.plugin().equals(base.own().plugin());
+    return file.isPresent()
+        ? Descriptions.system(file.get())
+        : Systems.supplied(own, same ? base.system() : name);
+  }
+}

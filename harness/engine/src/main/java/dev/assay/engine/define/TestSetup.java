@@ -1,0 +1,135 @@
+package dev.assay.engine.define;
+
+import dev.assay.cluster.EnvironmentException;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.spi.Workload;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.core.system.SystemProvider;
+import dev.assay.engine.ScriptedRun;
+import dev.assay.engine.Sharding;
+import dev.assay.engine.TestDefinition;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.backend.Backend;
+import dev.assay.engine.backend.Backends;
+import dev.assay.engine.system.Systems;
+import dev.assay.engine.workload.WorkloadCatalog;
+import dev.assay.nemesis.FaultKinds;
+import dev.assay.workloads.Workloads;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A loaded system, its hosting and the known workloads; {@code rerun} is as in {@link
+ * TestDefinition}.
+ */
+public record TestSetup(
+    SystemDefinition system, Backend hosting, WorkloadCatalog workloads, String rerun) {
+  /** Loads what a stored run names. Throws {@link UsageException} for an unknown name. */
+  public static TestSetup of(RunSpec spec) throws IOException {
+    return of(spec, Backends.named(spec.cluster()));
+  }
+
+  public static TestSetup of(RunSpec spec, Backend hosting) throws IOException {
+    SystemProvider supplied = Systems.supplied(spec.own(), spec.system());
+    return of(spec, supplied, hosting, "");
+  }
+
+  /** {@code supplied} is the user's own system, or null for the built-in one of {@code spec}. */
+  static TestSetup of(
+      RunSpec spec, @Nullable SystemProvider supplied, Backend hosting, String rerun)
+      throws IOException {
+    SystemProvider provider = hosting.embeddedSystem().orElse(supplied);
+    if (provider == null) {
+      boolean started = spec.own().endpoints().isEmpty();
+      provider = started ? Systems.named(spec.system()) : Systems.client(spec.system());
+    }
+    String subject = "the system " + spec.system();
+    UsageException.refuse(
+        supplied != null && !provider.equals(supplied),
+        subject + " runs only as local processes: use --cluster process");
+    UsageException.refuse(
+        supplied == null && !provider.name().equals(spec.system()),
+        subject + " cannot be simulated: use --cluster process");
+    return new TestSetup(
+        Systems.define(provider, spec.settings()),
+        hosting,
+        WorkloadCatalog.of(spec.own().plugin()),
+        rerun);
+  }
+
+  /** The test of a stored run, with the plan drawn from its seed. */
+  public static TestDefinition define(RunSpec spec, List<String> faultWords) throws IOException {
+    return of(spec).test(spec, faultWords, null);
+  }
+
+  public static TestDefinition define(ScriptedRun run) throws IOException {
+    return of(run.spec()).test(run.spec(), run.faultWords(), run.plan());
+  }
+
+  /** Without a {@code plan}, the hosting draws one from the seed, and any open settings too. */
+  public TestDefinition test(
+      RunSpec asked, List<String> faultWords, @Nullable List<PlannedFault> plan) {
+    RunSpec spec =
+        plan == null ? UsageException.unlessGiven(() -> hosting.completed(asked)) : asked;
+    var faults =
+        new TestDefinition.Faults(
+            faultWords,
+            plan == null ? hosting.plan(spec, means(spec).nodeGroups(spec.nodeNames())) : plan,
+            plan != null);
+    return test(spec, faults);
+  }
+
+  public TestDefinition test(RunSpec spec, TestDefinition.Faults faults) {
+    Workload workload =
+        Sharding.of(system)
+            .map(shards -> shards.workload(spec))
+            .orElseGet(() -> workloads.named(spec.workload()));
+    return new TestDefinition(spec, system, hosting, workload, faults, rerun);
+  }
+
+  /** The faults that the hosting can inject into the system. */
+  public FaultKinds.Means means(RunSpec spec) {
+    return hosting.means(system, spec.settings(), spec.own());
+  }
+
+  /** Throws if the system lacks the run's workload, or this machine cannot start the system. */
+  public void requireReady(RunSpec spec) throws EnvironmentException {
+    Map<String, String> unserved = unserved();
+    String why = unserved.get(workloads.named(spec.workload()).name());
+    List<String> served = new ArrayList<>(workloads.names());
+    served.removeAll(unserved.keySet());
+    UsageException.refuse(
+        why != null,
+        "the system %s does not support the workload %s: %s; supported workloads: %s"
+            .formatted(system.name(), spec.workload(), why, String.join(", ", served)));
+    String missing = hosting.missing(system, spec.settings());
+    EnvironmentException.refuse(!missing.isEmpty(), missing);
+  }
+
+  /** The workloads that cannot be run on the system, each with the reason. */
+  public Map<String, String> unserved() {
+    Map<String, String> unserved = new TreeMap<>();
+    try {
+      unserved.putAll(system.clients().unsupportedWorkloads());
+      unserved.putAll(Workloads.unsupported(workloads.own(), system.clients().operations()));
+    } catch (UncheckedIOException e) {
+      // A client program that cannot start is not a bug in Assay.
+      IOException cause = Objects.requireNonNull(e.getCause());
+      throw new UncheckedIOException(
+          new EnvironmentException(String.valueOf(cause.getMessage()), cause));
+    }
+    if (system.claims().transactions().isEmpty()) {
+      Workloads.transactional()
+          .forEach(name -> unserved.put(name, "the client has no transactions with reads"));
+    }
+    Sharding.of(system).ifPresent(shards -> unserved.putAll(shards.unsupportedWorkloads()));
+    return unserved;
+  }
+}

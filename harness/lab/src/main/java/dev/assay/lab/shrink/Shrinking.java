@@ -1,0 +1,35 @@
+package dev.assay.lab.shrink;
+
+import dev.assay.engine.RunListener;
+import dev.assay.engine.backend.Backend;
+import dev.assay.engine.define.RecordedRun;
+import dev.assay.lab.Trials;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/** How runs are shrunk. The defaults suit real nodes; a backend may override them. */
+public interface Shrinking {
+  static Shrinking of(Backend hosting) {
+    return hosting.as(Shrinking.class, new Shrinking() {});
+  }
+
+  /** The number of attempts that may run at once. */
+  default int parallelRuns() {
+    return 1;
+  }
+
+  /**
+   * Gives each candidate up to {@code attempts} runs, and reports each step to {@code progress}.
+   */
+  default ShrinkRuns.Shrunk shrink(
+      RecordedRun run,
+      int attempts,
+      Trials trials,
+      Path out,
+      RunListener listener,
+      Consumer<String> progress)
+      throws IOException, InterruptedException {
+    return new ShrinkRuns(trials, out, listener, progress).recorded(run, attempts);
+  }
+}

@@ -1,0 +1,86 @@
+package dev.assay.testbed.search;
+
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.OutputException;
+import dev.assay.engine.Versions;
+import dev.assay.engine.backend.Backend;
+import dev.assay.lab.PartFile;
+import dev.assay.lab.ResultFiles;
+import dev.assay.report.suite.HuntPage;
+import dev.assay.report.suite.HuntTable;
+import dev.assay.report.suite.Part;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** A finished search for seeded bugs; writes {@code hunt.json} and {@code hunt.html}. */
+public record HuntFiles(
+    Path folder,
+    Backend backend,
+    long seed,
+    List<Long> bases,
+    Instant began,
+    long millis,
+    String command,
+    List<HuntScore> scores) {
+  public Verdict verdict() {
+    return Verdict.merge(scores.stream().map(score -> score.ending().verdict()).toList());
+  }
+
+  public long runs() {
+    return scores.stream().mapToLong(HuntScore::runs).sum();
+  }
+
+  public Path page() {
+    return folder.resolve("hunt.html");
+  }
+
+  public void write() {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("verdict", verdict().word());
+    json.put("cluster", backend.name());
+    json.put("seed", seed);
+    json.put("bases", bases);
+    json.put("began", began.toString());
+    json.put("millis", millis);
+    json.put("cpuMillis", scores.stream().mapToLong(HuntScore::cpuMillis).sum());
+    json.put("runs", runs());
+    json.put("command", command);
+    json.put("versions", Versions.all());
+    json.put("entries", scores.stream().map(HuntScore::json).toList());
+    ResultFiles.writeJson(folder.resolve("hunt.json"), json);
+    String where = SearchMethod.on(backend).setup().where();
+    List<HuntTable.Row> rows = scores.stream().map(HuntScore::row).toList();
+    HuntTable table =
+        new HuntTable(
+            verdict(),
+            began.toString(),
+            where,
+            seed,
+            bases,
+            millis,
+            runs(),
+            command,
+            rows,
+            Versions.all());
+    OutputException.unlessWritten(folder, () -> HuntPage.write(table, page()));
+  }
+
+  /** Writes one case per target; {@code again} gives the command for that target alone. */
+  public void writePart(PartFile part, Function<String, String> again, int exitCode) {
+    List<Part.Case> cases = new ArrayList<>();
+    for (HuntScore score : scores) {
+      String name = score.target().name();
+      Status status = Status.valueOf(score.ending().verdict().name());
+      String reason = score.ending().word() + ", " + score.seeds();
+      cases.add(new Part.Case(name, status, reason, again.apply(name), part.link(page())));
+    }
+    long done = scores.stream().filter(score -> score.ending() != HuntResult.NOT_DONE).count();
+    part.write(done, cases, exitCode);
+  }
+}

@@ -1,0 +1,124 @@
+package dev.assay.testbed.search;
+
+import dev.assay.checker.history.EntryJson;
+import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.judge.SeededRuns;
+import dev.assay.checker.judge.Worth;
+import dev.assay.core.run.PastedCommand;
+import dev.assay.core.run.Seed;
+import dev.assay.engine.JudgedRun;
+import dev.assay.engine.NoInputException;
+import dev.assay.engine.RunListener;
+import dev.assay.engine.Stopwatch;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.Versions;
+import dev.assay.engine.backend.Backends;
+import dev.assay.lab.ResultFiles;
+import dev.assay.lab.RunFindings;
+import dev.assay.lab.Trials;
+import dev.assay.testbed.bugs.Hunt;
+import dev.assay.testbed.bugs.Hunts;
+import dev.assay.testbed.search.HuntRunner.Load;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Measures which seeded bugs are found by runs on processes at each load level. Empty {@code names}
+ * means all bugs. {@code file} is rewritten after each round and keeps the entries of other bugs.
+ */
+public record WorthMeasurement(List<String> names, int rounds, long seed, Path file) {
+  /** From a light load to that of a default run. */
+  private static final List<Load> LEVELS =
+      List.of(
+          new Load(10, 10, 3_000),
+          new Load(10, 40, 8_000),
+          new Load(10, 200, 15_000),
+          new Load(10, 0, 30_000));
+
+  private static final List<?> LEVELS_JSON = LEVELS.stream().map(Load::json).toList();
+
+  /** Throws {@link UsageException} if there are none. */
+  public List<Hunt> hunts() {
+    List<Hunt> hunts =
+        UsageException.unlessGiven(() -> Hunts.named(names)).stream()
+            .filter(Hunt.class::isInstance)
+            .map(Hunt.class::cast)
+            .filter(hunt -> hunt.where().contains(Backends.PROCESS.name()))
+            .toList();
+    String why = "this command runs real processes, on which Assay cannot detect ";
+    UsageException.refuse(hunts.isEmpty(), why + String.join(", ", names));
+    return hunts;
+  }
+
+  /** Does one run for each bug, level and round. */
+  public void run(Path out, RunListener listener) throws IOException, InterruptedException {
+    List<Hunt> hunts = hunts();
+    int round = hunts.size() * LEVELS.size();
+    listener.tell("%d runs for %d bugs (--seed %d)".formatted(round * rounds, hunts.size(), seed));
+    List<SeededRuns.Run> measured = new ArrayList<>();
+    Trials.Trial<Long, SeededRuns.Run> trial =
+        number -> {
+          Hunt hunt = hunts.get((int) (number % round) / LEVELS.size());
+          long drawn = HuntRunner.draw(new Seed(seed), number / round);
+          return run(hunt, (int) (number % LEVELS.size()), drawn, out, listener);
+        };
+    Consumer<SeededRuns.Run> keep =
+        run -> {
+          measured.add(run);
+          String found = run.found() ? "found" : "not found";
+          String which = "%4d %-26s level %d".formatted(measured.size(), run.bug(), run.level());
+          String load = "%d operations under %d faults".formatted(run.operations(), run.faults());
+          listener.tell(which + ": " + load + ", " + found);
+          if (measured.size() % round == 0) {
+            write(measured);
+          }
+        };
+    new Trials(1, Trials.UNLIMITED).first((long) round * rounds, trial, _ -> false, keep);
+  }
+
+  private static SeededRuns.Run run(Hunt hunt, int level, long seed, Path out, RunListener listener)
+      throws IOException, InterruptedException {
+    String began = new Stopwatch().began().truncatedTo(ChronoUnit.SECONDS).toString();
+    JudgedRun judged = LEVELS.get(level).run(hunt, Backends.PROCESS, seed).run(out, listener);
+    Judgement judgement = judged.judgement();
+    boolean found = RunFindings.of(judged.spec(), judgement).shows(hunt.declared());
+    var density = Worth.density(judgement.operations());
+    return new SeededRuns.Run(
+        hunt.name(), level, seed, began, density, judgement.faultsProven(), found);
+  }
+
+  /** Reads the file again first, since another process may have measured other bugs meanwhile. */
+  private void write(List<SeededRuns.Run> measured) {
+    Map<String, Object> about = new LinkedHashMap<>();
+    PastedCommand command = new PastedCommand("bugs", "worth").words(names);
+    about.put("command", command.option("--runs", rounds).option("--seed", seed).toString());
+    about.put("levels", LEVELS_JSON);
+    about.put("versions", Versions.all());
+    ResultFiles.write(file, read().with(about, measured).text());
+  }
+
+  /** The file's content. Results of other levels cannot be extended, only replaced. */
+  public SeededRuns read() {
+    if (!Files.exists(file)) {
+      return new SeededRuns(Map.of(), List.of());
+    }
+    try {
+      SeededRuns stored = SeededRuns.parse(Files.readString(file));
+      String before = EntryJson.valueText(stored.about().getOrDefault("levels", List.of()));
+      UsageException.refuse(
+          !names.isEmpty() && !before.equals(EntryJson.valueText(LEVELS_JSON)),
+          file + " used other load levels than this Assay: omit the bug names to measure all bugs");
+      return stored;
+    } catch (IOException | HistoryException broken) {
+      throw NoInputException.of(file, broken);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package dev.assay.testbed.sim;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Seed;
+import dev.assay.engine.WrittenPlan;
+import dev.assay.nemesis.Schedule;
+import dev.assay.simulator.SimCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Derives the fault plan of a simulated run from its seed. */
+public final class FaultPlans {
+  private static final String CORE = FaultKind.CORE.word();
+
+  /** An undisturbed quorum must make progress within this many milliseconds. */
+  private static final long CORE_DEADLINE = 10_000;
+
+  private static final long CORE_SPAN = CORE_DEADLINE + 2_000;
+
+  private FaultPlans() {}
+
+  /**
+   * Plans faults for the configured time, followed by a calm period in which clients continue. With
+   * the fault {@code core}, only a quorum stays up for part of that period, and must make progress.
+   */
+  public static List<PlannedFault> of(RunSpec spec) {
+    long limit = spec.timeLimitMillis();
+    long faults = spec.faultPolicy().paced() ? limit : faultMillis(spec, limit);
+    Seed seed = new Seed(spec.seed()).fork("plan");
+    String drill = spec.settings().get(RandomSimulation.DRILL);
+    if (drill != null) {
+      return WrittenPlan.parse(drill).plan(faults, seed);
+    }
+    int observers = RandomSimulation.world(spec).observers();
+    boolean calmCore = spec.faults().contains(CORE) && limit - faults >= CORE_SPAN;
+    List<String> kinds =
+        calmCore || observers > 0
+            ? spec.faults().stream().filter(kind -> !kind.equals(CORE)).toList()
+            : spec.faults();
+    List<String> nodes = spec.nodeNames();
+    List<PlannedFault> plan =
+        new ArrayList<>(
+            Schedule.draw(
+                kinds,
+                nodes,
+                Duration.ofMillis(faults),
+                seed,
+                moments(spec),
+                false,
+                spec.faultPolicy()));
+    if (calmCore) {
+      int voters = nodes.size() - observers;
+      plan.add(
+          Schedule.core(
+              plan.size(),
+              nodes.subList(0, voters),
+              nodes.subList(voters, nodes.size()),
+              Duration.ofMillis(faults + 500),
+              Duration.ofMillis(CORE_DEADLINE + 500),
+              Duration.ofMillis(CORE_DEADLINE),
+              seed.fork(CORE)));
+    }
+    return List.copyOf(plan);
+  }
+
+  private static long faultMillis(RunSpec spec, long limit) {
+    return Math.min(limit, RandomSimulation.number(spec, RandomSimulation.FAULT_MILLIS, limit));
+  }
+
+  private static List<String> moments(RunSpec spec) {
+    String some = spec.settings().get(RandomSimulation.MOMENTS);
+    return some == null ? SimCluster.MOMENTS : List.of(some.split("\\+"));
+  }
+}

@@ -1,0 +1,109 @@
+package dev.assay.testbed.sim;
+
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.PastedCommand;
+import dev.assay.core.run.RunSpec;
+import dev.assay.engine.JudgedRun;
+import dev.assay.engine.ScriptedRun;
+import dev.assay.engine.Stopwatch;
+import dev.assay.engine.define.TestSetup;
+import dev.assay.lab.PartFile;
+import dev.assay.lab.Shard;
+import dev.assay.report.suite.Part;
+import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.text.TerminalText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps each seed of {@code assay simulate} to its run and its replay command. With an empty {@code
+ * workload} the seed picks one; an empty {@code bug} means none.
+ */
+public record SeedSearch(String workload, String bug, Map<String, String> settings) {
+  private static final long PROGRESS_NANOS = 5_000_000_000L;
+  private static final int MOST_KEPT = 200;
+
+  public RunSpec spec(long seed) {
+    return RandomSimulation.draw(seed, workload, bug, settings);
+  }
+
+  public String replay(long seed) {
+    return command("simulate", "--seed", "" + seed);
+  }
+
+  private String command(String... words) {
+    PastedCommand command = new PastedCommand(words).option("--workload", workload);
+    return command.option("--bug", bug).settings(new TreeMap<>(settings)).toString();
+  }
+
+  /** Repeats a simulated run and writes all its files. */
+  public static JudgedRun record(Simulation.Result result, Path out)
+      throws IOException, InterruptedException {
+    return TestSetup.define(new ScriptedRun(result.spec(), result.plan())).run(out, _ -> {});
+  }
+
+  /** A range of seeds, or a shard of it. */
+  public final class Range {
+    private final PartFile part;
+    private final long first;
+    private final long count;
+    private final Stopwatch watch = new Stopwatch();
+    private final List<Part.Case> failures = new ArrayList<>();
+    private long reported;
+    private long done;
+    private long failed;
+    private long unknown;
+
+    public Range(long from, long seeds, @Nullable Shard shard, Path out) {
+      String whole = command("simulate", "--seeds", "" + seeds, "--first-seed", "" + from);
+      part = new PartFile(out, shard, whole, "", seeds, "seed");
+      first = from + part.shard().before(seeds);
+      count = part.shard().share(seeds);
+    }
+
+    /** Runs the seeds; {@code log} receives progress, and each seed that is not valid. */
+    public SimulationBatch.Summary run(Consumer<String> log) throws InterruptedException {
+      return SimulationBatch.run(first, count, SeedSearch.this::spec, seeded -> add(seeded, log));
+    }
+
+    private void add(SimulationBatch.Seeded seeded, Consumer<String> log) {
+      done++;
+      if (seeded.failed() || seeded.verdict() == Verdict.UNKNOWN) {
+        String name = "seed " + seeded.seed();
+        String heading = seeded.failed() ? seeded.heading() : "unknown";
+        String why = heading + ": " + TerminalText.line(seeded.reason());
+        log.accept("%s: %s%n  again: %s".formatted(name, why, replay(seeded.seed())));
+        if (!seeded.failed()) {
+          unknown++;
+        } else if (++failed <= MOST_KEPT) {
+          failures.add(new Part.Case(name, Status.INVALID, why, replay(seeded.seed()), ""));
+          writePart(Part.UNFINISHED);
+        }
+      }
+      if (watch.nanos() - reported > PROGRESS_NANOS) {
+        reported = watch.nanos();
+        log.accept("%d of %d seeds, %d failed".formatted(done, count, failed));
+        writePart(Part.UNFINISHED);
+      }
+    }
+
+    public void writePart(int exitCode) {
+      List<Part.Case> cases = new ArrayList<>(failures);
+      cases.add(
+          new Part.Case(
+              "seeds " + first + " to " + (first + done - 1),
+              failed == 0 ? Status.VALID : Status.INVALID,
+              "Of these seeds, %d failed and %d had the verdict unknown."
+                  .formatted(failed, unknown),
+              failures.isEmpty() ? "" : failures.getFirst().again(),
+              ""));
+      part.write(done, cases, exitCode);
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package dev.assay.testbed.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.RunSpec;
+import dev.assay.simulator.Traffic;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SimulationTest {
+  private static final int SEEDS = 60;
+
+  @Test
+  @Tag("simulation")
+  void theServerKeepsItsGuaranteesAndEverySyncModeIsCovered() throws InterruptedException {
+    SimulationBatch.Summary summary =
+        SimulationBatch.run(1, SEEDS, seed -> RandomSimulation.draw(seed, "", ""), _ -> {});
+    assertThat(summary.failures()).isEmpty();
+    assertThat(summary.acknowledged()).isGreaterThan(SEEDS * 500L);
+    assertThat(summary.exercised())
+        .containsKeys("sync-diff", "sync-trunc", "sync-snap", "torn-tail", "session-expired");
+  }
+
+  @Test
+  void aReplayCapturesMessagesBetweenNodes() {
+    RunSpec spec = RandomSimulation.draw(2, "register", "");
+    Simulation.Result result = Simulation.run(spec);
+    long middle = result.simulatedNanos() / 3;
+    long reach = 500_000_000;
+
+    List<Traffic.Transfer> heard =
+        Simulation.traffic(spec, result.plan(), result.traceHash(), List.of(middle), reach);
+
+    assertThat(heard)
+        .isNotEmpty()
+        .allSatisfy(message -> {
+          assertThat(message.sent()).isBetween(middle - reach, middle + reach);
+          assertThat(message.arrived() == Traffic.NEVER || message.arrived() > message.sent())
+              .isTrue();
+          assertThat(message.text()).doesNotContain("PING", "PONG");
+        });
+    assertThat(heard)
+        .extracting(Traffic.Transfer::text)
+        .anyMatch(text -> text.startsWith("COMMIT"));
+  }
+
+  /** The leader alone decides what is refused, and responses wait for each other. */
+  @ParameterizedTest
+  @ValueSource(strings = {"zab", "paxos"})
+  void aFullTreeAndFewBytesForResponsesBreakNoGuarantee(String broadcast) {
+    Map<String, String> tight =
+        Map.of("treeBytes", "30000", "replyBytes", "4096", "broadcast", broadcast);
+    Simulation.Result result = Simulation.run(RandomSimulation.draw(3, "set", "", tight));
+    assertThat(result.judgement().verdict())
+        .as(result.judgement().reason())
+        .isEqualTo(Verdict.VALID);
+    assertThat(result.history().stream().map(entry -> String.valueOf(entry.error())).distinct())
+        .anyMatch(error -> error.startsWith("the addition was refused"));
+  }
+
+  /** Nodes of an older version are replaced one by one, while others fail. */
+  @Test
+  @Tag("simulation")
+  void aRollingUpgradeIsInvisibleToClients() {
+    for (long seed = 1; seed <= 10; seed++) {
+      RunSpec spec =
+          new RunSpec(
+              "reference",
+              "sim",
+              3,
+              "set",
+              List.of("kill-leader", "partition-one", "rolling-restart", "upgrade"),
+              5,
+              100,
+              20_000,
+              seed,
+              "",
+              Map.of());
+      Simulation.Result result = Simulation.run(spec);
+      assertThat(SimulationBatch.seeded(result).anomaly()).as("seed %d", seed).isEmpty();
+      assertThat(result.judgement().kindsProven()).contains("upgrade", "rolling-restart");
+    }
+  }
+
+  /**
+   * Election messages overtook each other, and a node looked for a leader while a quorum waited for
+   * it to lead, round after round.
+   */
+  @Test
+  void aNodeThatIsFollowedLeads() {
+    String faults =
+        "bit-flip,clock-drift,clock-jump,clock-skew,core,disk-error,disk-full,disk-slow,"
+            + "isolate-clients,kill-all,kill-leader,partition,partition-bridge,partition-leader,"
+            + "partition-one,partition-oneway,pause-leader,power-loss,reset,restart";
+    RunSpec spec =
+        new RunSpec(
+            "reference",
+            "sim",
+            5,
+            "register",
+            List.of(faults.split(",")),
+            5,
+            100,
+            45_000,
+            888,
+            "",
+            Map.of(
+                "faultMillis", "30000",
+                "latencyMicros", "2000",
+                "segmentBytes", "40000",
+                "snapshotEvery", "20",
+                "timersFirst", "true"));
+    assertThat(SimulationBatch.seeded(Simulation.run(spec)).anomaly()).isEmpty();
+  }
+
+  /** Two of three nodes are upgraded, and one of them leads under its very first number. */
+  @Test
+  void aPaxosLeaderWritesNothingThatAnUnheardOldNodeCannotRead() {
+    Simulation.Result result =
+        Simulation.run(RandomSimulation.draw(4003, "", "", Map.of("broadcast", "paxos")));
+    assertThat(result.spec().faults()).contains("upgrade");
+    assertThat(result.invariants()).isEmpty();
+  }
+}
