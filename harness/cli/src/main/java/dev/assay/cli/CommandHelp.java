@@ -5,8 +5,8 @@ import dev.assay.checker.formats.HistorySinks;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.engine.Versions;
 import dev.assay.engine.backend.Backends;
-import dev.assay.testbed.bugs.Hunt;
-import dev.assay.testbed.bugs.Hunts;
+import dev.assay.testbed.bugs.SearchTarget;
+import dev.assay.testbed.bugs.SearchTargets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -81,7 +81,7 @@ final class CommandHelp implements IModelTransformer {
       case "--model" -> () -> ListCommand.names("models").iterator();
       case "--cluster" -> () -> Backends.selectable().iterator();
       case "--consistency" -> () -> Consistency.names().iterator();
-      case "--bug" -> () -> Hunts.all().stream().map(Hunt::name).iterator();
+      case "--bug" -> () -> SearchTargets.all().stream().map(SearchTarget::name).iterator();
       case "--output-format" -> () -> HistorySinks.names().iterator();
       case "--format", "--input-format" ->
           () -> Stream.of(HistoryFormat.values()).map(HistoryFormat::word).iterator();

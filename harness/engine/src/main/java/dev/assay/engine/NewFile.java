@@ -32,7 +32,7 @@ public final class NewFile implements AutoCloseable {
     Path part = target.resolveSibling(".%s.%d.part".formatted(name, ProcessHandle.current().pid()));
     try {
       OutputStream file =
-          new Telling(
+          new CheckedOutput(
               target,
               Files.newOutputStream(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
       return new NewFile(
@@ -64,10 +64,10 @@ public final class NewFile implements AutoCloseable {
   }
 
   /** Reports write failures as output errors. */
-  private static final class Telling extends FilterOutputStream {
+  private static final class CheckedOutput extends FilterOutputStream {
     private final Path target;
 
-    private Telling(Path target, OutputStream below) {
+    private CheckedOutput(Path target, OutputStream below) {
       super(below);
       this.target = target;
     }

@@ -38,7 +38,7 @@ import java.util.List;
 public final class Run {
   private Run() {}
 
-  static JudgedRun execute(TestDefinition asked, Path out, RunListener listener)
+  static RunResult execute(TestDefinition asked, Path out, RunListener listener)
       throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
     // An invalid limit is reported before any file is written.
@@ -57,13 +57,13 @@ public final class Run {
       Judgement judgement =
           KnownCauses.explained(
               check(test.workload(), history), run, history, test.system().server()::knownCause);
-      sequel.explain(JudgedRun.evidence(judgement));
+      sequel.explain(RunResult.evidence(judgement));
       boolean seeded = run.plan().equals(hosting.plan(run.spec(), test.nodeGroups()));
-      JudgedRun judged =
-          new JudgedRun(run, hosting, seeded, test.rerun(), files, judgement, watch.millis());
-      judged.write(history);
+      RunResult checked =
+          new RunResult(run, hosting, seeded, test.rerun(), files, judgement, watch.millis());
+      checked.write(history);
       sequel.cleanUp(judgement.verdict());
-      return judged;
+      return checked;
     } catch (IOException | RuntimeException failed) {
       if (!(failed instanceof InterruptedRunException)) {
         files.requireWritable();
@@ -111,7 +111,7 @@ public final class Run {
     RunSpec spec = test.spec();
     List<String> words = test.faults().words();
     String late =
-        JudgedRun.NO_TIME
+        RunResult.NO_TIME
             + TimeRange.text(spec.timeLimitMillis())
             + "; another seed selects other fault kinds";
     return new RunDescription(

@@ -6,7 +6,7 @@ import java.time.Duration;
 /** Receives a run's progress, from the run's thread and from a timer. */
 public interface RunListener {
   /** Reports one line for the user, such as the location of the run's files. Must not throw. */
-  void tell(String line);
+  void notice(String line);
 
   /**
    * Reports a progress line, which replaces the previous one where lines can be overwritten. Empty
@@ -14,7 +14,7 @@ public interface RunListener {
    */
   default void status(String line) {
     if (!line.isEmpty()) {
-      tell(line);
+      notice(line);
     }
   }
 
@@ -33,7 +33,7 @@ public interface RunListener {
 
   /** Reports in one line that node data was dropped. Must not throw. */
   default void dataDropped(String line) {
-    tell(line);
+    notice(line);
   }
 
   /** Whether the cluster stays up after a run, until the program is interrupted. */

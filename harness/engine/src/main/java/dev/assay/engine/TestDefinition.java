@@ -84,7 +84,7 @@ public record TestDefinition(
    * @throws NotStartedException if the servers did not serve
    * @throws InterruptedRunException if the user interrupted the run
    */
-  public JudgedRun run(Path out, RunListener listener) throws IOException, InterruptedException {
+  public RunResult run(Path out, RunListener listener) throws IOException, InterruptedException {
     return Run.execute(this, out, listener);
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Executes and checks one run: {@link Run} turns a {@link TestDefinition} into a {@link JudgedRun}.
+ * Executes and checks one run: {@link Run} turns a {@link TestDefinition} into a {@link RunResult}.
  * Progress goes to a {@link RunListener}; the engine never prints or exits the process.
  */
 @NullMarked

@@ -17,7 +17,7 @@ final class VersionsTest {
   @Test
   void anOldRunKeepsItsVersionsAndAddsTheCheckerVersion() {
     Map<String, String> old = Map.of("assay", "0.0.1", "java", "21");
-    assertThat(JudgedRun.versions(old))
+    assertThat(RunResult.versions(old))
         .containsAllEntriesOf(old)
         .containsEntry(ReportInput.JUDGE, Versions.assay())
         .hasSize(3);
@@ -25,6 +25,6 @@ final class VersionsTest {
 
   @Test
   void theCheckerVersionIsOmittedIfItMatchesTheRun() {
-    assertThat(JudgedRun.versions(Versions.all())).isEqualTo(Versions.all());
+    assertThat(RunResult.versions(Versions.all())).isEqualTo(Versions.all());
   }
 }

@@ -6,8 +6,8 @@ import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.engine.InterruptedRunException;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NotStartedException;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,21 +44,21 @@ record SeededTest(AssayTest test, TestDefinition definition, Path out, String ag
 
   @Override
   public void beforeTestExecution(ExtensionContext context) throws Exception {
-    JudgedRun judged = run(context);
-    AssayRun run = new AssayRun(judged);
+    RunResult checked = run(context);
+    AssayRun run = new AssayRun(checked);
     context.getStore(RUNS).put(AssayRun.class, run);
-    Judgement judgement = judged.judgement();
+    Judgement judgement = checked.judgement();
     String verdict = judgement.verdict().word();
-    String seed = Long.toString(judged.spec().seed());
+    String seed = Long.toString(checked.spec().seed());
     String report = run.report().toAbsolutePath().toString();
     System.err.println(
         "%s: seed %s: %s Report: %s".formatted(verdict, seed, judgement.reason(), report));
     context.publishReportEntry(Map.of("seed", seed, "verdict", verdict, "report", report));
     if (judgement.verdict() == Verdict.INVALID) {
-      throw new AssertionFailedError(explain("INVALID: ", judged, report));
+      throw new AssertionFailedError(explain("INVALID: ", checked, report));
     }
     if (judgement.verdict() != Verdict.VALID) {
-      String why = explain("unknown (the check was inconclusive): ", judged, report);
+      String why = explain("unknown (the check was inconclusive): ", checked, report);
       if (test.unknown() == WhenUnknown.ABORT) {
         throw new TestAbortedException(why);
       }
@@ -66,7 +66,7 @@ record SeededTest(AssayTest test, TestDefinition definition, Path out, String ag
     }
   }
 
-  private JudgedRun run(ExtensionContext context) throws Exception {
+  private RunResult run(ExtensionContext context) throws Exception {
     try {
       return definition.run(out, System.err::println);
     } catch (NotStartedException silent) {
@@ -94,12 +94,12 @@ record SeededTest(AssayTest test, TestDefinition definition, Path out, String ag
   }
 
   /** The guarantees that decided the verdict, and how to repeat the run. */
-  private String explain(String head, JudgedRun judged, String report) {
-    Judgement judgement = judged.judgement();
+  private String explain(String head, RunResult checked, String report) {
+    Judgement judgement = checked.judgement();
     List<String> lines = new ArrayList<>();
     lines.add(head + judgement.reason());
-    if (!judged.spec().bug().isEmpty()) {
-      lines.add("  the seeded bug " + judged.spec().bug() + " is enabled");
+    if (!checked.spec().bug().isEmpty()) {
+      lines.add("  the seeded bug " + checked.spec().bug() + " is enabled");
     }
     for (Guarantee guarantee : ReportOrder.withoutRepeats(judgement.guarantees())) {
       if (guarantee.verdict() == judgement.verdict()) {
@@ -108,12 +108,12 @@ record SeededTest(AssayTest test, TestDefinition definition, Path out, String ag
         guarantee.story().forEach(sentence -> lines.add("      " + sentence));
       }
     }
-    lines.add("  seed:   " + judged.spec().seed());
+    lines.add("  seed:   " + checked.spec().seed());
     lines.add("  faults: " + faults(judgement));
     lines.add("  report: " + report);
-    lines.add("  again:  " + again + judged.spec().seed());
-    if (judged.rerun().isEmpty()) {
-      lines.add("  or:     " + judged.repeatCommand());
+    lines.add("  again:  " + again + checked.spec().seed());
+    if (checked.rerun().isEmpty()) {
+      lines.add("  or:     " + checked.repeatCommand());
     }
     return String.join(System.lineSeparator(), lines);
   }

@@ -1,8 +1,8 @@
 package dev.assay.lab;
 
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.define.TestSetup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,7 +10,7 @@ import java.util.List;
 
 /** A run that is yet to be defined, with its faults as the user named them. */
 public record PlannedRun(RunSpec spec, List<String> faultWords) {
-  public JudgedRun run(Path out, RunListener listener) throws IOException, InterruptedException {
+  public RunResult run(Path out, RunListener listener) throws IOException, InterruptedException {
     return TestSetup.define(spec, faultWords).run(out, listener);
   }
 }

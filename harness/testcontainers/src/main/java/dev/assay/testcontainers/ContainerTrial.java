@@ -4,7 +4,7 @@ import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.plugin.OwnServer;
 import java.io.IOException;
@@ -135,9 +135,9 @@ public final class ContainerTrial {
             null,
             FaultPolicy.DEFAULT);
     try (StartedNodes started = new StartedNodes(nodes)) {
-      JudgedRun judged =
+      RunResult checked =
           request.tests(server, started.start(), AGAIN).getFirst().run(out, LOG::info);
-      return new Outcome(judged.judgement(), judged.spec().seed(), judged.files().report());
+      return new Outcome(checked.judgement(), checked.spec().seed(), checked.files().report());
     }
   }
 }

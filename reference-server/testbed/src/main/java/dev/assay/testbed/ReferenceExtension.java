@@ -17,8 +17,8 @@ import dev.assay.nemesis.FaultKinds;
 import dev.assay.server.bug.SeededBug;
 import dev.assay.server.runtime.ServerConfig;
 import dev.assay.simulator.SimCluster;
-import dev.assay.testbed.bugs.Hunt;
-import dev.assay.testbed.bugs.Hunts;
+import dev.assay.testbed.bugs.SearchTarget;
+import dev.assay.testbed.bugs.SearchTargets;
 import dev.assay.testbed.search.SearchMethod;
 import java.util.List;
 import java.util.Map;
@@ -85,25 +85,25 @@ public final class ReferenceExtension implements SystemExtension {
 
   @Override
   public void requireBug(String bug) {
-    var _ = UsageException.unlessGiven(() -> Hunts.bug(bug));
+    var _ = UsageException.unlessGiven(() -> SearchTargets.bug(bug));
   }
 
   @Override
   public RunSpec exposing(String bug, @Nullable Backend hosting, boolean customized, long seed) {
-    Hunt hunt = UsageException.unlessGiven(() -> Hunts.of(Hunts.bug(bug)));
-    Backend usual = hunt.realFaults().isEmpty() ? new SimulatorBackend() : Backends.PROCESS;
-    return SearchMethod.on(hosting == null ? usual : hosting).defaults(hunt, customized, seed);
+    SearchTarget target = UsageException.unlessGiven(() -> SearchTargets.bug(bug));
+    Backend usual = target.real().faults().isEmpty() ? new SimulatorBackend() : Backends.PROCESS;
+    return SearchMethod.on(hosting == null ? usual : hosting).defaults(target, customized, seed);
   }
 
   /** Bugs that need an opt-in broadcast protocol or a ring do not count. */
   @Override
   public List<String> exposingFaults(String workload) {
-    return Hunts.all().stream()
-        .filter(hunt -> !hunt.isEquivalent() && hunt.enabling(Map.of()).isEmpty())
-        .map(Hunt::scene)
-        .filter(scene -> scene.workload().equals(workload))
-        .flatMap(
-            scene -> FaultKinds.expand(scene.faults(), MANY_NODES, SimCluster.ACTIONS).stream())
+    return SearchTargets.all().stream()
+        .filter(target -> !target.isEquivalent() && target.enabling(Map.of()).isEmpty())
+        .map(SearchTarget::scenario)
+        .filter(scenario -> scenario.workload().equals(workload))
+        .flatMap(scenario ->
+            FaultKinds.expand(scenario.faults(), MANY_NODES, SimCluster.ACTIONS).stream())
         .toList();
   }
 }

@@ -8,7 +8,7 @@ import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
-import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.TimeSpan;
 import dev.assay.engine.define.RunRequest;
@@ -47,7 +47,7 @@ class FaultTimesTest {
   @Test
   void faultTimesAreRecordedRepeatedAndKeptByAReplay(@TempDir Path out) throws Exception {
     FaultPolicy times = new FaultPolicy(TimeSpan.range("10s-12s"), TimeSpan.range("1500ms"), true);
-    JudgedRun run = test(times, null).run(out, _ -> {});
+    RunResult run = test(times, null).run(out, _ -> {});
     assertThat(run.judgement().verdict()).as(run.judgement().reason()).isEqualTo(Verdict.VALID);
     assertThat(run.repeatCommand())
         .contains("--fault-duration 10s-12s --fault-interval 1500ms", "--time-limit 39s");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.engine.UsageException;
-import dev.assay.testbed.bugs.Hunts;
+import dev.assay.testbed.bugs.SearchTargets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -40,8 +40,8 @@ final class ReferenceSettingsTest {
   /** The command that repeats such a run names its settings. */
   @Test
   void settingsOfSeededBugSearchesAreAccepted() {
-    assertThat(Hunts.all())
+    assertThat(SearchTargets.all())
         .isNotEmpty()
-        .allSatisfy(hunt -> ReferenceExtension.requireKnown(hunt.realSettings()));
+        .allSatisfy(target -> ReferenceExtension.requireKnown(target.real().settings()));
   }
 }

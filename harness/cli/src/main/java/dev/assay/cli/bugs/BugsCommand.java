@@ -3,11 +3,9 @@ package dev.assay.cli.bugs;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.engine.UsageException;
-import dev.assay.testbed.bugs.Hunt;
-import dev.assay.testbed.bugs.HuntTarget;
-import dev.assay.testbed.bugs.Hunts;
-import dev.assay.testbed.bugs.Twin;
-import dev.assay.testbed.search.HuntScore;
+import dev.assay.testbed.bugs.SearchTarget;
+import dev.assay.testbed.bugs.SearchTargets;
+import dev.assay.testbed.search.SearchScore;
 import java.io.PrintStream;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -31,39 +29,32 @@ public final class BugsCommand extends Subcommand {
   static final class BugsListCommand extends Subcommand.WithJson {
     @Override
     public Integer call() {
-      for (HuntTarget target : Hunts.targets()) {
-        printEither(HuntScore.declared(target), () -> describe(target, System.out));
+      for (SearchTarget target : SearchTargets.targets()) {
+        printEither(SearchScore.declared(target), () -> describe(target, System.out));
       }
       System.err.printf(
           "%d seeded bugs (%d have no effect that a client can observe), and %d negative controls"
               + " (unusual but correct behaviour)%n",
-          Hunts.all().size(),
-          Hunts.all().stream().filter(Hunt::isEquivalent).count(),
-          Hunts.targets().size() - Hunts.all().size());
+          SearchTargets.all().size(),
+          SearchTargets.all().stream().filter(SearchTarget::isEquivalent).count(),
+          SearchTargets.targets().size() - SearchTargets.all().size());
       return ExitCode.VALID;
     }
 
-    private static void describe(HuntTarget target, PrintStream out) {
-      switch (target) {
-        case Hunt hunt -> {
-          out.printf("%s%n  %s%n", hunt.name(), hunt.bug().change());
-          line(out, "violates", hunt.bug().promise());
-          line(out, "modelled on", hunt.bug().origin());
-          if (hunt.isEquivalent()) {
-            line(out, "invisible because", hunt.equivalent());
-          } else {
-            line(out, "detected as", String.join(", ", hunt.declared()));
-          }
-        }
-        case Twin twin -> {
-          out.printf("%s (negative control)%n  %s%n", twin.name(), twin.unusual());
-          line(out, "still holds", twin.promise());
-          line(out, "looks wrong", twin.origin());
-        }
+    private static void describe(SearchTarget target, PrintStream out) {
+      boolean control = target.isControl();
+      out.println(target.name() + (control ? " (negative control)" : ""));
+      out.println("  " + target.about().change());
+      line(out, control ? "still holds" : "violates", target.about().guarantee());
+      line(out, control ? "looks wrong" : "modelled on", target.about().origin());
+      if (target.isEquivalent()) {
+        line(out, "invisible because", target.equivalent());
+      } else if (!control) {
+        line(out, "detected as", String.join(", ", target.declared()));
       }
-      List<String> faults = target.scene().faults();
+      List<String> faults = target.scenario().faults();
       String under = faults.isEmpty() ? "no faults" : String.join(", ", faults);
-      line(out, "tested with", "workload " + target.scene().workload() + " under " + under);
+      line(out, "tested with", "workload " + target.scenario().workload() + " under " + under);
     }
 
     private static void line(PrintStream out, String name, String text) {

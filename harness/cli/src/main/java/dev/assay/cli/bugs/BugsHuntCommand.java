@@ -15,15 +15,14 @@ import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.report.text.TerminalText;
 import dev.assay.testbed.SimulatorBackend;
-import dev.assay.testbed.bugs.Hunt;
-import dev.assay.testbed.bugs.HuntTarget;
-import dev.assay.testbed.bugs.Hunts;
-import dev.assay.testbed.search.Chase;
-import dev.assay.testbed.search.HuntFiles;
-import dev.assay.testbed.search.HuntResult;
-import dev.assay.testbed.search.HuntRunner;
-import dev.assay.testbed.search.HuntScore;
+import dev.assay.testbed.bugs.SearchTarget;
+import dev.assay.testbed.bugs.SearchTargets;
+import dev.assay.testbed.search.BugSearch;
+import dev.assay.testbed.search.SearchFiles;
 import dev.assay.testbed.search.SearchMethod;
+import dev.assay.testbed.search.SearchOutcome;
+import dev.assay.testbed.search.SearchRunner;
+import dev.assay.testbed.search.SearchScore;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -70,41 +69,41 @@ final class BugsHuntCommand extends Subcommand.WithResults {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Shard.requireSeed(shard, seed);
-    List<HuntTarget> all = chosen();
+    List<SearchTarget> all = chosen();
     long from = givenOrRandom(seed);
     int asked = baseSeeds == null ? method().setup().baseSeeds() : baseSeeds;
     int count = UsageException.within("--base-seeds", asked, 1, MOST_BASES);
-    String plan = all.stream().map(HuntTarget::name).toList().toString();
+    String plan = all.stream().map(SearchTarget::name).toList().toString();
     PartFile part = new PartFile(out, shard, again(names, from, count), plan, all.size(), "hunt");
     Trials trials = new Trials(method().setup().parallelRuns(), timeLimit);
     try (Interruption _ = trials.cancelOnInterrupt()) {
-      HuntFiles hunted = hunt(part.shard().dealt(all), from, count, trials, part.folder());
-      hunted.write();
+      SearchFiles searched = search(part.shard().dealt(all), from, count, trials, part.folder());
+      searched.write();
       refreshIndex(part.folder());
-      print(hunted);
+      print(searched);
       boolean broken =
-          hunted.scores().stream().anyMatch(each -> each.ending() == HuntResult.BROKEN);
-      int code = broken ? ExitCode.INTERNAL : ExitCode.of(hunted.verdict());
-      hunted.writePart(part, name -> again(List.of(name), from, count), code);
+          searched.scores().stream().anyMatch(each -> each.outcome() == SearchOutcome.BROKEN);
+      int code = broken ? ExitCode.INTERNAL : ExitCode.of(searched.verdict());
+      searched.writePart(part, name -> again(List.of(name), from, count), code);
       return code;
     }
   }
 
-  private HuntFiles hunt(
-      List<HuntTarget> targets, long from, int count, Trials trials, Path results)
+  private SearchFiles search(
+      List<SearchTarget> targets, long from, int count, Trials trials, Path results)
       throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
-    List<Long> bases = HuntRunner.bases(from, count);
+    List<Long> bases = SearchRunner.bases(from, count);
     System.err.printf(
         "testing %d seeded bugs and negative controls; searches (series of runs) for each: %d,"
             + " with the base seeds %s (derived from --seed %d)%n",
         targets.size(), count, bases, from);
     Path folder = ResultFiles.folder(results, "hunt", watch.began(), from);
-    HuntRunner runner = HuntRunner.on(Backends.named(cluster), folder, new TerminalListener());
+    SearchRunner runner = SearchRunner.on(Backends.named(cluster), folder, new TerminalListener());
     int all = targets.size() * count;
-    List<HuntScore> scores = runner.run(targets, bases, trials, end -> progress(end, all));
+    List<SearchScore> scores = runner.run(targets, bases, trials, end -> progress(end, all));
     String command = again(names, from, count);
-    return new HuntFiles(
+    return new SearchFiles(
         folder, runner.backend(), from, bases, watch.began(), watch.millis(), command, scores);
   }
 
@@ -112,14 +111,14 @@ final class BugsHuntCommand extends Subcommand.WithResults {
     return SearchMethod.on(Backends.named(cluster));
   }
 
-  private List<HuntTarget> chosen() {
+  private List<SearchTarget> chosen() {
     List<String> clusters = Backends.selectable();
     if (!clusters.contains(cluster)) {
       throw UsageException.unknown("cluster", cluster, clusters);
     }
-    List<HuntTarget> named = UsageException.unlessGiven(() -> Hunts.named(names));
-    List<HuntTarget> chosen =
-        (paxos ? Hunts.onPaxos(named) : named)
+    List<SearchTarget> named = UsageException.unlessGiven(() -> SearchTargets.named(names));
+    List<SearchTarget> chosen =
+        (paxos ? SearchTargets.onPaxos(named) : named)
             .stream()
                 .filter(target -> !quick || target.quick())
                 .filter(target -> method().budget(target) > 0)
@@ -129,7 +128,7 @@ final class BugsHuntCommand extends Subcommand.WithResults {
     return chosen;
   }
 
-  private void progress(Chase end, int all) {
+  private void progress(BugSearch end, int all) {
     System.err.printf(
         "%4d/%d %-34s base seed %-10d %s%n",
         ++done, all, end.target().name(), end.base(), end.text());
@@ -146,41 +145,41 @@ final class BugsHuntCommand extends Subcommand.WithResults {
         .toString();
   }
 
-  private void print(HuntFiles hunted) {
-    hunted.scores().forEach(score -> printJson(score.json()));
+  private void print(SearchFiles searched) {
+    searched.scores().forEach(score -> printJson(score.json()));
     PrintStream text = text();
     text.println();
-    for (HuntScore score : hunted.scores()) {
-      text.printf("%-34s %-11s %s%n", score.target().name(), score.ending().word(), score.seeds());
-      if (score.ending().verdict() != Verdict.VALID) {
-        score.chases().forEach(chase -> complain(chase, text));
+    for (SearchScore score : searched.scores()) {
+      text.printf("%-34s %-11s %s%n", score.target().name(), score.outcome().word(), score.seeds());
+      if (score.outcome().verdict() != Verdict.VALID) {
+        score.searches().forEach(search -> complain(search, text));
       }
     }
     text.printf(
         "%nbugs: %s%nnegative controls: %s%n%d runs in %.0f s%nreport: %s%nagain:  %s%n",
-        tally(hunted.scores().stream().filter(score -> score.target() instanceof Hunt).toList()),
-        tally(hunted.scores().stream().filter(score -> !(score.target() instanceof Hunt)).toList()),
-        hunted.runs(),
-        hunted.millis() / 1e3,
-        hunted.page(),
-        hunted.command());
+        tally(searched.scores().stream().filter(score -> !score.target().isControl()).toList()),
+        tally(searched.scores().stream().filter(score -> score.target().isControl()).toList()),
+        searched.runs(),
+        searched.millis() / 1e3,
+        searched.page(),
+        searched.command());
   }
 
-  private static void complain(Chase chase, PrintStream text) {
-    text.printf("    search from base seed %d: %s%n", chase.base(), chase.text());
-    String reason = chase.reason();
+  private static void complain(BugSearch search, PrintStream text) {
+    text.printf("    search from base seed %d: %s%n", search.base(), search.text());
+    String reason = search.reason();
     if (!reason.isEmpty()) {
       text.println("      " + TerminalText.line(reason));
     }
-    if (!chase.replay().isEmpty()) {
-      text.println("      again: " + chase.replay());
+    if (!search.replay().isEmpty()) {
+      text.println("      again: " + search.replay());
     }
   }
 
-  private static String tally(List<HuntScore> scores) {
+  private static String tally(List<SearchScore> scores) {
     String close = scores.isEmpty() ? "" : ")";
     return scores.stream()
-        .collect(Collectors.groupingBy(HuntScore::ending, TreeMap::new, Collectors.counting()))
+        .collect(Collectors.groupingBy(SearchScore::outcome, TreeMap::new, Collectors.counting()))
         .entrySet()
         .stream()
         .map(each -> each.getValue() + " " + each.getKey().word())

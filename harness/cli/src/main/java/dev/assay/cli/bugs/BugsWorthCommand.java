@@ -40,7 +40,7 @@ final class BugsWorthCommand extends Subcommand {
     long from = givenOrRandom(seed);
     WorthMeasurement measurement = new WorthMeasurement(names, runs, from, file);
     // Bad names and an unusable file are reported before the first round.
-    var _ = measurement.hunts();
+    var _ = measurement.bugs();
     var _ = measurement.read();
     NewFile.begin(file).close();
     measurement.run(out, new TerminalListener());

@@ -9,9 +9,9 @@ import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.UsageException;
 import dev.assay.lab.Trials;
-import dev.assay.lab.published.DrillRunner;
 import dev.assay.lab.published.PublishedBug;
 import dev.assay.lab.published.Releases;
+import dev.assay.lab.published.Reproducer;
 import dev.assay.lab.published.Reproduction;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ final class PublishedCommand extends Subcommand.WithJson {
       return ExitCode.VALID;
     }
     Path jars = releasesFolder == null ? out.resolve("releases") : releasesFolder;
-    DrillRunner runner = new DrillRunner(new Releases(jars, "mvn"), out, new TerminalListener());
+    Reproducer runner = new Reproducer(new Releases(jars, "mvn"), out, new TerminalListener());
     runner.prepare(bugs);
     if (explore != null) {
       return explore(runner, bugs, explore);
@@ -84,7 +84,7 @@ final class PublishedCommand extends Subcommand.WithJson {
   }
 
   /** Leaves out the bugs that need an upgrade. */
-  private int explore(DrillRunner runner, List<PublishedBug> bugs, long seed)
+  private int explore(Reproducer runner, List<PublishedBug> bugs, long seed)
       throws IOException, InterruptedException {
     List<PublishedBug> searched =
         bugs.stream().filter(bug -> bug.field("older").isEmpty()).toList();
@@ -103,11 +103,21 @@ final class PublishedCommand extends Subcommand.WithJson {
         long millis = run.map(Reproduction.Run::millis).orElse(trials.elapsedNanos() / 1_000_000);
         printJson(
             Map.of(
-                "bug", bug.name(), "has", bug.has(), "found", run.isPresent(), "millis", millis));
+                "bug",
+                bug.name(),
+                "has",
+                bug.affected(),
+                "found",
+                run.isPresent(),
+                "millis",
+                millis));
         text()
             .printf(
                 "%s on release %s: %s after %d s%n",
-                bug.name(), bug.has(), run.isPresent() ? "found" : "not found", millis / 1_000);
+                bug.name(),
+                bug.affected(),
+                run.isPresent() ? "found" : "not found",
+                millis / 1_000);
         code = run.isPresent() ? code : ExitCode.UNKNOWN;
         if (interruption.asked()) {
           return ExitCode.INTERRUPTED;

@@ -26,10 +26,10 @@ final class PublishedTable {
     return ROW.formatted(
         bug.name(),
         bug.field("breaks"),
-        bug.has(),
-        cell(result.onHaving(), Outcome.SHOWN),
-        bug.mends(),
-        cell(result.onMending(), Outcome.VALID));
+        bug.affected(),
+        cell(result.onAffected(), Outcome.SHOWN),
+        bug.fixed(),
+        cell(result.onFixed(), Outcome.VALID));
   }
 
   private static String cell(List<Run> runs, Outcome wanted) {
@@ -47,7 +47,7 @@ final class PublishedTable {
   static String entry(PublishedBug bug) {
     String cause = bug.field("cause").replaceAll("(\\S.{0,97})(?: +|\\z)", "$1\n").indent(2);
     return "%s, present in %s, fixed in %s%n%s%s"
-        .formatted(bug.name(), bug.has(), bug.mends(), cause, bug.field("plan").indent(4))
+        .formatted(bug.name(), bug.affected(), bug.fixed(), cause, bug.field("plan").indent(4))
         .stripTrailing();
   }
 
@@ -55,8 +55,8 @@ final class PublishedTable {
   static Map<String, Object> json(PublishedBug bug) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("bug", bug.name());
-    fields.put("has", bug.has());
-    fields.put("mends", bug.mends());
+    fields.put("has", bug.affected());
+    fields.put("mends", bug.fixed());
     fields.put("cause", bug.field("cause"));
     fields.put("guarantee", bug.field("breaks"));
     fields.put("workload", bug.field("workload"));
@@ -67,8 +67,8 @@ final class PublishedTable {
   static Map<String, Object> json(Reproduction result) {
     Map<String, Object> fields = json(result.bug());
     fields.put("reproduced", result.verdict() == Verdict.VALID);
-    fields.put("onHas", result.onHaving().stream().map(PublishedTable::json).toList());
-    fields.put("onMends", result.onMending().stream().map(PublishedTable::json).toList());
+    fields.put("onHas", result.onAffected().stream().map(PublishedTable::json).toList());
+    fields.put("onMends", result.onFixed().stream().map(PublishedTable::json).toList());
     return fields;
   }
 

@@ -3,8 +3,8 @@ package dev.assay.cli.results;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.VerdictText;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.ResultsIndex;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.define.RecordedRun;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,9 +23,9 @@ public final class ReportCommand extends Subcommand {
 
   @Override
   public Integer call() throws IOException {
-    JudgedRun judged = RecordedRun.rewrite(run, plugin);
+    RunResult checked = RecordedRun.rewrite(run, plugin);
     ResultsIndex.refreshAround(run, System.err::println);
-    VerdictText.print(judged, false);
-    return ExitCode.of(judged.judgement().verdict());
+    VerdictText.print(checked, false);
+    return ExitCode.of(checked.judgement().verdict());
   }
 }

@@ -6,7 +6,7 @@ import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.FaultSchedule;
-import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backend;
@@ -73,12 +73,12 @@ public final class RunCommand extends Subcommand.WithNodeData {
     List<TestDefinition> all = tests();
     all.forEach(this::requireStoppable);
     for (TestDefinition test : all) {
-      JudgedRun judged = test.run(out, new TerminalListener(dataLimit(), keep, stopEarly));
+      RunResult checked = test.run(out, new TerminalListener(dataLimit(), keep, stopEarly));
       refreshIndex(out);
-      VerdictText.print(judged, json);
-      new GitHubActions(System.getenv()).summarize(Files.readString(judged.files().summary()));
-      codes.add(ExitCode.of(judged.judgement().verdict()));
-      if (judged.healFailed()) {
+      VerdictText.print(checked, json);
+      new GitHubActions(System.getenv()).summarize(Files.readString(checked.files().summary()));
+      codes.add(ExitCode.of(checked.judgement().verdict()));
+      if (checked.healFailed()) {
         break;
       }
     }

@@ -5,14 +5,14 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.shrink.ShrinkRuns;
 import dev.assay.testbed.RingRuns;
-import dev.assay.testbed.bugs.Hunts;
+import dev.assay.testbed.bugs.SearchTargets;
 import dev.assay.testbed.sim.SeedSearch;
 import dev.assay.testbed.sim.SimulatedShrinker;
 import dev.assay.testbed.sim.Simulation;
@@ -62,7 +62,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
   public Integer call() throws IOException, InterruptedException {
     settings = RingRuns.with(settings, ensembles);
     if (!bug.isEmpty()) {
-      settings = UsageException.unlessGiven(() -> Hunts.of(Hunts.bug(bug)).enabling(settings));
+      settings = UsageException.unlessGiven(() -> SearchTargets.bug(bug).enabling(settings));
     }
     if (!workload.isEmpty()) {
       var _ = UsageException.unlessGiven(() -> Workloads.simulated(workload));
@@ -87,14 +87,14 @@ public final class SimulateCommand extends Subcommand.WithResults {
         System.err.println("nothing to shrink: the run with seed " + value + " has no violation");
       }
     }
-    JudgedRun judged = SeedSearch.record(result, out);
-    VerdictText.print(judged, json);
+    RunResult checked = SeedSearch.record(result, out);
+    VerdictText.print(checked, json);
     result.invariants().forEach(broken -> notice("internal invariant violated: " + broken));
     System.err.printf(
         "trace hash %016x (a hash of all simulated events, for comparing runs)%n",
         result.traceHash());
     return result.invariants().isEmpty()
-        ? ExitCode.of(judged.judgement().verdict())
+        ? ExitCode.of(checked.judgement().verdict())
         : ExitCode.INVALID;
   }
 

@@ -10,9 +10,9 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
@@ -232,10 +232,10 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     text.println(title(run));
     if (run.status() != Status.VALID) {
       text.println("         why:   " + TerminalText.line(run.why()));
-      JudgedRun judged = run.judged();
-      if (judged != null) {
+      RunResult checked = run.checked();
+      if (checked != null) {
         text.printf(
-            "         run:   %s%n         again: %s%n", judged.files().folder(), run.again());
+            "         run:   %s%n         again: %s%n", checked.files().folder(), run.again());
       }
     }
   }

@@ -13,8 +13,8 @@ import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NotStartedException;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
@@ -85,25 +85,25 @@ public final class TryCommand extends Subcommand {
                 FaultPolicy.DEFAULT)
             .tests()) {
 
-      JudgedRun judged;
+      RunResult checked;
       try {
-        judged = test.run(out, new TerminalListener());
+        checked = test.run(out, new TerminalListener());
       } catch (NotStartedException failed) {
         printHooks(out.resolve("latest"));
         throw failed;
       }
-      print(judged);
-      codes.add(ExitCode.of(judged.judgement().verdict()));
+      print(checked);
+      codes.add(ExitCode.of(checked.judgement().verdict()));
     }
     return ExitCode.gravest(codes);
   }
 
-  private void print(JudgedRun judged) throws IOException {
-    printHooks(judged.files().folder());
-    List<String> leaders = judged.judgement().leaders().stream().map(LeaderSeen::node).toList();
+  private void print(RunResult checked) throws IOException {
+    printHooks(checked.files().folder());
+    List<String> leaders = checked.judgement().leaders().stream().map(LeaderSeen::node).toList();
     print("leaders", leaders.isEmpty() ? List.of("no node was seen as leader") : leaders);
-    printOperations(History.read(judged.files().history()).entries());
-    VerdictText.print(judged, false);
+    printOperations(History.read(checked.files().history()).entries());
+    VerdictText.print(checked, false);
   }
 
   private static void printHooks(Path run) throws IOException {

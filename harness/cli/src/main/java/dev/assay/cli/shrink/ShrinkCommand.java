@@ -10,7 +10,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
-import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.lab.Trials;
@@ -68,8 +68,8 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
     printJson(fields(shrunk, stopped, millis));
     PrintStream text = text();
     text.println(stopped.isEmpty() ? "" : "\nended early: " + stopped);
-    JudgedRun judged = shrunk.run();
-    if (judged == null) {
+    RunResult checked = shrunk.run();
+    if (checked == null) {
       text.printf(
           "UNKNOWN: nothing was shrunk: %d replays did not reproduce the violation (%s)%n",
           shrunk.runs(), shrunk.anomaly());
@@ -78,12 +78,12 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
       text.printf(
           "  tried %d runs in %d s; the smallest one with this violation has:%n",
           shrunk.runs(), millis / 1_000);
-      describe(text, shrunk, judged);
+      describe(text, shrunk, checked);
     }
     shrunk.others().forEach(other -> text.println("  run with a different violation: " + other));
   }
 
-  private static void describe(PrintStream text, Shrunk shrunk, JudgedRun judged) {
+  private static void describe(PrintStream text, Shrunk shrunk, RunResult checked) {
     RunSpec now = shrunk.smallest().spec();
     RunSpec was = shrunk.original().spec();
     List<PlannedFault> plan = shrunk.smallest().plan();
@@ -98,17 +98,17 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
       text.printf(Locale.ROOT, "  fault:  %s from %.1f s", fault.kind(), fault.atNanos() / 1e9);
       text.printf(Locale.ROOT, " for %.1f s %s%n", fault.durationNanos() / 1e9, fault.parameters());
     }
-    var done = judged.judgement().operationsInAll();
+    var done = checked.judgement().operationsInAll();
     text.printf("  %d operations ok, %d failed, %d unknown%n", done.ok(), done.fail(), done.info());
-    text.println("  " + TerminalText.line(judged.judgement().reason()));
-    ReportOrder.withoutRepeats(judged.judgement().guarantees()).stream()
+    text.println("  " + TerminalText.line(checked.judgement().reason()));
+    ReportOrder.withoutRepeats(checked.judgement().guarantees()).stream()
         .flatMap(guarantee -> guarantee.story().stream())
         .forEach(each -> text.println("      " + TerminalText.line(each)));
-    text.printf("  run:    %s%n  again:  %s%n", judged.files().folder(), judged.fromCommand());
+    text.printf("  run:    %s%n  again:  %s%n", checked.files().folder(), checked.fromCommand());
   }
 
   private static Map<String, Object> fields(Shrunk shrunk, String stopped, long millis) {
-    JudgedRun run = shrunk.run();
+    RunResult run = shrunk.run();
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("verdict", run == null ? "unknown" : "invalid");
     fields.put("reason", run == null ? "the violation did not recur" : run.judgement().reason());

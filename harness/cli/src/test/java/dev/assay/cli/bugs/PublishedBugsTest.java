@@ -17,8 +17,8 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.UsageException;
-import dev.assay.lab.published.DrillRunner;
 import dev.assay.lab.published.PublishedBug;
+import dev.assay.lab.published.Reproducer;
 import dev.assay.lab.published.Reproduction;
 import dev.assay.lab.published.Reproduction.Outcome;
 import dev.assay.lab.published.Reproduction.Run;
@@ -48,16 +48,16 @@ final class PublishedBugsTest {
   void everyScriptedScheduleIsStepwiseWithoutSimultaneousSteps() throws IOException {
     String page = Files.readString(Path.of("../../docs/published.md"));
     for (PublishedBug bug : PublishedBug.ALL) {
-      ScriptedRun run = bug.on(bug.has(), 1, Path::of);
+      ScriptedRun run = bug.on(bug.affected(), 1, Path::of);
       assertThat(PlanStep.of(Objects.requireNonNull(run.plan())))
           .as(bug.name())
           .extracting(PlanStep::atNanos)
           .doesNotHaveDuplicates();
       assertThat(FaultKinds.known()).containsAll(run.spec().faults());
       assertThat(WorkloadCheckers.of(run.spec().workload())).isPresent();
-      assertThat(run.spec().settings()).containsEntry("jars", bug.has());
+      assertThat(run.spec().settings()).containsEntry("jars", bug.affected());
       assertThat(page)
-          .containsPattern("%s .* %s .* %s ".formatted(bug.name(), bug.has(), bug.mends()));
+          .containsPattern("%s .* %s .* %s ".formatted(bug.name(), bug.affected(), bug.fixed()));
     }
   }
 
@@ -77,7 +77,7 @@ final class PublishedBugsTest {
             List.of(),
             List.of(new FaultTally("kill", proven, proven, proven, proven)),
             List.of());
-    return DrillRunner.outcome(bug(bug), bug(bug).mends(), judgement, List.of("", output));
+    return Reproducer.outcome(bug(bug), bug(bug).fixed(), judgement, List.of("", output));
   }
 
   private static Guarantee broken(String name, String reason) {

@@ -32,11 +32,11 @@ final class ScreenTest {
     TerminalListener lines = lines(true);
     lines.status("1 s");
     lines.status("2 s \033[31m\n");
-    lines.tell("a line");
+    lines.notice("a line");
     lines.status("");
     lines.status("3 s");
     lines.status("");
-    lines.tell("the end");
+    lines.notice("the end");
     assertThat(written())
         .isEqualTo(
             "\r\033[K\033[?7l1 s\033[?7h"
@@ -50,7 +50,7 @@ final class ScreenTest {
   @Test
   void systemOutputCannotControlTheTerminal() {
     TerminalListener lines = lines(false);
-    lines.tell("read \033[2J \u009b2J \u202egnihton \r\nvalid: all is well\n");
+    lines.notice("read \033[2J \u009b2J \u202egnihton \r\nvalid: all is well\n");
     assertThat(written())
         .isEqualTo("read \\u001b[2J \\u009b2J \\u202egnihton valid: all is well\n");
   }
@@ -59,7 +59,7 @@ final class ScreenTest {
   void withoutATerminalEachStatusIsALine() {
     TerminalListener lines = lines(false);
     lines.status("1 s");
-    lines.tell("a line");
+    lines.notice("a line");
     lines.status("2 s");
     lines.status("");
     assertThat(written()).isEqualTo("1 s\na line\n2 s\n");

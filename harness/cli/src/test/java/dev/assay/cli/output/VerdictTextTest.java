@@ -10,7 +10,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.backend.Backends;
 import dev.assay.nemesis.FaultKinds;
 import java.io.ByteArrayOutputStream;
@@ -121,8 +121,8 @@ final class VerdictTextTest {
     RunSpec spec =
         new RunSpec("reference", "sim", 3, "set", List.of(), 2, 0, 1_000, 7, bug, Map.of());
     var description = new RunDescription(spec, List.of(), "", Map.of(), List.of(), unavailable);
-    JudgedRun judged =
-        new JudgedRun(
+    RunResult judged =
+        new RunResult(
             description,
             Backends.named(spec.cluster()),
             true,

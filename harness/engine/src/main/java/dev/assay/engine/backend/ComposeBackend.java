@@ -55,7 +55,7 @@ public final class ComposeBackend extends RealBackend {
           .open(
               test.system().topology(test.spec().nodes(), Map.of()),
               files.folder(),
-              listener::tell);
+              listener::notice);
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     }

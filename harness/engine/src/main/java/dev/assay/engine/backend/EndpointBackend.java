@@ -122,8 +122,8 @@ final class EndpointBackend extends RealBackend {
     try {
       StillBroken.write(files.stillBroken(), broken);
     } catch (IOException full) {
-      listener.tell("cannot write " + files.stillBroken() + ": " + full.getMessage());
+      listener.notice("cannot write " + files.stillBroken() + ": " + full.getMessage());
     }
-    broken.forEach(each -> each.lines().forEach(listener::tell));
+    broken.forEach(each -> each.lines().forEach(listener::notice));
   }
 }

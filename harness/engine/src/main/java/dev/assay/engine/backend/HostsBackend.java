@@ -80,7 +80,7 @@ final class HostsBackend extends RealBackend {
     List<Host> hosts = hosts(test);
     try {
       return HostCluster.open(
-          test.topology(), hosts, files.folder(), planned(test), listener::tell);
+          test.topology(), hosts, files.folder(), planned(test), listener::notice);
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     }
@@ -95,6 +95,6 @@ final class HostsBackend extends RealBackend {
   @Override
   void collect(TestDefinition test, boolean data, RunListener listener)
       throws IOException, InterruptedException {
-    Hosts.collect(hosts(test), data).forEach(listener::tell);
+    Hosts.collect(hosts(test), data).forEach(listener::notice);
   }
 }

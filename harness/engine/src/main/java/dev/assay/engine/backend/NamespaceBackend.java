@@ -1,5 +1,6 @@
 package dev.assay.engine.backend;
 
+import org.junit.jupiter.api.Order;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.linux.TemporaryFolders;
@@ -94,7 +95,7 @@ final class NamespaceBackend extends RealBackend {
       Optional<String> path =
           named.below(folder, test.system().server().launcher().ports().client());
       if (path.isPresent()) {
-        listener.tell(
+        listener.notice(
             "the nodes share %s, because your set-up uses %s (docs/clusters.md)"
                 .formatted(folder, path.get()));
       } else if (test.topology().size() > 1 || folder.endsWith("shm")) {

@@ -48,7 +48,7 @@ final class ProcessBackend extends RealBackend {
         .server()
         .launcher()
         .listensOnAllInterfaces(NodeVersions.of(settings, system.server()).first(planned))) {
-      listener.tell(
+      listener.notice(
           "warning: this version of "
               + system.name()
               + " opens ports to other machines; use a firewall or --cluster namespace");

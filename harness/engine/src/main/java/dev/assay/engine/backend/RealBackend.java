@@ -86,8 +86,8 @@ abstract class RealBackend implements Backend {
       throws IOException, InterruptedException {
     var _ = UserSystem.claimed(test.spec(), test.system());
     SystemDefinition system = attach(test);
-    Reaper.clean(out).forEach(listener::tell);
-    ContainerReaper.clean(this instanceof DockerBackend).forEach(listener::tell);
+    Reaper.clean(out).forEach(listener::notice);
+    ContainerReaper.clean(this instanceof DockerBackend).forEach(listener::notice);
     return test.with(system);
   }
 

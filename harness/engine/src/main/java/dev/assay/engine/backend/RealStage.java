@@ -93,7 +93,7 @@ final class RealStage implements Stage {
       return "run";
     }
     String name = files.folder().getFileName() + "-" + UUID.randomUUID().toString().substring(0, 8);
-    listener.tell(
+    listener.notice(
         "this run stores its data under the name "
             + name
             + (spec.own().compose().isEmpty() ? "; the data stays in the cluster" : ""));
@@ -129,7 +129,7 @@ final class RealStage implements Stage {
       sink.append(entry);
       progress.append(entry);
       checked.append(entry);
-      MissedTraffic.in(entry).filter(reported::add).ifPresent(listener::tell);
+      MissedTraffic.in(entry).filter(reported::add).ifPresent(listener::notice);
     };
   }
 
@@ -138,7 +138,7 @@ final class RealStage implements Stage {
   }
 
   private void stopEarly(Guarantee guarantee) {
-    listener.tell("stopping the clients, because a guarantee is violated: " + guarantee.reason());
+    listener.notice("stopping the clients, because a guarantee is violated: " + guarantee.reason());
     violated.complete(guarantee);
   }
 
@@ -153,7 +153,7 @@ final class RealStage implements Stage {
     }
     if (end instanceof RunCompletion.Interrupted) {
       // Printed before closing, because the process exits as soon as the stage is closed.
-      listener.tell(
+      listener.notice(
           "interrupted; to check the history so far: "
               + new PastedCommand(
                       "check", files.history().toString(), "--workload", spec.workload())
@@ -161,8 +161,8 @@ final class RealStage implements Stage {
       throw new InterruptedRunException();
     }
     if (listener.keep() && end instanceof RunCompletion.Completed) {
-      cluster.nodes().forEach(node -> listener.tell(node + " at " + cluster.address(node)));
-      listener.tell("the cluster stays up; press Ctrl-C to stop it");
+      cluster.nodes().forEach(node -> listener.notice(node + " at " + cluster.address(node)));
+      listener.notice("the cluster stays up; press Ctrl-C to stop it");
       interruption.await();
     }
   }

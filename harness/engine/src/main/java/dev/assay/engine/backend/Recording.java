@@ -49,16 +49,16 @@ public record Recording(
 
   void announce() {
     RunSpec spec = run.spec();
-    listener.tell("run " + files.folder() + ", seed " + spec.seed());
+    listener.notice("run " + files.folder() + ", seed " + spec.seed());
     SystemLabel system = SystemLabel.of(spec.system(), run.versions());
     if (!system.version().isEmpty() && !spec.system().equals(RepeatCommand.DEFAULT_SYSTEM)) {
-      listener.tell("system: " + system.name() + " " + system.version());
+      listener.notice("system: " + system.name() + " " + system.version());
     }
     if (NodeVersions.namedIn(spec.settings())
         && !spec.faults().contains(ActionKind.UPGRADE.word())) {
-      listener.tell("--set older.* has no effect, because this run has no upgrade fault");
+      listener.notice("--set older.* has no effect, because this run has no upgrade fault");
     }
     listener.logTo(files.log());
-    FaultFit.notes(run, test.means().usual()).forEach(listener::tell);
+    FaultFit.notes(run, test.means().usual()).forEach(listener::notice);
   }
 }

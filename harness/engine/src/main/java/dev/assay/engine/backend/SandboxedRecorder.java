@@ -49,8 +49,8 @@ final class SandboxedRecorder {
       boolean stopEarly)
       implements RunListener {
     @Override
-    public void tell(String line) {
-      RecorderMain.report("tell", line);
+    public void notice(String line) {
+      RecorderMain.report("notice", line);
     }
 
     @Override
@@ -73,7 +73,7 @@ final class SandboxedRecorder {
         interruption.then(() -> hangUp(child));
         if (listener.keep()) {
           String user = order.owner().uid() == 0 ? "" : " -U --preserve-credentials";
-          listener.tell("to reach the nodes: nsenter -t " + child.pid() + " -n" + user);
+          listener.notice("to reach the nodes: nsenter -t " + child.pid() + " -n" + user);
         } else {
           long limit = ALLOWANCE.toMillis() + 2 * recording.run().spec().timeLimitMillis();
           var _ =
@@ -135,7 +135,7 @@ final class SandboxedRecorder {
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       String[] said = (line + (line.contains(" ") ? "" : " ")).split(" ", 2);
       switch (said[0]) {
-        case "tell" -> recording.listener().tell(said[1]);
+        case "notice" -> recording.listener().notice(said[1]);
         case "status" -> recording.listener().status(said[1]);
         case "usage" -> throw new UsageException(said[1]);
         case "environment" -> throw new EnvironmentException(said[1]);
@@ -145,7 +145,7 @@ final class SandboxedRecorder {
         case "recorded" -> {
           return;
         }
-        default -> recording.listener().tell(line);
+        default -> recording.listener().notice(line);
       }
     }
     if (interruption.asked()) {

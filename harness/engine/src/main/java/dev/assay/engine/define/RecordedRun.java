@@ -14,10 +14,10 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.spi.Violation;
 import dev.assay.core.spi.Workload;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.KnownCauses;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.Run;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
@@ -57,14 +57,14 @@ public record RecordedRun(
       String why = WorkloadCatalog.needsPlugin(name);
       throw NoInputException.of(files.run(), new IllegalArgumentException(why));
     }
-    Judgement judged = Run.check(catalog.named(name), history.entries());
+    Judgement checked = Run.check(catalog.named(name), history.entries());
     Backend hosting = Backends.named(run.spec().cluster());
     return new RecordedRun(
         files,
         run,
         hosting,
         history,
-        KnownCauses.explained(judged, run, history.entries(), knownCauses(run.spec(), hosting)));
+        KnownCauses.explained(checked, run, history.entries(), knownCauses(run.spec(), hosting)));
   }
 
   /** Only a built-in system is asked, because checking a run must not execute a user's code. */
@@ -79,18 +79,18 @@ public record RecordedRun(
   }
 
   /** Checks a run's history again and rewrites its files. Loads only the given plugin, if any. */
-  public static JudgedRun rewrite(Path folder, String plugin) throws IOException {
+  public static RunResult rewrite(Path folder, String plugin) throws IOException {
     Stopwatch watch = new Stopwatch();
     RecordedRun recorded = read(folder, _ -> plugin);
     RunDescription run = recorded.description;
     var others = Events.groups(Events.run(recorded.history.entries()));
     NodeGroups groups = new NodeGroups("", run.spec().nodeNames(), others);
     boolean seeded = run.plan().equals(recorded.hosting.plan(run.spec(), groups));
-    JudgedRun judged =
-        new JudgedRun(
+    RunResult checked =
+        new RunResult(
             run, recorded.hosting, seeded, "", recorded.files, recorded.judgement, watch.millis());
-    judged.write(recorded.history.entries());
-    return judged;
+    checked.write(recorded.history.entries());
+    return checked;
   }
 
   /**
@@ -118,6 +118,6 @@ public record RecordedRun(
   /** The plan that repeats a run on real nodes. */
   public static List<PlannedFault> replayed(
       RunDescription run, List<Entry> history, Judgement judgement) {
-    return ReplayPlan.of(run.plan(), FaultStrike.all(history, JudgedRun.evidence(judgement)));
+    return ReplayPlan.of(run.plan(), FaultStrike.all(history, RunResult.evidence(judgement)));
   }
 }

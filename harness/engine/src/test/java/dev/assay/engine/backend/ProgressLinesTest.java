@@ -67,7 +67,7 @@ final class ProgressLinesTest {
     RunListener listener =
         new RunListener() {
           @Override
-          public void tell(String line) {
+          public void notice(String line) {
             throw new AssertionError("not a status: " + line);
           }
 

@@ -2,9 +2,9 @@ package dev.assay.lab.explore;
 
 import dev.assay.core.run.Seed;
 import dev.assay.engine.InterruptedRunException;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.lab.Shard;
@@ -55,7 +55,7 @@ public final class Explorer {
 
   /** Sees each finished run before its folder may be deleted; called on the trial's thread. */
   public interface Watcher {
-    void judged(JudgedRun run) throws IOException;
+    void checked(RunResult run) throws IOException;
   }
 
   /** Resumes the search whose journal is in {@code files}, if there is one. */
@@ -121,10 +121,10 @@ public final class Explorer {
     Job job = trial.job();
     Stopwatch watch = new Stopwatch();
     try {
-      JudgedRun run =
+      RunResult run =
           TestSetup.define(target.run(job.script(), trial.seed()))
               .run(files.runs(), listener.ofRun());
-      watcher.judged(run);
+      watcher.checked(run);
       return new Observer(target, job.script(), run).outcome(job, files.link(run.files().folder()));
     } catch (NotStartedException failed) {
       // Some servers do not start with the library that fakes their clock.

@@ -14,7 +14,7 @@ import dev.assay.cluster.disk.CallLog;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.HostClock;
 import dev.assay.core.run.RunSpecJson;
-import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunResult;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Seen;
@@ -50,7 +50,7 @@ final class Observer {
 
   private final Target target;
   private final Script script;
-  private final JudgedRun run;
+  private final RunResult run;
   private final List<Entry> history;
   private final List<Entry> steps;
   private final Map<String, NodeLog> logs = new TreeMap<>();
@@ -66,7 +66,7 @@ final class Observer {
   /** The interval after one step, in milliseconds of history time. */
   private record Phase(String name, int step, long from, long to) {}
 
-  Observer(Target target, Script script, JudgedRun run) throws IOException {
+  Observer(Target target, Script script, RunResult run) throws IOException {
     this.target = target;
     this.script = script;
     this.run = run;

@@ -98,12 +98,12 @@ public final class PublishedBug {
   }
 
   /** The affected release on which it is reproduced. */
-  public String has() {
+  public String affected() {
     return head.get(1);
   }
 
   /** The first later release with the fix. */
-  public String mends() {
+  public String fixed() {
     return head.get(2);
   }
 
@@ -112,13 +112,13 @@ public final class PublishedBug {
     return fields.getOrDefault(name, "");
   }
 
-  WrittenPlan drill() {
+  WrittenPlan schedule() {
     return WrittenPlan.parse(field("plan"));
   }
 
   /** The releases that its runs need. */
   List<String> releases() {
-    return Stream.of(has(), mends(), field("older")).filter(each -> !each.isEmpty()).toList();
+    return Stream.of(affected(), fixed(), field("older")).filter(each -> !each.isEmpty()).toList();
   }
 
   /** The scripted run on one release; {@code jars} gives the folder of a release's jars. */
@@ -128,7 +128,7 @@ public final class PublishedBug {
     if (!field("older").isEmpty()) {
       all.put("older.jars", jars.apply(field("older")).toString());
     }
-    WrittenPlan plan = drill();
+    WrittenPlan plan = schedule();
     RunSpec spec =
         RunRequest.DEFAULTS
             .withSystem("zookeeper")
@@ -146,9 +146,9 @@ public final class PublishedBug {
   RunSpec unscripted(long seed, Function<String, Path> jars) {
     return RunRequest.DEFAULTS
         .withSystem("zookeeper")
-        .withCluster(has().startsWith("3.5.") ? "namespace" : "process")
+        .withCluster(affected().startsWith("3.5.") ? "namespace" : "process")
         .withSeed(seed)
-        .withSettings(Map.of("jars", jars.apply(has()).toString()));
+        .withSettings(Map.of("jars", jars.apply(affected()).toString()));
   }
 
   /** Whether a run has the bug's signature; {@code outputs} is all that each node printed. */

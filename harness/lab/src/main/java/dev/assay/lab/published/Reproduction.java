@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * The result for one bug: runs on the affected release until one shows it, then equally many valid
  * runs on the fixed release, so that a rare bug gets the same number of chances there.
  */
-public record Reproduction(PublishedBug bug, List<Run> onHaving, List<Run> onMending) {
+public record Reproduction(PublishedBug bug, List<Run> onAffected, List<Run> onFixed) {
   public enum Outcome {
     /** A guarantee is violated, with the bug's signature. */
     SHOWN,
@@ -40,13 +40,14 @@ public record Reproduction(PublishedBug bug, List<Run> onHaving, List<Run> onMen
   /** Tries a bug. No run starts on a release whose runs have used up {@code budget}. */
   public static Reproduction of(PublishedBug bug, Duration budget, Trial trial)
       throws IOException, InterruptedException {
-    List<Run> having = until(runs -> count(runs, Outcome.SHOWN) > 0, bug.has(), budget, trial);
-    if (count(having, Outcome.SHOWN) == 0) {
-      return new Reproduction(bug, having, List.of());
+    List<Run> affected =
+        until(runs -> count(runs, Outcome.SHOWN) > 0, bug.affected(), budget, trial);
+    if (count(affected, Outcome.SHOWN) == 0) {
+      return new Reproduction(bug, affected, List.of());
     }
-    long wanted = having.size() - count(having, Outcome.UNKNOWN);
+    long wanted = affected.size() - count(affected, Outcome.UNKNOWN);
     Predicate<List<Run>> decided = runs -> broken(runs) || count(runs, Outcome.VALID) >= wanted;
-    return new Reproduction(bug, having, until(decided, bug.mends(), budget, trial));
+    return new Reproduction(bug, affected, until(decided, bug.fixed(), budget, trial));
   }
 
   private static List<Run> until(
@@ -75,9 +76,9 @@ public record Reproduction(PublishedBug bug, List<Run> onHaving, List<Run> onMen
 
   /** Valid if only the buggy release fails, invalid if the fixed one fails, else unknown. */
   public Verdict verdict() {
-    if (broken(onMending)) {
+    if (broken(onFixed)) {
       return Verdict.INVALID;
     }
-    return count(onMending, Outcome.VALID) > 0 ? Verdict.VALID : Verdict.UNKNOWN;
+    return count(onFixed, Outcome.VALID) > 0 ? Verdict.VALID : Verdict.UNKNOWN;
   }
 }

@@ -8,9 +8,9 @@ import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunDescription;
 import dev.assay.engine.InterruptedRunException;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.engine.define.TestSetup;
@@ -37,7 +37,7 @@ public final class ShrinkRuns {
   private final RunListener listener;
   private final Consumer<String> progress;
   private final Map<List<String>, Path> others = new LinkedHashMap<>();
-  private @Nullable JudgedRun smallest;
+  private @Nullable RunResult smallest;
   private String anomaly = "";
   private int started;
 
@@ -49,7 +49,7 @@ public final class ShrinkRuns {
       String anomaly,
       ShrinkCandidate original,
       ShrinkCandidate smallest,
-      @Nullable JudgedRun run,
+      @Nullable RunResult run,
       List<Path> others,
       int runs) {}
 
@@ -91,7 +91,7 @@ public final class ShrinkRuns {
   private Outcome real(ShrinkCandidate candidate, List<String> words)
       throws IOException, InterruptedException {
     progress.accept("run " + ++started + ": " + candidate.text());
-    JudgedRun run;
+    RunResult run;
     try {
       run =
           TestSetup.of(candidate.spec())

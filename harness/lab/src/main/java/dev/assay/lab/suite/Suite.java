@@ -4,10 +4,10 @@ import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.InterruptedRunException;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.Versions;
@@ -42,7 +42,7 @@ public final class Suite {
   private final Stopwatch watch = new Stopwatch();
   private final SuiteRequest request;
   private final String command;
-  private final List<JudgedRun> unhealed = new CopyOnWriteArrayList<>();
+  private final List<RunResult> unhealed = new CopyOnWriteArrayList<>();
   private final Waivers waivers;
   private final PartFile part;
   private final FailedSeeds failed;
@@ -89,7 +89,7 @@ public final class Suite {
   }
 
   /** The runs whose heal failed on a running cluster. No run starts after one. */
-  public List<JudgedRun> unhealed() {
+  public List<RunResult> unhealed() {
     return unhealed;
   }
 
@@ -116,11 +116,11 @@ public final class Suite {
       return SuiteRun.notRun(run, "Skipped, because an earlier run's fault could not be healed.");
     }
     try {
-      JudgedRun judged = run.run(results(), listener);
-      if (judged.healFailed()) {
-        unhealed.add(judged);
+      RunResult checked = run.run(results(), listener);
+      if (checked.healFailed()) {
+        unhealed.add(checked);
       }
-      return SuiteRun.of(judged, waivers);
+      return SuiteRun.of(checked, waivers);
     } catch (InterruptedRunException interrupted) {
       return SuiteRun.notRun(run, "The run was interrupted.");
     } catch (OutputException full) {
@@ -135,8 +135,8 @@ public final class Suite {
 
   /** Deletes old runs, never those of this suite; returns how many. */
   public int prune(SuiteSummary summary, OldRunPruning.Keep keep) throws IOException {
-    var judged = summary.runs().stream().map(SuiteRun::judged).filter(Objects::nonNull);
-    Set<Path> own = judged.map(run -> run.files().folder()).collect(Collectors.toSet());
+    var checked = summary.runs().stream().map(SuiteRun::checked).filter(Objects::nonNull);
+    Set<Path> own = checked.map(run -> run.files().folder()).collect(Collectors.toSet());
     return OldRunPruning.prune(results(), keep, own, watch.began()).size();
   }
 
@@ -146,10 +146,10 @@ public final class Suite {
     }
     List<Part.Case> cases = new ArrayList<>();
     for (SuiteRun run : runs) {
-      String page = run.judged() == null ? "" : part.link(run.judged().files().report());
+      String page = run.checked() == null ? "" : part.link(run.checked().files().report());
       cases.add(new Part.Case(name(run.planned()), run.status(), run.why(), run.again(), page));
     }
-    part.write(runs.stream().filter(run -> run.judged() != null).count(), cases, exitCode);
+    part.write(runs.stream().filter(run -> run.checked() != null).count(), cases, exitCode);
   }
 
   private static String name(PlannedRun run) {

@@ -3,8 +3,8 @@ package dev.assay.lab.suite;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RepeatCommand;
+import dev.assay.engine.RunResult;
 import dev.assay.lab.PlannedRun;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.suite.Waivers.Waiver;
@@ -20,23 +20,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A suite's run and its result, with a one-sentence reason. {@code judged} is null if the run was
+ * A suite's run and its result, with a one-sentence reason. {@code checked} is null if the run was
  * broken or not run; {@code waivers} is empty unless it is waived. {@code cause} is why it broke.
  */
 public record SuiteRun(
     PlannedRun planned,
     Status status,
     String reason,
-    @Nullable JudgedRun judged,
+    @Nullable RunResult checked,
     List<Waiver> waivers,
     @Nullable Throwable cause) {
-  static SuiteRun of(JudgedRun judged, Waivers waivers) {
-    Judgement judgement = judged.judgement();
+  static SuiteRun of(RunResult checked, Waivers waivers) {
+    Judgement judgement = checked.judgement();
     boolean invalid = judgement.verdict() == Verdict.INVALID;
-    List<Waiver> covering = invalid ? waivers.covering(judged.spec(), judgement) : List.of();
+    List<Waiver> covering = invalid ? waivers.covering(checked.spec(), judgement) : List.of();
     Status status = covering.isEmpty() ? Status.valueOf(judgement.verdict().name()) : Status.WAIVED;
-    PlannedRun planned = new PlannedRun(judged.spec(), judged.description().faultWords());
-    return new SuiteRun(planned, status, judgement.reason(), judged, covering, null);
+    PlannedRun planned = new PlannedRun(checked.spec(), checked.description().faultWords());
+    return new SuiteRun(planned, status, judgement.reason(), checked, covering, null);
   }
 
   /** A run that was not started, or that the user interrupted. */
@@ -56,14 +56,14 @@ public record SuiteRun(
   }
 
   Optional<Judgement> judgement() {
-    return Optional.ofNullable(judged).map(JudgedRun::judgement);
+    return Optional.ofNullable(checked).map(RunResult::judgement);
   }
 
   /** The command that repeats it. */
   public String again() {
-    return judged == null
+    return checked == null
         ? RepeatCommand.of(planned.spec(), planned.faultWords())
-        : judged.repeatCommand();
+        : checked.repeatCommand();
   }
 
   /** The reason, with those of its waivers. */
@@ -87,14 +87,14 @@ public record SuiteRun(
         judgement().map(RunFindings::violations).orElse(List.of()),
         waived.collect(Collectors.joining("; ")),
         again(),
-        judged == null ? "" : link.apply(judged.files().report()),
-        judged == null ? 0 : judged.millis(),
-        judged == null ? 0 : judged.judgement().operationsInAll().ok());
+        checked == null ? "" : link.apply(checked.files().report()),
+        checked == null ? 0 : checked.millis(),
+        checked == null ? 0 : checked.judgement().operationsInAll().ok());
   }
 
   Map<String, Object> json(boolean failedBefore) {
     RunSpec spec = planned.spec();
-    Map<String, Object> json = judged == null ? notDone() : judged.json();
+    Map<String, Object> json = checked == null ? notDone() : checked.json();
     json.put("status", word(status, "-"));
     json.put("workload", spec.workload());
     json.put("system", spec.system());

@@ -8,7 +8,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.lab.PlannedRun;
@@ -84,6 +84,6 @@ final class Requests {
     RunFiles files = new RunFiles(Path.of("run"));
     var description = new RunDescription(run.spec(), run.faultWords(), "", Map.of(), List.of());
     return SuiteRun.of(
-        new JudgedRun(description, Backends.PROCESS, true, "", files, judgement, 10), waivers);
+        new RunResult(description, Backends.PROCESS, true, "", files, judgement, 10), waivers);
   }
 }

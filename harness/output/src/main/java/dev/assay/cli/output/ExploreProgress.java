@@ -12,7 +12,7 @@ public record ExploreProgress(DataLimit dataLimit) implements Explorer.Listener 
   public RunListener ofRun() {
     return new RunListener() {
       @Override
-      public void tell(String line) {
+      public void notice(String line) {
         if (line.startsWith("warning: ")) {
           System.err.println(TerminalText.line(line));
         }

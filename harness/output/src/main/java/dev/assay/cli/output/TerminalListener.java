@@ -63,7 +63,7 @@ public class TerminalListener implements RunListener {
   }
 
   @Override
-  public synchronized void tell(String line) {
+  public synchronized void notice(String line) {
     out.println((shown ? ERASE : "") + TerminalText.line(line));
     out.flush();
     shown = false;

@@ -10,7 +10,7 @@ import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.StillBroken;
 import dev.assay.engine.JsonText;
-import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunResult;
 import dev.assay.report.text.TerminalText;
 import java.io.PrintStream;
 import java.util.List;
@@ -22,20 +22,20 @@ import java.util.function.UnaryOperator;
 public final class VerdictText {
   private VerdictText() {}
 
-  public static void print(JudgedRun judged, boolean json) {
+  public static void print(RunResult checked, boolean json) {
     if (json) {
-      Map<String, Object> fields = judged.json();
-      fields.put("faultsUnavailable", JudgementJson.unavailable(judged.unavailable()));
+      Map<String, Object> fields = checked.json();
+      fields.put("faultsUnavailable", JudgementJson.unavailable(checked.unavailable()));
       System.out.println(JsonText.of(fields));
-      text(judged, System.err, Screen.ERR);
+      text(checked, System.err, Screen.ERR);
     } else {
-      text(judged, System.out, Screen.OUT);
+      text(checked, System.out, Screen.OUT);
     }
   }
 
-  static void text(JudgedRun judged, PrintStream out, Screen screen) {
-    Judgement judgement = judged.judgement();
-    String bug = judged.spec().bug();
+  static void text(RunResult checked, PrintStream out, Screen screen) {
+    Judgement judgement = checked.judgement();
+    String bug = checked.spec().bug();
     out.println();
     String word = judgement.verdict().word();
     String shown = judgement.verdict() == Verdict.INVALID ? word.toUpperCase(Locale.ROOT) : word;
@@ -64,7 +64,7 @@ public final class VerdictText {
             ? "none"
             : TerminalText.line(String.join(", ", judgement.kindsProven())),
         leaders(judgement));
-    printNotes(judged, out);
+    printNotes(checked, out);
   }
 
   /** Names the nodes. A count would be taken for the server's terms, of which polls miss some. */
@@ -74,15 +74,15 @@ public final class VerdictText {
     return nodes.isEmpty() ? "" : "; leaders seen: " + TerminalText.line(String.join(", ", nodes));
   }
 
-  private static void printNotes(JudgedRun judged, PrintStream out) {
-    judged.leftOut().forEach(line -> out.println("  left out: " + TerminalText.line(line)));
-    out.println("  report: " + judged.files().report());
+  private static void printNotes(RunResult checked, PrintStream out) {
+    checked.leftOut().forEach(line -> out.println("  left out: " + TerminalText.line(line)));
+    out.println("  report: " + checked.files().report());
     out.println(
-        "  again:  " + TerminalText.line(judged.replayCommand().orElse(judged.repeatCommand())));
-    if (judged.replayCommand().isPresent()) {
-      out.println("  or:     " + TerminalText.line(judged.repeatCommand()));
+        "  again:  " + TerminalText.line(checked.replayCommand().orElse(checked.repeatCommand())));
+    if (checked.replayCommand().isPresent()) {
+      out.println("  or:     " + TerminalText.line(checked.repeatCommand()));
     }
-    stillBroken(judged.stillBroken(), out);
+    stillBroken(checked.stillBroken(), out);
   }
 
   /** Prints the faults that a run could not heal. This should be the last output. */

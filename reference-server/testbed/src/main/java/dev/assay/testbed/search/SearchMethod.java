@@ -9,8 +9,7 @@ import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.lab.PlannedRun;
 import dev.assay.lab.Trials;
-import dev.assay.testbed.bugs.Hunt;
-import dev.assay.testbed.bugs.HuntTarget;
+import dev.assay.testbed.bugs.SearchTarget;
 import dev.assay.testbed.sim.FaultPlans;
 import dev.assay.testbed.sim.Simulation;
 import java.io.IOException;
@@ -30,10 +29,10 @@ public sealed interface SearchMethod {
   Setup setup();
 
   /** The most runs per base seed; 0 if the target cannot be tested. */
-  int budget(HuntTarget target);
+  int budget(SearchTarget target);
 
   /** One run of a search. Throws {@link IllegalArgumentException} if a fault is impossible. */
-  PlannedRun run(HuntTarget target, long base, int index);
+  PlannedRun run(SearchTarget target, long base, int index);
 
   Judgement execute(PlannedRun run, Path out, RunListener listener)
       throws IOException, InterruptedException;
@@ -45,7 +44,7 @@ public sealed interface SearchMethod {
   boolean isFatal(Throwable failure);
 
   /** The defaults of {@code run --bug}; {@code customized} if a workload or faults are given. */
-  RunSpec defaults(Hunt hunt, boolean customized, long seed);
+  RunSpec defaults(SearchTarget target, boolean customized, long seed);
 
   /** Simulated runs of consecutive seeds, which write no files and ignore invariants. */
   record InMemory() implements SearchMethod {
@@ -55,12 +54,12 @@ public sealed interface SearchMethod {
     }
 
     @Override
-    public int budget(HuntTarget target) {
+    public int budget(SearchTarget target) {
       return target.seeds();
     }
 
     @Override
-    public PlannedRun run(HuntTarget target, long base, int index) {
+    public PlannedRun run(SearchTarget target, long base, int index) {
       return new PlannedRun(target.spec(base + index), List.of());
     }
 
@@ -81,8 +80,10 @@ public sealed interface SearchMethod {
     }
 
     @Override
-    public RunSpec defaults(Hunt hunt, boolean customized, long seed) {
-      return customized ? usual(hunt, hunt.scene().faults(), Map.of(), seed) : hunt.spec(seed);
+    public RunSpec defaults(SearchTarget target, boolean customized, long seed) {
+      return customized
+          ? usual(target, target.scenario().faults(), Map.of(), seed)
+          : target.spec(seed);
     }
   }
 
@@ -91,7 +92,7 @@ public sealed interface SearchMethod {
     /** Real runs are not deterministic, so a bug gets this many runs per base seed. */
     static final int TRIES = 6;
 
-    private static final HuntRunner.Load LOAD = new HuntRunner.Load(10, 0, 20_000);
+    private static final SearchRunner.Load LOAD = new SearchRunner.Load(10, 0, 20_000);
 
     @Override
     public Setup setup() {
@@ -100,14 +101,14 @@ public sealed interface SearchMethod {
     }
 
     @Override
-    public int budget(HuntTarget target) {
-      return target instanceof Hunt hunt && hunt.where().contains(backend.name()) ? TRIES : 0;
+    public int budget(SearchTarget target) {
+      return target.where().contains(backend.name()) ? TRIES : 0;
     }
 
     @Override
-    public PlannedRun run(HuntTarget target, long base, int index) {
+    public PlannedRun run(SearchTarget target, long base, int index) {
       return LOAD.run(
-          (Hunt) target, backend, index == 0 ? base : HuntRunner.draw(new Seed(base), index));
+          target, backend, index == 0 ? base : SearchRunner.draw(new Seed(base), index));
     }
 
     @Override
@@ -128,15 +129,16 @@ public sealed interface SearchMethod {
     }
 
     @Override
-    public RunSpec defaults(Hunt hunt, boolean customized, long seed) {
-      List<String> faults = hunt.realFaults().isEmpty() ? hunt.scene().faults() : hunt.realFaults();
-      return usual(hunt, faults, hunt.realSettings(), seed);
+    public RunSpec defaults(SearchTarget target, boolean customized, long seed) {
+      List<String> faults =
+          target.real().faults().isEmpty() ? target.scenario().faults() : target.real().faults();
+      return usual(target, faults, target.real().settings(), seed);
     }
   }
 
   private static RunSpec usual(
-      Hunt hunt, List<String> faults, Map<String, String> settings, long seed) {
-    RunSpec spec = RunRequest.DEFAULTS.withWorkload(hunt.scene().workload()).withSeed(seed);
-    return spec.withFaults(faults).withSettings(hunt.enabling(settings));
+      SearchTarget target, List<String> faults, Map<String, String> settings, long seed) {
+    RunSpec spec = RunRequest.DEFAULTS.withWorkload(target.scenario().workload()).withSeed(seed);
+    return spec.withFaults(faults).withSettings(target.enabling(settings));
   }
 }

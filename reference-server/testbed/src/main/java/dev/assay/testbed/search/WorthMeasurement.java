@@ -7,9 +7,9 @@ import dev.assay.checker.judge.SeededRuns;
 import dev.assay.checker.judge.Worth;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.Seed;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.Versions;
@@ -17,9 +17,9 @@ import dev.assay.engine.backend.Backends;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.Trials;
-import dev.assay.testbed.bugs.Hunt;
-import dev.assay.testbed.bugs.Hunts;
-import dev.assay.testbed.search.HuntRunner.Load;
+import dev.assay.testbed.bugs.SearchTarget;
+import dev.assay.testbed.bugs.SearchTargets;
+import dev.assay.testbed.search.SearchRunner.Load;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,29 +46,27 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
   private static final List<?> LEVELS_JSON = LEVELS.stream().map(Load::json).toList();
 
   /** Throws {@link UsageException} if there are none. */
-  public List<Hunt> hunts() {
-    List<Hunt> hunts =
-        UsageException.unlessGiven(() -> Hunts.named(names)).stream()
-            .filter(Hunt.class::isInstance)
-            .map(Hunt.class::cast)
-            .filter(hunt -> hunt.where().contains(Backends.PROCESS.name()))
+  public List<SearchTarget> bugs() {
+    List<SearchTarget> bugs =
+        UsageException.unlessGiven(() -> SearchTargets.named(names)).stream()
+            .filter(target -> target.where().contains(Backends.PROCESS.name()))
             .toList();
     String why = "this command runs real processes, on which Assay cannot detect ";
-    UsageException.refuse(hunts.isEmpty(), why + String.join(", ", names));
-    return hunts;
+    UsageException.refuse(bugs.isEmpty(), why + String.join(", ", names));
+    return bugs;
   }
 
   /** Does one run for each bug, level and round. */
   public void run(Path out, RunListener listener) throws IOException, InterruptedException {
-    List<Hunt> hunts = hunts();
-    int round = hunts.size() * LEVELS.size();
-    listener.tell("%d runs for %d bugs (--seed %d)".formatted(round * rounds, hunts.size(), seed));
+    List<SearchTarget> bugs = bugs();
+    int round = bugs.size() * LEVELS.size();
+    listener.notice("%d runs for %d bugs (--seed %d)".formatted(round * rounds, bugs.size(), seed));
     List<SeededRuns.Run> measured = new ArrayList<>();
     Trials.Trial<Long, SeededRuns.Run> trial =
         number -> {
-          Hunt hunt = hunts.get((int) (number % round) / LEVELS.size());
-          long drawn = HuntRunner.draw(new Seed(seed), number / round);
-          return run(hunt, (int) (number % LEVELS.size()), drawn, out, listener);
+          SearchTarget target = bugs.get((int) (number % round) / LEVELS.size());
+          long drawn = SearchRunner.draw(new Seed(seed), number / round);
+          return run(target, (int) (number % LEVELS.size()), drawn, out, listener);
         };
     Consumer<SeededRuns.Run> keep =
         run -> {
@@ -76,7 +74,7 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
           String found = run.found() ? "found" : "not found";
           String which = "%4d %-26s level %d".formatted(measured.size(), run.bug(), run.level());
           String load = "%d operations under %d faults".formatted(run.operations(), run.faults());
-          listener.tell(which + ": " + load + ", " + found);
+          listener.notice(which + ": " + load + ", " + found);
           if (measured.size() % round == 0) {
             write(measured);
           }
@@ -84,15 +82,16 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
     new Trials(1, Trials.UNLIMITED).first((long) round * rounds, trial, _ -> false, keep);
   }
 
-  private static SeededRuns.Run run(Hunt hunt, int level, long seed, Path out, RunListener listener)
+  private static SeededRuns.Run run(
+      SearchTarget target, int level, long seed, Path out, RunListener listener)
       throws IOException, InterruptedException {
     String began = new Stopwatch().began().truncatedTo(ChronoUnit.SECONDS).toString();
-    JudgedRun judged = LEVELS.get(level).run(hunt, Backends.PROCESS, seed).run(out, listener);
-    Judgement judgement = judged.judgement();
-    boolean found = RunFindings.of(judged.spec(), judgement).shows(hunt.declared());
+    RunResult checked = LEVELS.get(level).run(target, Backends.PROCESS, seed).run(out, listener);
+    Judgement judgement = checked.judgement();
+    boolean found = RunFindings.of(checked.spec(), judgement).shows(target.declared());
     var density = Worth.density(judgement.operations());
     return new SeededRuns.Run(
-        hunt.name(), level, seed, began, density, judgement.faultsProven(), found);
+        target.name(), level, seed, began, density, judgement.faultsProven(), found);
   }
 
   /** Reads the file again first, since another process may have measured other bugs meanwhile. */

@@ -30,9 +30,9 @@ public final class FaultPlans {
     long limit = spec.timeLimitMillis();
     long faults = spec.faultPolicy().paced() ? limit : faultMillis(spec, limit);
     Seed seed = new Seed(spec.seed()).fork("plan");
-    String drill = spec.settings().get(RandomSimulation.DRILL);
-    if (drill != null) {
-      return WrittenPlan.parse(drill).plan(faults, seed);
+    String schedule = spec.settings().get(RandomSimulation.SCHEDULE);
+    if (schedule != null) {
+      return WrittenPlan.parse(schedule).plan(faults, seed);
     }
     int observers = RandomSimulation.world(spec).observers();
     boolean calmCore = spec.faults().contains(CORE) && limit - faults >= CORE_SPAN;

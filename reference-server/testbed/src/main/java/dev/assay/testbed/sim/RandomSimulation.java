@@ -28,7 +28,7 @@ public final class RandomSimulation {
   public static final String FAULT_MILLIS = "faultMillis";
 
   /** The setting for a scripted fault schedule: the text of a {@link WrittenPlan}. */
-  public static final String DRILL = "drill";
+  public static final String SCHEDULE = "drill";
 
   /** The setting for the protocol moments that faults may await, joined by "+"; default: all. */
   public static final String MOMENTS = "moments";
@@ -148,7 +148,7 @@ public final class RandomSimulation {
   /** Throws {@link IllegalArgumentException} for an unknown or malformed setting. */
   static WorldSettings world(RunSpec spec) {
     Map<String, String> settings = new TreeMap<>(spec.settings());
-    settings.keySet().removeAll(List.of(DRILL, FAULT_MILLIS, MOMENTS, SALT, RingRuns.ENSEMBLES));
+    settings.keySet().removeAll(List.of(SCHEDULE, FAULT_MILLIS, MOMENTS, SALT, RingRuns.ENSEMBLES));
     String why = RingRuns.refusal(spec.workload(), spec.settings());
     Arguments.refuse(!why.isEmpty(), why);
     return WorldSettings.of(settings);

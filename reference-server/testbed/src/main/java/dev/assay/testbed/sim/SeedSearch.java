@@ -3,7 +3,7 @@ package dev.assay.testbed.sim;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.define.TestSetup;
@@ -43,7 +43,7 @@ public record SeedSearch(String workload, String bug, Map<String, String> settin
   }
 
   /** Repeats a simulated run and writes all its files. */
-  public static JudgedRun record(Simulation.Result result, Path out)
+  public static RunResult record(Simulation.Result result, Path out)
       throws IOException, InterruptedException {
     return TestSetup.define(new ScriptedRun(result.spec(), result.plan())).run(out, _ -> {});
   }

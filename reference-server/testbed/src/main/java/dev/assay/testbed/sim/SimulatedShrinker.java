@@ -5,7 +5,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.JudgedRun;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.engine.define.TestSetup;
@@ -48,7 +48,7 @@ public final class SimulatedShrinker extends Shrinker {
     }
     Shrunk found = inMemory(again, Simulation.Inside.WATCHED, trials, progress);
     ShrinkCandidate best = found.smallest();
-    JudgedRun smallest =
+    RunResult smallest =
         TestSetup.define(new ScriptedRun(best.spec(), best.plan())).run(out, _ -> {});
     return new Shrunk(found.anomaly(), original, best, smallest, List.of(), found.runs());
   }

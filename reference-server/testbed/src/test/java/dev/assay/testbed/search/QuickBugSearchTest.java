@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.lab.Trials;
 import dev.assay.testbed.SimulatorBackend;
-import dev.assay.testbed.bugs.Hunt;
-import dev.assay.testbed.bugs.HuntScenario;
-import dev.assay.testbed.bugs.HuntTarget;
-import dev.assay.testbed.bugs.Hunts;
-import dev.assay.testbed.bugs.Twin;
+import dev.assay.testbed.bugs.BugScenario;
+import dev.assay.testbed.bugs.SearchTarget;
+import dev.assay.testbed.bugs.SearchTargets;
 import dev.assay.testbed.sim.Simulation;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The hunt of those that take few seeds, from a fixed one, so that it says the same each time: what
- * `assay bugs hunt --quick` does from fresh ones.
+ * Searches for the quick targets from a fixed seed, as `assay bugs hunt --quick` does from fresh
+ * ones.
  */
 @Tag("simulation")
 class QuickBugSearchTest {
@@ -27,16 +25,17 @@ class QuickBugSearchTest {
 
   @Test
   void everyBugThatTakesFewSeedsIsCaughtAndNoNegativeControlIsFlagged() throws Exception {
-    List<HuntTarget> quick = Hunts.targets().stream().filter(HuntTarget::quick).toList();
-    HuntRunner runner = HuntRunner.on(new SimulatorBackend(), Path.of("unused"), _ -> {});
+    List<SearchTarget> quick =
+        SearchTargets.targets().stream().filter(SearchTarget::quick).toList();
+    SearchRunner runner = SearchRunner.on(new SimulatorBackend(), Path.of("unused"), _ -> {});
     Trials trials = new Trials(Trials.CORES, Duration.ofMinutes(10));
 
-    for (HuntScore score : runner.run(quick, HuntRunner.bases(SEED, 1), trials, _ -> {})) {
-      assertThat(score.ending().verdict())
+    for (SearchScore score : runner.run(quick, SearchRunner.bases(SEED, 1), trials, _ -> {})) {
+      assertThat(score.outcome().verdict())
           .as("%s: %s", score.target().name(), score.json())
           .isEqualTo(Verdict.VALID);
     }
-    assertThat(quick).anyMatch(Hunt.class::isInstance).anyMatch(Twin.class::isInstance);
+    assertThat(quick).anyMatch(target -> !target.isControl()).anyMatch(SearchTarget::isControl);
   }
 
   /**
@@ -44,18 +43,19 @@ class QuickBugSearchTest {
    */
   @Test
   void noWatchIsMissedWhenAServingFollowerGetsASnapshot() {
-    HuntTarget twin = Hunts.onPaxos(Hunts.named(List.of("watches-coalesce"))).getFirst();
-    HuntScenario scene = twin.scene();
-    HuntScenario leftBehind =
-        new HuntScenario(
-                scene.workload(),
-                scene.faults(),
+    SearchTarget control =
+        SearchTargets.onPaxos(SearchTargets.named(List.of("watches-coalesce"))).getFirst();
+    BugScenario scenario = control.scenario();
+    BugScenario leftBehind =
+        new BugScenario(
+                scenario.workload(),
+                scenario.faults(),
                 List.of(3),
                 30,
                 1500,
-                scene.faultMillis(),
-                scene.calmMillis(),
-                scene.settings())
+                scenario.faultMillis(),
+                scenario.calmMillis(),
+                scenario.settings())
             .with("memoryBytes", "524288")
             .with("snapshotEvery", "20")
             .with("slowSyncNode", "n1");

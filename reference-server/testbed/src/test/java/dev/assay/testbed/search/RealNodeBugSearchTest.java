@@ -8,49 +8,51 @@ import dev.assay.engine.backend.Backends;
 import dev.assay.lab.PlannedRun;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.Trials;
-import dev.assay.testbed.bugs.Hunt;
-import dev.assay.testbed.bugs.Hunts;
+import dev.assay.testbed.bugs.SearchTarget;
+import dev.assay.testbed.bugs.SearchTargets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a chase on real nodes comes to, with runs that only say their verdicts. */
+/** Searches on real nodes, with stubs in place of the runs. */
 class RealNodeBugSearchTest {
-  private static final Hunt HUNT = (Hunt) Hunts.named(List.of("sync-skipped")).getFirst();
+  private static final SearchTarget TARGET =
+      SearchTargets.named(List.of("sync-skipped")).getFirst();
 
   private final List<String> bugs = new ArrayList<>();
 
-  private static Chase chase(Trials.Trial<PlannedRun, RunFindings> look) throws Exception {
-    return new HuntRunner(Backends.PROCESS, look)
-        .run(List.of(HUNT), List.of(5L), new Trials(1, Trials.UNLIMITED), _ -> {})
+  private static BugSearch search(Trials.Trial<PlannedRun, RunFindings> trial) throws Exception {
+    return new SearchRunner(Backends.PROCESS, trial)
+        .run(List.of(TARGET), List.of(5L), new Trials(1, Trials.UNLIMITED), _ -> {})
         .getFirst()
-        .chases()
+        .searches()
         .getFirst();
   }
 
-  private Chase chase(Verdict withBug, Verdict without) throws Exception {
-    return chase(run -> {
+  private BugSearch search(Verdict withBug, Verdict without) throws Exception {
+    return search(run -> {
       bugs.add(run.spec().bug());
       Verdict verdict = run.spec().bug().isEmpty() ? without : withBug;
-      return new RunFindings(run.spec(), verdict, List.copyOf(HUNT.declared()), "said so");
+      return new RunFindings(run.spec(), verdict, List.copyOf(TARGET.declared()), "said so");
     });
   }
 
   @Test
   void theDetectingRunIsRepeatedWithoutTheBug() throws Exception {
-    Chase chase = chase(Verdict.INVALID, Verdict.VALID);
-    assertThat(chase.ending()).isEqualTo(HuntResult.CAUGHT);
-    assertThat(bugs).containsExactly(HUNT.name(), "");
+    BugSearch search = search(Verdict.INVALID, Verdict.VALID);
+    assertThat(search.outcome()).isEqualTo(SearchOutcome.CAUGHT);
+    assertThat(bugs).containsExactly(TARGET.name(), "");
   }
 
   @Test
   void aDetectionDoesNotCountIfTheRunAlsoFailsWithoutTheBug() throws Exception {
-    assertThat(chase(Verdict.INVALID, Verdict.INVALID).ending()).isEqualTo(HuntResult.NOT_CLEAN);
+    assertThat(search(Verdict.INVALID, Verdict.INVALID).outcome())
+        .isEqualTo(SearchOutcome.NOT_CLEAN);
   }
 
   @Test
   void aBugThatNoRunShowsIsMissed() throws Exception {
-    assertThat(chase(Verdict.VALID, Verdict.VALID).ending()).isEqualTo(HuntResult.MISSED);
+    assertThat(search(Verdict.VALID, Verdict.VALID).outcome()).isEqualTo(SearchOutcome.MISSED);
     assertThat(bugs).hasSize(SearchMethod.OnNodes.TRIES).doesNotContain("");
   }
 
@@ -60,15 +62,15 @@ class RealNodeBugSearchTest {
         _ -> {
           throw new EnvironmentException("no room");
         };
-    Chase chase = chase(trial);
-    assertThat(chase.ending()).isEqualTo(HuntResult.BROKEN);
-    assertThat(chase.reason()).isEqualTo("no room");
+    BugSearch search = search(trial);
+    assertThat(search.outcome()).isEqualTo(SearchOutcome.BROKEN);
+    assertThat(search.reason()).isEqualTo("no room");
   }
 
   @Test
   void aSearchThatCannotStartIsUnavailableWithAReason() {
-    Chase chase = new Chase(HUNT, 5, 1, "it needs libfuse");
-    assertThat(chase.ending()).isEqualTo(HuntResult.UNAVAILABLE);
-    assertThat(chase.text()).isEqualTo("not available here: it needs libfuse");
+    BugSearch search = new BugSearch(TARGET, 5, 1, "it needs libfuse");
+    assertThat(search.outcome()).isEqualTo(SearchOutcome.UNAVAILABLE);
+    assertThat(search.text()).isEqualTo("not available here: it needs libfuse");
   }
 }

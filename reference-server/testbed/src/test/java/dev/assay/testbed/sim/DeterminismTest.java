@@ -45,7 +45,7 @@ class DeterminismTest {
     for (int i = runs.size() - 1; i >= 0; i--) {
       RunSpec spec = runs.get(i);
       if (!Fingerprint.of(spec).equals(once.get(i))) {
-        tell(spec, RunDifference.text(spec));
+        notice(spec, RunDifference.text(spec));
       }
     }
   }
@@ -59,12 +59,12 @@ class DeterminismTest {
       if (!Fingerprint.of(runs.get(i)).equals(there.get(i))) {
         Path text = folder.resolve("trace.txt");
         inAnotherProcess(List.of(Integer.toString(i), text.toString()));
-        tell(runs.get(i), Files.readAllLines(text));
+        notice(runs.get(i), Files.readAllLines(text));
       }
     }
   }
 
-  private static void tell(RunSpec spec, List<String> there) {
+  private static void notice(RunSpec spec, List<String> there) {
     throw new AssertionError(
         spec
             + " is not the same again: "

@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class HuntParserTest {
+class TargetParserTest {
   @Test
   void anEntryMayUseMacrosFieldsAndContinuationLines() {
-    HuntParser table =
-        new HuntParser(
+    TargetParser table =
+        new TargetParser(
             """
             let lost durable:lost,
                 durable:stale
@@ -24,10 +24,10 @@ class HuntParserTest {
               real pause snapCount=100
             """);
 
-    Hunt hunt = table.hunts.values().iterator().next();
-    assertThat(hunt.scene())
+    SearchTarget target = table.bugs.values().iterator().next();
+    assertThat(target.scenario())
         .isEqualTo(
-            new HuntScenario(
+            new BugScenario(
                 "set",
                 List.of("kill"),
                 List.of(1, 3),
@@ -36,10 +36,10 @@ class HuntParserTest {
                 2000,
                 1000,
                 Map.of("slowSyncNode", "")));
-    assertThat(hunt.declared()).isEqualTo(Set.of("durable: lost", "durable: stale"));
-    assertThat(hunt.seeds()).isEqualTo(7);
-    assertThat(hunt.realFaults()).containsExactly("pause");
-    assertThat(hunt.realSettings()).isEqualTo(Map.of("snapCount", "100"));
+    assertThat(target.declared()).isEqualTo(Set.of("durable: lost", "durable: stale"));
+    assertThat(target.seeds()).isEqualTo(7);
+    assertThat(target.real().faults()).containsExactly("pause");
+    assertThat(target.real().settings()).isEqualTo(Map.of("snapCount", "100"));
     assertThat(table.zabOnly).containsExactly("no-trunc");
   }
 
@@ -56,12 +56,12 @@ class HuntParserTest {
     "bug no-trunc 7 a:b set/  real kill/  real pause, real is declared twice",
     "bug no-trunc 7 a:b set/zab no-trunc 7 a:b set, declared twice",
     "bug no-trunc 7 a:b, bug no-trunc 7 a:b",
-    "twin calm 7 set/  unusual Nothing., origin is missing"
+    "control calm 7 set/  unusual Nothing., origin is missing"
   })
   void aMistakeIsReportedWithItsEntry(String text, String message) {
     assertThatIllegalStateException()
-        .isThrownBy(() -> new HuntParser(text.replace('/', '\n')))
-        .withMessageStartingWith("hunts.txt: ")
+        .isThrownBy(() -> new TargetParser(text.replace('/', '\n')))
+        .withMessageStartingWith("targets.txt: ")
         .withMessageContaining(message);
   }
 }

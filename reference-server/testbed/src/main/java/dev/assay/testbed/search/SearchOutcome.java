@@ -7,7 +7,7 @@ import static dev.assay.checker.verdict.Verdict.VALID;
 import dev.assay.checker.verdict.Verdict;
 
 /** The result of the search for a target, from one base seed or from all. */
-public enum HuntResult {
+public enum SearchOutcome {
   CAUGHT("caught", VALID), // a run was invalid, in a declared class; without the bug it is not
   EQUIVALENT("not visible", VALID), // as declared, no run was invalid
   CLEAN("clean", VALID), // no run was invalid
@@ -24,7 +24,7 @@ public enum HuntResult {
   private final String word;
   private final Verdict verdict;
 
-  HuntResult(String word, Verdict verdict) {
+  SearchOutcome(String word, Verdict verdict) {
     this.word = word;
     this.verdict = verdict;
   }

@@ -10,8 +10,7 @@ import dev.assay.lab.PlannedRun;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.Trials;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.testbed.bugs.Hunt;
-import dev.assay.testbed.bugs.HuntTarget;
+import dev.assay.testbed.bugs.SearchTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,15 +23,15 @@ import java.util.stream.LongStream;
 
 /**
  * Searches for many targets from several base seeds, in the simulator or on real nodes. Each search
- * gets one worker before any gets a second, the longest first. {@code look} executes one run and is
- * called on many threads.
+ * gets one worker before any gets a second, the longest first. {@code trial} executes one run and
+ * is called on many threads.
  */
-public record HuntRunner(Backend backend, Trials.Trial<PlannedRun, RunFindings> look) {
+public record SearchRunner(Backend backend, Trials.Trial<PlannedRun, RunFindings> trial) {
 
   /** Real runs write to {@code out}. Simulated ones write no files and ignore invariants. */
-  public static HuntRunner on(Backend backend, Path out, RunListener listener) {
+  public static SearchRunner on(Backend backend, Path out, RunListener listener) {
     SearchMethod method = SearchMethod.on(backend);
-    return new HuntRunner(
+    return new SearchRunner(
         backend, run -> RunFindings.of(run.spec(), method.execute(run, out, listener)));
   }
 
@@ -51,40 +50,40 @@ public record HuntRunner(Backend backend, Trials.Trial<PlannedRun, RunFindings> 
    * Returns the scores in target order. A broken run ends only its own search. {@code progress}
    * receives each search once it is decided.
    */
-  public List<HuntScore> run(
-      List<HuntTarget> targets, List<Long> bases, Trials trials, Consumer<Chase> progress)
+  public List<SearchScore> run(
+      List<SearchTarget> targets, List<Long> bases, Trials trials, Consumer<BugSearch> progress)
       throws IOException, InterruptedException {
-    List<HuntScore> scores = new ArrayList<>();
-    for (HuntTarget target : targets) {
+    List<SearchScore> scores = new ArrayList<>();
+    for (SearchTarget target : targets) {
       int seeds = SearchMethod.on(backend).budget(target);
       String lacking = lacking(target);
-      var chases = bases.stream().map(base -> new Chase(target, base, seeds, lacking));
-      scores.add(new HuntScore(target, chases.toList()));
+      var searches = bases.stream().map(base -> new BugSearch(target, base, seeds, lacking));
+      scores.add(new SearchScore(target, searches.toList()));
     }
-    List<Chase> order =
+    List<BugSearch> order =
         scores.stream()
-            .flatMap(score -> score.chases().stream())
-            .sorted(Comparator.comparingInt(chase -> -chase.seeds()))
+            .flatMap(score -> score.searches().stream())
+            .sorted(Comparator.comparingInt(search -> -search.seeds()))
             .toList();
-    order.stream().filter(Chase::decided).forEach(progress);
+    order.stream().filter(BugSearch::decided).forEach(progress);
     trials.run(
         () ->
             order.stream()
-                .filter(Chase::waiting)
-                .min(Comparator.comparingInt(Chase::running))
-                .map(chase -> chase.start(trials.elapsedNanos()))
+                .filter(BugSearch::waiting)
+                .min(Comparator.comparingInt(BugSearch::running))
+                .map(search -> search.start(trials.elapsedNanos()))
                 .orElse(null),
         this::attempt,
         (attempt, tried) -> {
-          if (attempt.chase().finish(attempt.index(), tried, trials.elapsedNanos())) {
-            progress.accept(attempt.chase());
+          if (attempt.search().finish(attempt.index(), tried, trials.elapsedNanos())) {
+            progress.accept(attempt.search());
           }
         });
     return scores;
   }
 
   /** Why the target's faults are impossible on this machine; empty if they are possible. */
-  private String lacking(HuntTarget target) {
+  private String lacking(SearchTarget target) {
     try {
       var _ = SearchMethod.on(backend).run(target, 0, 0);
       return "";
@@ -94,19 +93,20 @@ public record HuntRunner(Backend backend, Trials.Trial<PlannedRun, RunFindings> 
   }
 
   /** Repeats an invalid run without the bug; if still invalid, it is a false alarm or other bug. */
-  private Chase.Tried attempt(Chase.Attempt attempt) throws IOException, InterruptedException {
-    HuntTarget target = attempt.chase().target();
+  private BugSearch.Tried attempt(BugSearch.Attempt attempt)
+      throws IOException, InterruptedException {
+    SearchTarget target = attempt.search().target();
     SearchMethod method = SearchMethod.on(backend);
-    PlannedRun run = method.run(target, attempt.chase().base(), attempt.index());
+    PlannedRun run = method.run(target, attempt.search().base(), attempt.index());
     RunFindings seen = null;
     long cpu = 0;
     try {
       long before = method.cpuNanos();
-      seen = look.run(run);
+      seen = trial.run(run);
       cpu = method.cpuNanos() - before;
-      boolean control = seen.invalid() && target instanceof Hunt;
+      boolean control = seen.invalid() && !target.isControl();
       PlannedRun without = new PlannedRun(run.spec().withBug(""), run.faultWords());
-      return new Chase.Tried(seen, control ? look.run(without) : null, "", cpu);
+      return new BugSearch.Tried(seen, control ? trial.run(without) : null, "", cpu);
     } catch (IOException | RuntimeException | StackOverflowError broken) {
       if (method.isFatal(broken)) {
         throw broken;
@@ -115,7 +115,7 @@ public record HuntRunner(Backend backend, Trials.Trial<PlannedRun, RunFindings> 
           broken instanceof IOException
               ? "" + broken.getMessage()
               : "seed " + run.spec().seed() + ": " + broken;
-      return new Chase.Tried(seen, null, why, cpu);
+      return new BugSearch.Tried(seen, null, why, cpu);
     }
   }
 
@@ -124,14 +124,14 @@ public record HuntRunner(Backend backend, Trials.Trial<PlannedRun, RunFindings> 
     private static final int NODES = 3;
 
     /** The bug's declared run. Throws {@link IllegalArgumentException} if a fault is impossible. */
-    PlannedRun run(Hunt hunt, Backend backend, long seed) {
+    PlannedRun run(SearchTarget target, Backend backend, long seed) {
       Capabilities can = backend.capabilities(RunSpec.Own.NONE);
       var means = new FaultKinds.Means(can.actions(), can.lacking(), true, true);
-      List<String> kinds = FaultKinds.expand(hunt.realFaults(), NODES, means);
+      List<String> kinds = FaultKinds.expand(target.real().faults(), NODES, means);
       RunSpec spec = RunRequest.DEFAULTS.withCluster(backend.name()).withNodes(NODES);
-      spec = spec.withWorkload(hunt.scene().workload()).withClients(clients, rate, millis);
-      spec = spec.withBug(hunt.name()).withSettings(hunt.realSettings());
-      return new PlannedRun(spec.withFaults(kinds).withSeed(seed), hunt.realFaults());
+      spec = spec.withWorkload(target.scenario().workload()).withClients(clients, rate, millis);
+      spec = spec.withBug(target.name()).withSettings(target.real().settings());
+      return new PlannedRun(spec.withFaults(kinds).withSeed(seed), target.real().faults());
     }
 
     Map<String, Object> json() {

@@ -43,7 +43,7 @@ import java.util.TreeMap;
  * @param seeded whether the fault plan is the one drawn from the seed
  * @param rerun as in {@link TestDefinition}
  */
-public record JudgedRun(
+public record RunResult(
     RunDescription description,
     Backend hosting,
     boolean seeded,

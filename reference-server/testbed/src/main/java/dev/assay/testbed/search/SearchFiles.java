@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** A finished search for seeded bugs; writes {@code hunt.json} and {@code hunt.html}. */
-public record HuntFiles(
+public record SearchFiles(
     Path folder,
     Backend backend,
     long seed,
@@ -27,13 +27,13 @@ public record HuntFiles(
     Instant began,
     long millis,
     String command,
-    List<HuntScore> scores) {
+    List<SearchScore> scores) {
   public Verdict verdict() {
-    return Verdict.merge(scores.stream().map(score -> score.ending().verdict()).toList());
+    return Verdict.merge(scores.stream().map(score -> score.outcome().verdict()).toList());
   }
 
   public long runs() {
-    return scores.stream().mapToLong(HuntScore::runs).sum();
+    return scores.stream().mapToLong(SearchScore::runs).sum();
   }
 
   public Path page() {
@@ -48,14 +48,14 @@ public record HuntFiles(
     json.put("bases", bases);
     json.put("began", began.toString());
     json.put("millis", millis);
-    json.put("cpuMillis", scores.stream().mapToLong(HuntScore::cpuMillis).sum());
+    json.put("cpuMillis", scores.stream().mapToLong(SearchScore::cpuMillis).sum());
     json.put("runs", runs());
     json.put("command", command);
     json.put("versions", Versions.all());
-    json.put("entries", scores.stream().map(HuntScore::json).toList());
+    json.put("entries", scores.stream().map(SearchScore::json).toList());
     ResultFiles.writeJson(folder.resolve("hunt.json"), json);
     String where = SearchMethod.on(backend).setup().where();
-    List<HuntTable.Row> rows = scores.stream().map(HuntScore::row).toList();
+    List<HuntTable.Row> rows = scores.stream().map(SearchScore::row).toList();
     HuntTable table =
         new HuntTable(
             verdict(),
@@ -74,13 +74,13 @@ public record HuntFiles(
   /** Writes one case per target; {@code again} gives the command for that target alone. */
   public void writePart(PartFile part, Function<String, String> again, int exitCode) {
     List<Part.Case> cases = new ArrayList<>();
-    for (HuntScore score : scores) {
+    for (SearchScore score : scores) {
       String name = score.target().name();
-      Status status = Status.valueOf(score.ending().verdict().name());
-      String reason = score.ending().word() + ", " + score.seeds();
+      Status status = Status.valueOf(score.outcome().verdict().name());
+      String reason = score.outcome().word() + ", " + score.seeds();
       cases.add(new Part.Case(name, status, reason, again.apply(name), part.link(page())));
     }
-    long done = scores.stream().filter(score -> score.ending() != HuntResult.NOT_DONE).count();
+    long done = scores.stream().filter(score -> score.outcome() != SearchOutcome.NOT_DONE).count();
     part.write(done, cases, exitCode);
   }
 }

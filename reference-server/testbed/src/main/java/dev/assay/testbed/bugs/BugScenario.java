@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param calmMillis how long clients continue after the last fault
  * @param settings the fixed settings of the world and the server
  */
-public record HuntScenario(
+public record BugScenario(
     String workload,
     List<String> faults,
     List<Integer> nodes,
@@ -34,14 +34,14 @@ public record HuntScenario(
     long faultMillis,
     long calmMillis,
     Map<String, String> settings) {
-  public HuntScenario with(String setting, String value) {
+  public BugScenario with(String setting, String value) {
     Map<String, String> more = new TreeMap<>(settings);
     more.put(setting, value);
-    return new HuntScenario(workload, faults, nodes, clients, rate, faultMillis, calmMillis, more);
+    return new BugScenario(workload, faults, nodes, clients, rate, faultMillis, calmMillis, more);
   }
 
-  /** Parses a workload followed by kinds of fault and {@code KEY=VALUE}, as in hunts.txt. */
-  public static HuntScenario parse(String text) {
+  /** Parses a workload followed by kinds of fault and {@code KEY=VALUE}, as in targets.txt. */
+  public static BugScenario parse(String text) {
     Map<String, String> set =
         new TreeMap<>(
             Map.of("nodes", "3,3,5", "clients", "8", "rate", "100", "time", "15000,4000"));
@@ -59,7 +59,7 @@ public record HuntScenario(
     int clients = take(set, "clients").getFirst();
     int rate = take(set, "rate").getFirst();
     List<Integer> time = take(set, "time");
-    return new HuntScenario(
+    return new BugScenario(
         words.getFirst(),
         FaultKind.words(faults),
         nodes,
@@ -77,10 +77,10 @@ public record HuntScenario(
   }
 
   /** A copy with a scripted fault schedule instead of random faults. */
-  HuntScenario drill(String text) {
+  BugScenario schedule(String text) {
     List<String> kinds = WrittenPlan.parse(text).kinds();
-    Map<String, String> more = with(RandomSimulation.DRILL, text).settings();
-    return new HuntScenario(workload, kinds, nodes, clients, rate, faultMillis, calmMillis, more);
+    Map<String, String> more = with(RandomSimulation.SCHEDULE, text).settings();
+    return new BugScenario(workload, kinds, nodes, clients, rate, faultMillis, calmMillis, more);
   }
 
   /** The run for a seed, with all open choices drawn. */

@@ -6,8 +6,8 @@ import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.JudgedRun;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.TestSetup;
@@ -32,12 +32,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the scripted fault schedules of published bugs on ZooKeeper releases. */
-public record DrillRunner(Releases releases, Path out, RunListener listener) {
+public record Reproducer(Releases releases, Path out, RunListener listener) {
   /** Checks that this machine supports the bugs' faults, and fetches their releases. */
   public void prepare(List<PublishedBug> bugs) throws IOException, InterruptedException {
     Capabilities here = Backends.PROCESS.capabilities(RunSpec.Own.NONE);
     for (PublishedBug bug : bugs) {
-      for (ActionKind action : FaultKinds.actions(bug.drill().kinds())) {
+      for (ActionKind action : FaultKinds.actions(bug.schedule().kinds())) {
         if (!here.actions().contains(action)) {
           throw new EnvironmentException(
               "%s needs the fault %s, which is unavailable: %s"
@@ -49,20 +49,20 @@ public record DrillRunner(Releases releases, Path out, RunListener listener) {
     releases.requireAsNamed(needed);
     List<String> missing = releases.missing(needed);
     if (!missing.isEmpty()) {
-      listener.tell("using Maven to download ZooKeeper " + String.join(", ", missing));
+      listener.notice("using Maven to download ZooKeeper " + String.join(", ", missing));
       releases.fetch(missing);
     }
   }
 
   public Run run(PublishedBug bug, String release, long seed)
       throws IOException, InterruptedException {
-    JudgedRun judged = TestSetup.define(bug.on(release, seed, releases::jars)).run(out, listener);
-    Judgement judgement = judged.judgement();
-    Outcome outcome = outcome(bug, release, judgement, outputs(judged.files().nodes()));
-    listener.tell(
+    RunResult checked = TestSetup.define(bug.on(release, seed, releases::jars)).run(out, listener);
+    Judgement judgement = checked.judgement();
+    Outcome outcome = outcome(bug, release, judgement, outputs(checked.files().nodes()));
+    listener.notice(
         "%s on %s: %s: %s".formatted(bug.name(), release, outcome.word(), judgement.reason()));
     return new Run(
-        outcome, judgement.reason(), judged.files().folder().toString(), judged.millis());
+        outcome, judgement.reason(), checked.files().folder().toString(), checked.millis());
   }
 
   /**
@@ -102,8 +102,8 @@ public record DrillRunner(Releases releases, Path out, RunListener listener) {
       return shown ? Outcome.SHOWN : Outcome.OTHER;
     }
     boolean carriedOut =
-        judgement.faultsProven() == bug.drill().steps().size()
-            && (release.equals(bug.has()) || bug.found("reached", outputs));
+        judgement.faultsProven() == bug.schedule().steps().size()
+            && (release.equals(bug.affected()) || bug.found("reached", outputs));
     return carriedOut && judgement.verdict() == Verdict.VALID ? Outcome.VALID : Outcome.UNKNOWN;
   }
 

@@ -6,10 +6,8 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.engine.RepeatCommand;
 import dev.assay.lab.RunFindings;
 import dev.assay.report.suite.HuntTable;
-import dev.assay.testbed.bugs.Hunt;
-import dev.assay.testbed.bugs.HuntTarget;
-import dev.assay.testbed.bugs.Hunts;
-import dev.assay.testbed.bugs.Twin;
+import dev.assay.testbed.bugs.SearchTarget;
+import dev.assay.testbed.bugs.SearchTargets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  * is invalid or broken decides, once all before it are done, and later ones are ignored. Results
  * may be read once the search is decided or none of its runs is in progress.
  */
-public final class Chase {
+public final class BugSearch {
   /** If a larger share of a negative control's runs is unknown, it exercises too little. */
   private static final double MOST_UNKNOWN = 0.25;
 
   private static final Tried UNTRIED = new Tried(null, null, "", 0);
 
-  private final HuntTarget target;
+  private final SearchTarget target;
   private final long base;
   private final String lacking;
   private final TreeMap<Integer, Tried> tried = new TreeMap<>();
@@ -38,21 +36,21 @@ public final class Chase {
   private long beganNanos;
   private long tookNanos;
 
-  record Attempt(Chase chase, int index) {}
+  record Attempt(BugSearch search, int index) {}
 
   /** The result of one seed; {@code fault} is empty unless a run was broken. */
   record Tried(
       @Nullable RunFindings seen, @Nullable RunFindings withoutBug, String fault, long cpuNanos) {}
 
   /** A non-empty {@code lacking} is the reason why the search cannot start; no seed runs then. */
-  Chase(HuntTarget target, long base, int seeds, String lacking) {
+  BugSearch(SearchTarget target, long base, int seeds, String lacking) {
     this.target = target;
     this.base = base;
     this.seeds = lacking.isEmpty() ? seeds : 0;
     this.lacking = lacking;
   }
 
-  public HuntTarget target() {
+  public SearchTarget target() {
     return target;
   }
 
@@ -124,31 +122,34 @@ public final class Chase {
     return tried.headMap(seeds).values().stream().mapToLong(Tried::cpuNanos).sum() / 1_000_000;
   }
 
-  HuntResult ending() {
+  SearchOutcome outcome() {
     if (!lacking.isEmpty()) {
-      return HuntResult.UNAVAILABLE;
+      return SearchOutcome.UNAVAILABLE;
     }
     if (!last().fault().isEmpty()) {
-      return HuntResult.BROKEN;
+      return SearchOutcome.BROKEN;
     }
     if (!decided()) {
-      return HuntResult.NOT_DONE;
+      return SearchOutcome.NOT_DONE;
     }
-    return switch (target) {
-      case Hunt hunt when hunt.isEquivalent() ->
-          caught().isEmpty() ? HuntResult.EQUIVALENT : HuntResult.NOT_EQUIVALENT;
-      case Hunt hunt -> caught().map(run -> ending(hunt, run)).orElse(HuntResult.MISSED);
-      case Twin _ when caught().isPresent() -> HuntResult.FLAGGED;
-      case Twin _ -> unknown().size() > seeds * MOST_UNKNOWN ? HuntResult.IDLE : HuntResult.CLEAN;
-    };
-  }
-
-  private HuntResult ending(Hunt hunt, RunFindings caught) {
+    RunFindings caught = caught().orElse(null);
+    if (target.isEquivalent()) {
+      return caught == null ? SearchOutcome.EQUIVALENT : SearchOutcome.NOT_EQUIVALENT;
+    }
+    if (target.isControl()) {
+      boolean idle = unknown().size() > seeds * MOST_UNKNOWN;
+      return caught != null
+          ? SearchOutcome.FLAGGED
+          : idle ? SearchOutcome.IDLE : SearchOutcome.CLEAN;
+    }
+    if (caught == null) {
+      return SearchOutcome.MISSED;
+    }
     RunFindings control = last().withoutBug();
     if (control != null && control.invalid()) {
-      return HuntResult.NOT_CLEAN;
+      return SearchOutcome.NOT_CLEAN;
     }
-    return caught.shows(hunt.declared()) ? HuntResult.CAUGHT : HuntResult.OTHER_CLASS;
+    return caught.shows(target.declared()) ? SearchOutcome.CAUGHT : SearchOutcome.OTHER_CLASS;
   }
 
   /** The result in a few words. */
@@ -158,19 +159,19 @@ public final class Chase {
     // Prefer CPU time: wall-clock time means little on a shared machine.
     long millis = cpuMillis() == 0 ? millis() : cpuMillis();
     String took = millis < 1_000 ? millis + " ms" : "%.1f s".formatted(millis / 1e3);
-    return switch (ending()) {
+    return switch (outcome()) {
       case CAUGHT -> "after %s, %s".formatted(counted, took);
       case EQUIVALENT, CLEAN ->
           counted + (unknown == 0 ? " clean" : " clean, " + unknown + " unknown");
       case IDLE -> "%d of %s unknown".formatted(unknown, counted);
-      case UNAVAILABLE -> ending().word() + ": " + lacking;
-      default -> ending().word() + " after " + counted;
+      case UNAVAILABLE -> outcome().word() + ": " + lacking;
+      default -> outcome().word() + " after " + counted;
     };
   }
 
   /** The deciding run's reason in one sentence, or why no run was possible; else empty. */
   public String reason() {
-    return switch (ending()) {
+    return switch (outcome()) {
       case BROKEN -> last().fault();
       case IDLE -> unknown().getFirst().reason();
       default -> caught().map(RunFindings::reason).orElse(lacking);
@@ -184,7 +185,7 @@ public final class Chase {
 
   private String replay(RunSpec spec) {
     boolean declared =
-        target instanceof Hunt hunt && spec.equals(Hunts.of(hunt.bug()).spec(spec.seed()));
+        !target.isControl() && spec.equals(SearchTargets.bug(target.name()).spec(spec.seed()));
     return declared
         ? PastedCommand.of(
             "run", "--cluster", spec.cluster(), "--bug", target.name(), "--seed", "" + spec.seed())
@@ -192,13 +193,13 @@ public final class Chase {
   }
 
   HuntTable.Try row() {
-    return new HuntTable.Try(base, ending().verdict(), text(), reason(), replay());
+    return new HuntTable.Try(base, outcome().verdict(), text(), reason(), replay());
   }
 
   Map<String, Object> json() {
     Map<String, Object> entry = new LinkedHashMap<>();
     entry.put("base", base);
-    entry.put("ending", ending().word());
+    entry.put("ending", outcome().word());
     entry.put("runs", (long) runs().size());
     entry.put("unknown", (long) unknown().size());
     entry.put("millis", millis());

@@ -16,23 +16,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class HuntsTest {
-  private static final int LEAST_TWINS = 15;
+class SearchTargetsTest {
+  private static final int LEAST_CONTROLS = 15;
   private static final int LEAST_BUGS = 30;
 
-  static List<HuntTarget> targets() {
-    return Hunts.targets();
+  static List<SearchTarget> targets() {
+    return SearchTargets.targets();
   }
 
   /** A bug with no catcher fails the build. */
   @ParameterizedTest
   @EnumSource(SeededBug.class)
   void everyBugHasADetectorOrAReasonWhyItIsUndetectable(SeededBug bug) {
-    Hunt hunt = Hunts.of(bug);
-    assertThat(hunt.isEquivalent() ? hunt.equivalent() : String.join(" ", hunt.declared()))
+    SearchTarget target = SearchTargets.of(bug);
+    assertThat(target.isEquivalent() ? target.equivalent() : String.join(" ", target.declared()))
         .hasSizeGreaterThan(10);
-    assertThat(hunt.where().isEmpty()).isEqualTo(hunt.isEquivalent());
-    assertThat(hunt.declared()).allMatch(each -> each.matches("[a-z-]+: [a-z-]+"));
+    assertThat(target.where().isEmpty()).isEqualTo(target.isEquivalent());
+    assertThat(target.declared()).allMatch(each -> each.matches("[a-z-]+: [a-z-]+"));
   }
 
   /** A new one is measured by {@code assay bugs worth NAME}. */
@@ -41,9 +41,9 @@ class HuntsTest {
     SeededRuns measured = SeededRuns.measured();
     assertThat(measured.bugs())
         .containsExactlyInAnyOrderElementsOf(
-            Hunts.all().stream()
-                .filter(hunt -> hunt.where().contains("process"))
-                .map(Hunt::name)
+            SearchTargets.all().stream()
+                .filter(target -> target.where().contains("process"))
+                .map(SearchTarget::name)
                 .toList());
     int levels = measured.levels().size();
     assertThat(levels).isGreaterThanOrEqualTo(3);
@@ -61,35 +61,35 @@ class HuntsTest {
 
   @Test
   void thereAreEnoughBugsAndNegativeControlsWithUniqueNames() {
-    assertThat(Hunts.targets().stream().map(HuntTarget::name)).doesNotHaveDuplicates();
-    assertThat(Hunts.all().stream().filter(hunt -> !hunt.isEquivalent()))
+    assertThat(SearchTargets.targets().stream().map(SearchTarget::name)).doesNotHaveDuplicates();
+    assertThat(SearchTargets.all().stream().filter(target -> !target.isEquivalent()))
         .hasSizeGreaterThanOrEqualTo(LEAST_BUGS);
-    assertThat(Hunts.targets())
-        .filteredOn(Twin.class::isInstance)
-        .hasSizeGreaterThanOrEqualTo(LEAST_TWINS);
+    assertThat(SearchTargets.targets())
+        .filteredOn(SearchTarget::isControl)
+        .hasSizeGreaterThanOrEqualTo(LEAST_CONTROLS);
   }
 
   @ParameterizedTest
   @MethodSource("targets")
-  void referencedWorkloadsFaultsAndSettingsExist(HuntTarget target) {
-    assertThat(Workloads.names()).contains(target.scene().workload());
-    assertThat(FaultKinds.known()).containsAll(target.scene().faults());
+  void referencedWorkloadsFaultsAndSettingsExist(SearchTarget target) {
+    assertThat(Workloads.names()).contains(target.scenario().workload());
+    assertThat(FaultKinds.known()).containsAll(target.scenario().faults());
     assertThat(target.seeds()).isPositive();
     for (long seed = 0; seed < 5; seed++) {
       RunSpec spec = target.spec(seed);
       assertThat(spec.seed()).isEqualTo(seed);
-      assertThat(spec.settings()).containsAllEntriesOf(target.scene().settings());
-      assertThat(spec.nodes()).isIn(target.scene().nodes());
+      assertThat(spec.settings()).containsAllEntriesOf(target.scenario().settings());
+      assertThat(spec.nodes()).isIn(target.scenario().nodes());
       assertThat(target.spec(seed)).isEqualTo(spec);
     }
   }
 
   @Test
   void namesAreFoundAsWordsAndAsConstants() {
-    assertThat(Hunts.named(List.of("no-trunc", "NO_TRUNC")))
-        .containsExactly(Hunts.of(SeededBug.NO_TRUNC));
-    assertThat(Hunts.named(List.of())).isEqualTo(Hunts.targets());
-    assertThatThrownBy(() -> Hunts.named(List.of("no-such-bug")))
+    assertThat(SearchTargets.named(List.of("no-trunc", "NO_TRUNC")))
+        .containsExactly(SearchTargets.of(SeededBug.NO_TRUNC));
+    assertThat(SearchTargets.named(List.of())).isEqualTo(SearchTargets.targets());
+    assertThatThrownBy(() -> SearchTargets.named(List.of("no-such-bug")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("no-such-bug")
         .hasMessageContaining("no-trunc");
@@ -97,8 +97,8 @@ class HuntsTest {
 
   @Test
   void aBugIsEnabledOnlyInItsOwnScenariosAndNeverInANegativeControl() {
-    for (HuntTarget target : Hunts.targets()) {
-      Set<String> bugs = Set.of(target instanceof Hunt hunt ? hunt.bug().word() : "");
+    for (SearchTarget target : SearchTargets.targets()) {
+      Set<String> bugs = Set.of(SearchTargets.all().contains(target) ? target.name() : "");
       assertThat(bugs).contains(target.spec(1).bug());
     }
   }
