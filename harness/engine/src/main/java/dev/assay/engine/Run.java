@@ -48,6 +48,7 @@ public final class Run {
     TestDefinition test = hosting.prepare(asked, out, listener);
     Stopwatch clock = new Stopwatch();
     RunDescription run = describe(test, version, clock);
+    boolean seeded = run.plan().equals(hosting.plan(run.spec(), test.nodeGroups()));
     RunFiles files = RunFiles.create(out, run.spec(), run.faultWords(), clock.began());
     try {
       writeDescription(run, files);
@@ -58,7 +59,6 @@ public final class Run {
           KnownCauses.explained(
               check(test.workload(), history), run, history, test.system().server()::knownCause);
       sequel.explain(RunResult.evidence(judgement));
-      boolean seeded = run.plan().equals(hosting.plan(run.spec(), test.nodeGroups()));
       RunResult checked =
           new RunResult(run, hosting, seeded, test.rerun(), files, judgement, watch.millis());
       checked.write(history);

@@ -10,6 +10,7 @@ import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
+import dev.assay.engine.UsageException;
 import dev.assay.engine.Versions;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Recording;
@@ -70,7 +71,11 @@ public final class SimulatorBackend implements Backend, SuiteSizing, Shrinking {
   }
 
   @Override
-  public Optional<SystemProvider> embeddedSystem() {
+  public Optional<SystemProvider> embeddedSystem(String name, boolean supplied) {
+    String why = supplied ? " runs only as local processes" : " cannot be simulated";
+    UsageException.refuse(
+        supplied || !name.equals(ReferenceExtension.SYSTEM),
+        "the system " + name + why + ": use --cluster process");
     return Optional.of(new SimulatedSystem());
   }
 

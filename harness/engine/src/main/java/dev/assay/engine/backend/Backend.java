@@ -77,8 +77,11 @@ public interface Backend {
     return false;
   }
 
-  /** The system that is part of this backend, if it can host no other. */
-  default Optional<SystemProvider> embeddedSystem() {
+  /**
+   * The backend's own form of a built-in or user-{@code supplied} system, if it needs one. Throws
+   * {@code UsageException} if it cannot host the system.
+   */
+  default Optional<SystemProvider> embeddedSystem(String name, boolean supplied) {
     return Optional.empty();
   }
 

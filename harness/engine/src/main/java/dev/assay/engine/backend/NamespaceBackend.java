@@ -1,6 +1,5 @@
 package dev.assay.engine.backend;
 
-import org.junit.jupiter.api.Order;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.linux.TemporaryFolders;

@@ -114,9 +114,14 @@ final class RequestResolver {
     Backend remote = request.own().hosts().isEmpty() ? null : Backends.HOSTS;
     Backend hosting = request.cluster() == null ? remote : Backends.named(request.cluster());
     boolean customized = !request.workloads().isEmpty() || !request.faults().isEmpty();
-    return SystemExtension.of(requireNonNullElse(request.system(), RunRequest.DEFAULTS.system()))
-        .map(extension -> extension.exposing(bug, hosting, customized, seed))
-        .orElse(RunRequest.DEFAULTS);
+    String system = requireNonNullElse(request.system(), RunRequest.DEFAULTS.system());
+    return SystemExtension.of(system)
+        .orElseThrow(() -> noBugs(system, bug))
+        .exposing(bug, hosting, customized, seed);
+  }
+
+  private static UsageException noBugs(String system, String bug) {
+    return new UsageException("the system " + system + " has no seeded bugs: omit --bug " + bug);
   }
 
   /** Whether a run is repeated on the same cluster, and so keeps its expanded fault kinds. */
@@ -160,12 +165,10 @@ final class RequestResolver {
   /** Loads the system, and rejects a bug, settings or a hosting that it does not support. */
   private TestSetup loaded(RunSpec spec, @Nullable SystemProvider supplied, Backend hosting)
       throws IOException {
-    String subject = "the system " + spec.system();
     if (!spec.bug().isEmpty()) {
       SystemExtension.of(spec.system())
           .filter(_ -> supplied == null)
-          .orElseThrow(
-              () -> new UsageException(subject + " has no seeded bugs: omit --bug " + spec.bug()))
+          .orElseThrow(() -> noBugs(spec.system(), spec.bug()))
           .requireBug(spec.bug());
     }
     SystemExtension.ALL.stream()
@@ -178,7 +181,7 @@ final class RequestResolver {
     } else {
       refuse(
           !(supplied instanceof DescribedSystem) && !hosting.runs(setup.system(), spec.settings()),
-          subject + " runs only as local processes: use --cluster process");
+          "the system " + spec.system() + " runs only as local processes: use --cluster process");
     }
     return setup;
   }

@@ -45,18 +45,12 @@ public record TestSetup(
   static TestSetup of(
       RunSpec spec, @Nullable SystemProvider supplied, Backend hosting, String rerun)
       throws IOException {
-    SystemProvider provider = hosting.embeddedSystem().orElse(supplied);
+    SystemProvider provider =
+        hosting.embeddedSystem(spec.system(), supplied != null).orElse(supplied);
     if (provider == null) {
       boolean started = spec.own().endpoints().isEmpty();
       provider = started ? Systems.named(spec.system()) : Systems.client(spec.system());
     }
-    String subject = "the system " + spec.system();
-    UsageException.refuse(
-        supplied != null && !provider.equals(supplied),
-        subject + " runs only as local processes: use --cluster process");
-    UsageException.refuse(
-        supplied == null && !provider.name().equals(spec.system()),
-        subject + " cannot be simulated: use --cluster process");
     return new TestSetup(
         Systems.define(provider, spec.settings()),
         hosting,
