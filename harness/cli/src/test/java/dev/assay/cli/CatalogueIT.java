@@ -3,6 +3,9 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.history.History;
 import dev.assay.cluster.process.Sandbox;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,6 +39,20 @@ final class CatalogueIT {
   /** A fault outlasts the election timeouts that the descriptions configure. */
   private static final String SHORT_RUN =
       "--fault-duration 4s --fault-interval 3s --time-limit 30s --concurrency 6 --rate 40 --seed 1";
+
+  /** Its faults outlast the lease of Patroni's leader. */
+  private static final String PATRONI_RUN =
+      "--fault-duration 20s --fault-interval 8s --time-limit 60s --concurrency 3 --rate 30 --seed"
+          + " 1";
+
+  private static final Server PATRONI =
+      new Server(
+          "patroni",
+          "command -v etcd && test -x $(pg_config --bindir)/initdb"
+              + " && /usr/bin/python3 -c 'import etcd, patroni'",
+          "set",
+          "partition-leader",
+          "durable");
 
   @TempDir private Path folder;
 
@@ -66,26 +84,48 @@ final class CatalogueIT {
   @ParameterizedTest
   @MethodSource("servers")
   void aServerIsValidUnderPartitionsKillsAndPauses(Server server) throws Exception {
-    assertThat(run(server, 0, "--faults partition,kill,pause"))
+    assertThat(run(server, 0, "--faults partition,kill,pause", SHORT_RUN))
         .contains("proven (kill, partition, pause)");
   }
 
   @ParameterizedTest
   @MethodSource("servers")
   void itsWeakModeIsCaught(Server server) throws Exception {
-    assertThat(run(server, 1, "--set mode=weak --faults " + server.faults()))
+    assertThat(run(server, 1, "--set mode=weak --faults " + server.faults(), SHORT_RUN))
         .containsPattern(server.guarantee() + " +invalid");
   }
 
+  @Test
+  void patroniFailsOverAndIsValidUnderFaultsInBothGroups() throws Exception {
+    var _ = run(PATRONI, 0, "--faults kill-leader,etcd:kill-leader", PATRONI_RUN);
+    List<Entry> history = History.read(folder.resolve("results/latest/history.jsonl")).entries();
+    assertThat(history)
+        .filteredOn(entry -> Boolean.TRUE.equals(Events.fields(entry).get("proven")))
+        .map(Entry::f)
+        .contains("kill-leader", "etcd:kill-leader");
+    assertThat(
+            history.stream()
+                .filter(entry -> entry.f().equals(Events.LEADER))
+                .map(Entry::actor)
+                .distinct())
+        .hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void patroniLosesCommitsWithAsynchronousReplication() throws Exception {
+    assertThat(run(PATRONI, 1, "--set mode=weak --faults " + PATRONI.faults(), PATRONI_RUN))
+        .containsPattern(PATRONI.guarantee() + " +invalid");
+  }
+
   /** Runs the server's workload, checks the exit code and returns the output. */
-  private String run(Server server, int exitCode, String options)
+  private String run(Server server, int exitCode, String options, String times)
       throws IOException, InterruptedException {
     Path home = CatalogueTest.SERVERS.resolve(server.name());
     assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
     assumeTrue(succeeds(server.installed(), home), server + " is not installed");
     List<String> words = new ArrayList<>(List.of("run", "--workload", server.workload()));
     words.addAll(List.of("--file", home.resolve("assay.yaml").toString()));
-    words.addAll(List.of((options + " " + SHORT_RUN).split(" ")));
+    words.addAll(List.of((options + " " + times).split(" ")));
     AssayProcess run = AssayProcess.run(folder, words.toArray(String[]::new));
     assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
     return run.out() + run.err();

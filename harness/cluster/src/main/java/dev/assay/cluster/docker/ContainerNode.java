@@ -26,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
 /** One node: its container, once created, and the process in it. */
 final class ContainerNode implements FaultyNode, NetworkedNode {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
+  private static final long ATTACH_SECONDS = 30;
 
   private final ContainerEngine engine;
   private final ServerDefinition server;
@@ -185,7 +187,7 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   }
 
   @Override
-  public synchronized Life start() throws IOException {
+  public synchronized Life start() throws IOException, InterruptedException {
     if (retired) {
       throw new IOException("Assay is already stopping the nodes");
     }
@@ -225,8 +227,8 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   }
 
   /** Streams the container's future output to the node's log on the host. */
-  private void collect(String id) throws IOException {
-    var _ =
+  private void collect(String id) throws IOException, InterruptedException {
+    LogWriter writer =
         engine.ask(client ->
             client
                 .attachContainerCmd(id)
@@ -234,6 +236,10 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
                 .withStdErr(true)
                 .withFollowStream(true)
                 .exec(new LogWriter(log())));
+    // A container that started before the stream would lose its first lines.
+    if (!writer.awaitStarted(ATTACH_SECONDS, TimeUnit.SECONDS)) {
+      throw new IOException("cannot attach to the output of " + name());
+    }
   }
 
   private void watch(Life started) throws IOException {

@@ -35,6 +35,7 @@ public record NamedPaths(Path here, String text) {
             .distinct()
             // The word may be the rest of {{here}}/script.
             .map(word -> new File(here + "/" + word).isFile() ? here + "/" + word : word)
+            .filter(name -> name.startsWith("/"))
             .map(name -> read(new File(name)))
             .filter(script -> !script.isEmpty())
             .limit(MOST_SCRIPTS)
