@@ -205,7 +205,7 @@ final class Attachment {
     calls = null;
     watching.detach();
     if (current != null) {
-      Thread.ofVirtual().name("etcd-close").start(current::close);
+      Thread.ofPlatform().daemon().name("etcd-close").start(current::close);
     }
   }
 
@@ -255,7 +255,7 @@ final class Attachment {
     long ended = lease;
     client = null;
     if (current != null) {
-      Thread.ofVirtual().name("etcd-close").start(() -> giveBack(current, ended));
+      Thread.ofPlatform().daemon().name("etcd-close").start(() -> giveBack(current, ended));
     }
     forget();
   }

@@ -39,7 +39,9 @@ final class EtcdSession implements Coordination {
             timeoutMillis,
             notice -> listener.accept(notice),
             news -> waiting.add(new Work.News(news)));
-    worker = Thread.ofVirtual().name("etcd-session").unstarted(this::work);
+    // Building a client takes much CPU time. A virtual thread is not preempted, and would stall the
+    // fault proxy, which shares its carrier.
+    worker = Thread.ofPlatform().daemon().name("etcd-session").unstarted(this::work);
     worker.start();
   }
 
