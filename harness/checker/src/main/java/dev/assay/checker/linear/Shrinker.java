@@ -11,10 +11,12 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,13 +131,16 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
   /** Removes as many of the parts as possible, large chunks first. */
   private List<OperationRecord> withoutChunks(
       List<OperationRecord> operations, List<List<OperationRecord>> parts) {
+    IdentityHashMap<OperationRecord, @Nullable C> calls = new IdentityHashMap<>();
+    Function<OperationRecord, @Nullable C> interpret =
+        operation -> calls.computeIfAbsent(operation, model::interpret);
     List<OperationRecord> kept = operations;
     List<List<OperationRecord>> left = new ArrayList<>(parts);
     for (int chunk = Math.max(1, left.size() / 2); chunk > 0; chunk /= 2) {
       int at = 0;
       while (at < left.size() && !budget.timeIsUp()) {
         List<List<OperationRecord>> tried = left.subList(at, Math.min(at + chunk, left.size()));
-        List<OperationRecord> rest = without(kept, tried);
+        List<OperationRecord> rest = without(kept, tried, interpret);
         if (rest != null && impossible(rest)) {
           kept = rest;
           tried.clear();
@@ -149,7 +154,9 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
 
   /** The operations minus these parts, or null if removing them would be unsound. */
   private @Nullable List<OperationRecord> without(
-      List<OperationRecord> operations, Collection<List<OperationRecord>> parts) {
+      List<OperationRecord> operations,
+      Collection<List<OperationRecord>> parts,
+      Function<OperationRecord, @Nullable C> interpret) {
     List<OperationRecord> removed = new ArrayList<>();
     parts.forEach(removed::addAll);
     List<OperationRecord> rest = new ArrayList<>(operations);
@@ -158,7 +165,7 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
         removed.stream()
             .map(model::interpret)
             .allMatch(call -> call == null || model.readOnly(call));
-    return observe || new Removal<>(model, order, rest).mayRemove(removed) ? rest : null;
+    return observe || new Removal<>(model, order, rest, interpret).mayRemove(removed) ? rest : null;
   }
 
   /**
@@ -196,12 +203,16 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
     private long[] shieldEnds = {};
     private long[] shieldStarts = {};
 
-    /** Prepares to test removals that leave {@code rest}. */
-    Removal(Model<S, C> model, Order order, List<OperationRecord> rest) {
+    /** Prepares to test removals that leave {@code rest}; {@code interpret} may cache calls. */
+    Removal(
+        Model<S, C> model,
+        Order order,
+        List<OperationRecord> rest,
+        Function<OperationRecord, @Nullable C> interpret) {
       this.model = model;
       this.order = order;
       this.rest = rest;
-      rest.forEach(operation -> calls.add(model.interpret(operation)));
+      rest.forEach(operation -> calls.add(interpret.apply(operation)));
       collectShields();
       for (int at = 0; at < rest.size(); at++) {
         OperationRecord operation = rest.get(at);
@@ -257,7 +268,9 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
 
     boolean mayRemove(Collection<OperationRecord> operations) {
       return operations.stream().allMatch(this::mayRemove)
-          || (!(model instanceof RegisterLike) && model.separable(calls(operations), calls(rest)));
+          || (!(model instanceof RegisterLike)
+              && model.separable(
+                  calls(operations), calls.stream().filter(Objects::nonNull).toList()));
     }
 
     private List<C> calls(Collection<OperationRecord> operations) {

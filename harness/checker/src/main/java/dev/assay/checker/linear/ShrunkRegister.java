@@ -62,7 +62,8 @@ record ShrunkRegister<S, C>(TrustingRegister<S, C> model, List<OperationRecord> 
     Set<OperationRecord> stay = new HashSet<>(shown);
     List<OperationRecord> left = all.stream().filter(each -> !stay.contains(each)).toList();
     Shrinker<S, TrustingRegister.Call<C>> shrinker = new Shrinker<>(model, order, budget);
-    return new Removal<>(model, order, shown).mayRemove(left) && !shrinker.possible(shown)
+    return new Removal<>(model, order, shown, model::interpret).mayRemove(left)
+            && !shrinker.possible(shown)
         ? new ShrunkRegister<>(model, shown)
         : new ShrunkRegister<>(none, all);
   }

@@ -71,9 +71,12 @@ public record MultiRegisterModel(NilReads nilReads, Map<Object, Object> initial)
 
   @Override
   public @Nullable Map<Object, Object> step(Map<Object, Object> state, List<Part> call) {
-    Map<Object, Object> after = new HashMap<>(state);
+    Map<Object, Object> after = state;
+    boolean copied = false;
     for (Part part : call) {
       if (!part.read()) {
+        after = copied ? after : new HashMap<>(state);
+        copied = true;
         after.put(part.key(), part.value());
       } else if (!after.getOrDefault(part.key(), Nil.NIL).equals(part.value())) {
         return null;

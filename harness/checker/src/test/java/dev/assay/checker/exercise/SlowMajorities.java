@@ -3,10 +3,7 @@ package dev.assay.checker.exercise;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Looks at each millisecond of a run by itself, at each majority, and at all faults there are:
- * slow, and with nothing to remember from one moment to the next.
- */
+/** An oracle that examines every majority and every fault in each millisecond of a run. */
 final class SlowMajorities {
   /** What a fault does to its one node. */
   enum Harm {
@@ -73,8 +70,10 @@ final class SlowMajorities {
 
   private void look(List<String> majority) {
     int from = -1;
+    int harmed = -1;
     for (int at = 0; at <= end; at++) {
-      boolean alone = at < end && isLeftAlone(majority, at) && isWell(majority, at);
+      harmed = isHarmed(majority, at) ? at : harmed;
+      boolean alone = at < end && isLeftAlone(majority, at) && isWell(majority, harmed, at);
       if (alone && from < 0) {
         from = at;
       } else if (!alone && from >= 0) {
@@ -108,12 +107,7 @@ final class SlowMajorities {
   }
 
   /** Each node has answered a client since it was harmed last. */
-  private boolean isWell(List<String> majority, int at) {
-    int before = at;
-    while (before >= 0 && !isHarmed(majority, before)) {
-      before--;
-    }
-    int harmed = before;
+  private boolean isWell(List<String> majority, int harmed, int at) {
     return harmed < 0
         || majority.stream()
             .allMatch(node ->

@@ -75,7 +75,7 @@ class ShrinkerTest {
         for (int at = 0; at < operations.size(); at++) {
           ((subset >> at & 1) == 0 ? rest : removed).add(operations.get(at));
         }
-        if (new Removal<>(REGISTER, order, rest).mayRemove(removed)) {
+        if (new Removal<>(REGISTER, order, rest, REGISTER::interpret).mayRemove(removed)) {
           removals++;
           assertThat(possible(rest, sessions))
               .as("seed %d: %s without %s", seed, operations, removed)

@@ -152,7 +152,7 @@ class SeveralKeysDifferentialTest {
       int[] counts) {
     boolean expected = Orders.explain(Operations.ofClients(plain), nothing, step);
     assertThat(OrderChecker.linearizable(model).check(told, LIMITS).getFirst().verdict())
-        .as(Recording.text(plain))
+        .as("%s", Recording.text(plain))
         .isEqualTo(Orders.verdict(model, Operations.ofClients(told), expected));
     counts[expected ? 0 : 1]++;
   }

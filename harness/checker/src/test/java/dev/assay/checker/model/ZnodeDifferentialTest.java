@@ -176,7 +176,7 @@ class ZnodeDifferentialTest {
       Verdict verdict =
           OrderChecker.linearizable(new ZnodeModel()).check(history, LIMITS).getFirst().verdict();
       assertThat(verdict)
-          .as(Recording.text(history))
+          .as("%s", Recording.text(history))
           .isEqualTo(Orders.verdict(new ZnodeModel(), operations, explained));
       counts[explained ? 0 : 1]++;
     }

@@ -1,14 +1,17 @@
 package dev.assay.checker.mutants;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
@@ -25,6 +28,12 @@ record Mutant(String name, String file, String test, String line, String with) {
   private static final String LIST = "mutants.txt";
   private static final int WORD = "name   ".length();
   private static final List<String> WORDS = List.of("name", "file", "test", "line", "with");
+
+  private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+
+  /** Shared, because indexing the JDK and the class path costs more than compiling one file. */
+  private static final StandardJavaFileManager FILES =
+      COMPILER.getStandardFileManager(null, null, StandardCharsets.UTF_8);
 
   /** All that are listed. */
   static List<Mutant> all() throws IOException {
@@ -80,14 +89,13 @@ record Mutant(String name, String file, String test, String line, String with) {
   Path compiled(Path folder) throws IOException {
     Path source = Files.writeString(folder.resolve(Path.of(file).getFileName()), planted());
     Path classes = Files.createDirectories(folder.resolve("classes"));
-    String classPath = System.getProperty("java.class.path");
-    String[] words = {
-      "-proc:none", "-nowarn", "-cp", classPath, "-d", classes.toString(), source.toString()
-    };
-    ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    if (ToolProvider.getSystemJavaCompiler().run(null, null, errors, words) != 0) {
-      throw new IOException(
-          "'%s' does not compile: %s".formatted(name, errors.toString(StandardCharsets.UTF_8)));
+    FILES.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
+    StringWriter errors = new StringWriter();
+    List<String> options = List.of("-proc:none", "-nowarn");
+    if (!COMPILER
+        .getTask(errors, FILES, null, options, null, FILES.getJavaFileObjects(source))
+        .call()) {
+      throw new IOException("'%s' does not compile: %s".formatted(name, errors));
     }
     return classes;
   }

@@ -6,6 +6,7 @@ import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes down what a model of a service and its clients do, for random tests. */
@@ -67,10 +68,15 @@ public final class Recording {
     return numbered;
   }
 
-  /** As a file would show it, for the message of a failed test. */
-  public static String text(List<Entry> entries) {
-    StringBuilder text = new StringBuilder();
-    entries.forEach(entry -> text.append('\n').append(EntryJson.toLine(entry)));
-    return text.toString();
+  /** The history as a file would show it. It is rendered only if a failed assertion prints it. */
+  public static Object text(List<Entry> entries) {
+    return new Object() {
+      @Override
+      public String toString() {
+        return entries.stream()
+            .map(entry -> "\n" + EntryJson.toLine(entry))
+            .collect(Collectors.joining());
+      }
+    };
   }
 }

@@ -48,10 +48,7 @@ class StreamingRegisterDifferentialTest {
               round % 2 == 0 ? 0.0 : 2.5 / longest);
       List<Entry> history = RandomRegister.history(seed, shape);
       Verdict expected =
-          OrderChecker.linearizable(new RegisterModel(failedOps, nilReads))
-              .check(history, LIMITS)
-              .getFirst()
-              .verdict();
+          OrderChecker.linearizable(new RegisterModel(failedOps, nilReads)).decide(history, LIMITS);
       Verdict said = stream(history, failedOps, nilReads);
       if (expected != Verdict.UNKNOWN) {
         verdicts.merge(said, 1, Integer::sum);

@@ -52,8 +52,12 @@ record AdyaTransaction(
   }
 
   boolean writes(String key, long value) {
-    return steps.stream()
-        .anyMatch(step -> step.write() && step.key().equals(key) && step.value() == value);
+    for (Step step : steps) {
+      if (step.write() && step.key().equals(key) && step.value() == value) {
+        return true;
+      }
+    }
+    return false;
   }
 
   boolean isLastWrite(Step write) {

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.assertj.core.description.Description;
+import org.assertj.core.description.TextDescription;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,7 +108,8 @@ class ShortestCycleTest {
       if (guarantee.verdict() == Verdict.INVALID
           && fewest < Integer.MAX_VALUE
           && graph.title().startsWith(guarantee.anomaly())) {
-        String about = "seed %d: %s%n%s".formatted(seed, Recording.text(history), guarantee);
+        Description about =
+            new TextDescription("seed %d: %s%n%s", seed, Recording.text(history), guarantee);
         assertThat(shortest(guarantee)).as(about).isBetween(lists ? fewest : 0, fewest);
         assertThat(graph.nodes()).as(about).hasSizeLessThanOrEqualTo(Math.max(4, fewest));
         compared++;

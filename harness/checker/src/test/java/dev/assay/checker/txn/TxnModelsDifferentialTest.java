@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.assertj.core.description.Description;
+import org.assertj.core.description.TextDescription;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,8 +42,7 @@ class TxnModelsDifferentialTest {
       if (history.stream().anyMatch(entry -> entry.type() == EntryType.OK)) {
         Set<Consistency> satisfied = AdyaOracle.satisfied(history, lists);
         for (Consistency model : Consistency.values()) {
-          String about = "seed %d, %s: %s".formatted(seed, model.word(), Recording.text(history));
-          judge(history, lists, model, satisfied, about);
+          judge(history, lists, model, satisfied, seed);
           kept.merge(model, satisfied.contains(model) ? 1 : 0, Integer::sum);
         }
       }
@@ -58,15 +59,18 @@ class TxnModelsDifferentialTest {
       boolean lists,
       Consistency model,
       Set<Consistency> satisfied,
-      String about) {
+      long seed) {
     TxnChecker checker = lists ? TxnChecker.ofLists(model) : TxnChecker.ofRegisters(model);
     Guarantee guarantee = checker.check(history, Limits.DEFAULT).getFirst();
+    Description about =
+        new TextDescription(
+            "seed %d, %s: %s%n%s", seed, model.word(), Recording.text(history), guarantee);
     assertThat(guarantee.verdict())
-        .as("%s%n%s", about, guarantee)
+        .as(about)
         .isEqualTo(satisfied.contains(model) ? Verdict.VALID : Verdict.INVALID);
     if (guarantee.verdict() == Verdict.INVALID && !satisfied.isEmpty()) {
       assertThat(String.valueOf(guarantee.details().get("not")).split("[^a-z-]+"))
-          .as("%s%n%s", about, guarantee)
+          .as(about)
           .doesNotContainAnyElementsOf(satisfied.stream().map(Consistency::word).toList());
     }
   }

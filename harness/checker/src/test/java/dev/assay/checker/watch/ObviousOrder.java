@@ -38,8 +38,9 @@ record ObviousOrder(
       return Optional.empty();
     }
     long end = over.get().returnIndex();
+    long until = until(waiting);
     return history.stream()
-        .filter(line -> ObviousWatches.end(waiting) < line.index() && line.index() < until(waiting))
+        .filter(line -> ObviousWatches.end(waiting) < line.index() && line.index() < until)
         .filter(line -> sessionOf(line).equals(session))
         .filter(line ->
             line.type() == EntryType.OK
@@ -132,6 +133,16 @@ record ObviousOrder(
         .min(BEGIN);
   }
 
+  /** Every version that a registration or an acknowledged write shows. */
+  private LongStream versions() {
+    LongStream written =
+        operations.stream()
+            .filter(each -> each.ok() && each.f().equals("write"))
+            .mapToLong(each -> (Long) Values.list(each.lastEntry()).get(1));
+    return LongStream.concat(written, registrations.stream().mapToLong(Registration::version))
+        .distinct();
+  }
+
   private Stream<OperationRecord> adds(String folder) {
     return operations.stream()
         .filter(each -> each.invoke().f().equals("add") && folder.equals(each.invoke().key()));
@@ -140,7 +151,8 @@ record ObviousOrder(
   /** The changes that are surely later than what a registration shows. */
   private Stream<OperationRecord> later(Registration registration) {
     return registration.kind() == Kind.DATA
-        ? LongStream.rangeClosed(registration.version() + 1, history.size() + 5L)
+        ? versions()
+            .filter(version -> version > registration.version())
             .mapToObj(version -> write(registration.key(), version))
             .flatMap(Optional::stream)
         : adds(registration.key())

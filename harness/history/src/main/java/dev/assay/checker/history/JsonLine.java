@@ -65,7 +65,12 @@ public final class JsonLine {
 
   /** Replaces lone surrogates, which readers reject in a field name even if escaped. */
   private static String wellFormed(String name) {
-    return new String(name.getBytes(StandardCharsets.UTF_16), StandardCharsets.UTF_16);
+    for (int at = 0; at < name.length(); at++) {
+      if (isHalfPair(name, at)) {
+        return new String(name.getBytes(StandardCharsets.UTF_16), StandardCharsets.UTF_16);
+      }
+    }
+    return name;
   }
 
   private void quote(String text) {
