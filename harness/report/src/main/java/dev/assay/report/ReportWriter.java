@@ -13,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -56,12 +54,12 @@ public final class ReportWriter {
   public static void write(ReportInput input, Path reportHtml) throws IOException {
     PageModel picture = PageModel.of(input, beside(reportHtml));
     OperationPack pack = OperationPack.of(picture);
-    Map<String, Supplier<String>> parts = Page.parts(title(input), STYLES, () -> body(picture));
-    parts.put("data", () -> Page.json(PageData.of(picture, pack)));
-    parts.put("operations", pack::columns);
-    parts.put("dictionary", pack::dictionary);
-    Page.script(SCRIPTS, parts);
-    Page.write("page.html", parts, reportHtml);
+    new Page(title(input), STYLES, body(picture))
+        .data("application/json", "data", Page.json(PageData.of(picture, pack)))
+        .data("text/plain", "operations", pack.columns())
+        .data("text/plain", "dictionary", pack.dictionary())
+        .script(SCRIPTS)
+        .write(reportHtml);
   }
 
   private static List<String> beside(Path reportHtml) throws IOException {

@@ -63,7 +63,7 @@ record UnrelatedOperations(Checker checker, Set<String> known, boolean stateful)
   @Override
   public List<Guarantee> check(List<Entry> entries, Limits limits) {
     ReadHistory history = ReadHistory.unchecked(entries);
-    Set<String> skipped = new TreeSet<>(history.functions());
+    Set<String> skipped = new TreeSet<>(history.kinds());
     boolean fits = skipped.removeAll(known);
     skipped.removeIf(f -> stateful && hasWord(f, DATA_WORDS));
     if (!fits || skipped.isEmpty()) {

@@ -2,7 +2,7 @@ package dev.assay.checker.linear;
 
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.model.Model;
-import dev.assay.checker.verdict.Finding;
+import dev.assay.checker.verdict.Explanation;
 import java.util.List;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ interface Decider {
     record Impossible(Model<?, ?> model, List<OperationRecord> operations) implements NoOrder {}
 
     /** No legal order exists, for the given reason. */
-    record Contradicted(Finding reason) implements NoOrder {}
+    record Contradicted(Explanation reason) implements NoOrder {}
 
     /** The object splits into named parts that can be checked independently. */
     record Parts(SequencedMap<String, List<OperationRecord>> operations) implements Decision {}

@@ -9,7 +9,7 @@ import dev.assay.checker.linear.Decider.Decision;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.model.RegisterLike;
 import dev.assay.checker.verdict.Checks;
-import dev.assay.checker.verdict.Finding;
+import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
@@ -289,8 +289,8 @@ public final class OrderChecker<S, C> implements Checker {
       }
       case Decision.Impossible(Model<?, ?> part, List<OperationRecord> shown) ->
           new Explainer<>(name, part, order).explain(first.key(), shown, invalidKeys, budget);
-      case Decision.Contradicted(Finding reason) ->
-          Checks.invalid(name, "non-" + name, "Not " + name, reason);
+      case Decision.Contradicted(Explanation reason) ->
+          reason.invalid(name, "non-" + name, "Not " + name + ": ");
     };
   }
 

@@ -67,7 +67,7 @@ final class Search {
 
   private SearchResult run() {
     if (position.hopelessAtFirst()) {
-      return new SearchResult.Impossible(0, 0);
+      return new SearchResult.Impossible();
     }
     Arrival arrival = arrive();
     if (arrival == Arrival.NEW) {
@@ -77,7 +77,7 @@ final class Search {
     return switch (arrival) {
       case DONE -> new SearchResult.Found(position.taken(), arrivals);
       case STOPPED -> new SearchResult.GaveUp(stopped, most, arrivals);
-      case NEW, KNOWN -> new SearchResult.Impossible(most, arrivals);
+      case NEW, KNOWN -> new SearchResult.Impossible();
     };
   }
 
@@ -160,10 +160,10 @@ final class Search {
     /** A legal order, as operation numbers of the problem. */
     record Found(int[] order, long configurations) implements SearchResult {}
 
-    /** No legal order; the deepest attempt took {@code most} mandatory operations. */
-    record Impossible(int most, long configurations) implements SearchResult {}
+    /** No legal order. */
+    record Impossible() implements SearchResult {}
 
-    /** A limit was reached first. */
+    /** A limit was reached; the deepest attempt took {@code most} mandatory operations. */
     record GaveUp(String why, int most, long configurations) implements SearchResult {}
   }
 

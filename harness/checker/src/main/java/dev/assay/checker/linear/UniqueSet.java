@@ -4,13 +4,11 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Decider.Decision;
 import dev.assay.checker.model.SetModel;
 import dev.assay.checker.verdict.Explanation;
-import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,56 +24,66 @@ import org.jspecify.annotations.Nullable;
  * indeterminate. A legal order exists if and only if no operation completed before one in an
  * earlier step began. Within a step, operations are ordered by invocation.
  */
-record UniqueSet(
-    List<SetExplainer.Seen> reads,
-    Map<Object, OperationRecord> adds,
-    Set<Object> failed,
-    Map<OperationRecord, Object> twice,
-    List<List<OperationRecord>> steps) {
+final class UniqueSet {
+  private static final String MISSING = "%s is missing";
+
+  /** Names the set in explanations; empty if there is only one. */
+  private final String of;
+
+  /** Smallest first. */
+  private final List<Seen> reads = new ArrayList<>();
+
+  private final Map<Object, OperationRecord> adds = new HashMap<>();
+  private final Set<Object> failed = new HashSet<>();
+  private final List<List<OperationRecord>> steps = new ArrayList<>();
+  private @Nullable Explanation duplicate;
+
+  /** A read and its result. */
+  private record Seen(OperationRecord operation, Set<Object> elements) {}
+
+  private UniqueSet(String of) {
+    this.of = of;
+  }
+
   /** Returns null unless this is a real-time check of a set with unique adds. */
   static <S, C> @Nullable Decision decide(Subhistory<S, C> history) {
     if (!(history.model instanceof SetModel model) || history.order != Order.REAL_TIME) {
       return null;
     }
-    UniqueSet set = of(model, history.operations());
-    Finding fault = set == null ? null : set.fault(Words.of(history.name()));
+    UniqueSet set = new UniqueSet(Words.of(history.name()));
+    if (!set.collect(model, history.operations())) {
+      return null;
+    }
+    Explanation fault = set.duplicate != null ? set.duplicate : set.fault();
     return fault != null
         ? new Decision.Contradicted(fault)
-        : set == null ? null : history.explained(history.places(set.order()), 0);
+        : history.explained(history.places(set.order()), 0);
   }
 
-  /** Returns null if an element is added more than once. */
-  private static @Nullable UniqueSet of(SetModel model, List<OperationRecord> operations) {
-    UniqueSet set =
-        new UniqueSet(
-            new ArrayList<>(),
-            new HashMap<>(),
-            new HashSet<>(),
-            new LinkedHashMap<>(),
-            new ArrayList<>());
+  /** Returns false if an element is added more than once. */
+  private boolean collect(SetModel model, List<OperationRecord> operations) {
     for (OperationRecord operation : operations) {
       switch (model.interpret(operation)) {
         case SetModel.Call.Add(Object element) -> {
-          if (set.adds.put(element, operation) != null) {
-            return null;
+          if (adds.put(element, operation) != null) {
+            return false;
           }
         }
-        case SetModel.Call.Read(Set<Object> elements) ->
-            set.reads.add(new SetExplainer.Seen(operation, elements));
+        case SetModel.Call.Read(Set<Object> elements) -> reads.add(new Seen(operation, elements));
         case SetModel.Call.Twice(Object element, List<Object> _) ->
-            set.twice.put(operation, element);
+            duplicate = duplicate == null ? twice(operation, element) : duplicate;
         case null -> {
           Object element = operation.invoke().value();
           if (operation.failed() && element != null) {
-            set.failed.add(element);
+            failed.add(element);
           }
         }
       }
     }
-    set.reads.sort(
-        Comparator.comparingInt((SetExplainer.Seen seen) -> seen.elements().size())
+    reads.sort(
+        Comparator.comparingInt((Seen seen) -> seen.elements().size())
             .thenComparingLong(seen -> seen.operation().invokeIndex()));
-    return set;
+    return true;
   }
 
   /** The legal order; valid once {@code fault} has returned null. */
@@ -85,24 +93,19 @@ record UniqueSet(
   }
 
   /** Returns the violation, or null if there is none and {@code steps} holds an order. */
-  @Nullable Finding fault(String of) {
-    SetExplainer explainer = new SetExplainer(of, reads);
-    if (!twice.isEmpty()) {
-      Map.Entry<OperationRecord, Object> first = twice.entrySet().iterator().next();
-      return twice(of, first.getKey(), first.getValue());
-    }
+  @Nullable Explanation fault() {
     Set<Object> before = Set.of();
-    SetExplainer.Seen last = null;
+    Seen last = null;
     Set<Object> unseen = new HashSet<>(adds.keySet());
-    for (SetExplainer.Seen read : reads) {
+    for (Seen read : reads) {
       if (!read.elements().containsAll(before)) {
-        return explainer.apart(Objects.requireNonNull(last), read);
+        return apart(Objects.requireNonNull(last), read);
       }
       List<OperationRecord> added = new ArrayList<>();
       for (Object element : read.elements()) {
         OperationRecord add = adds.get(element);
         if (add == null) {
-          return phantom(of, read, element);
+          return phantom(read, element);
         }
         if (unseen.remove(element)) {
           added.add(add);
@@ -114,34 +117,32 @@ record UniqueSet(
       last = read;
     }
     steps.add(unseen.stream().map(adds::get).filter(add -> add != null && add.ok()).toList());
-    return against(explainer);
+    return against();
   }
 
-  private static Finding twice(String of, OperationRecord read, Object element) {
+  private Explanation twice(OperationRecord read, Object element) {
     return Explanation.of("a read%s shows the element %s twice", of, element)
         .then("%s showed the element %s twice.", read, element)
-        .broken(read, "it shows %s twice", element)
-        .finding();
+        .broken(read, "it shows %s twice", element);
   }
 
-  private Finding phantom(String of, SetExplainer.Seen read, Object element) {
+  private Explanation phantom(Seen read, Object element) {
     return Explanation.of(
             "the element %s%s was read, but %s",
             element, of, failed.contains(element) ? "its add had failed" : "no client added it")
         .then(
             "%s showed the element %s, which cannot have been in the set.",
             read.operation(), element)
-        .broken(read.operation(), "%s cannot be in the set", element)
-        .finding();
+        .broken(read.operation(), "%s cannot be in the set", element);
   }
 
   /** Looks for an operation that completed before one in an earlier step began. */
-  private @Nullable Finding against(SetExplainer explainer) {
+  private @Nullable Explanation against() {
     OperationRecord latest = null;
     for (List<OperationRecord> step : steps) {
       for (OperationRecord operation : step) {
         if (latest != null && operation.returnIndex() < latest.invokeIndex()) {
-          return explainer.turned(operation, latest);
+          return turned(operation, latest);
         }
       }
       for (OperationRecord operation : step) {
@@ -153,99 +154,84 @@ record UniqueSet(
     return null;
   }
 
-  /**
-   * Explains a violation with a few operations that are impossible by themselves. {@code of} names
-   * the set (empty if there is only one); {@code reads} holds all reads, smallest first.
-   */
-  record SetExplainer(String of, List<Seen> reads) {
-    private static final String MISSING = "%s is missing";
+  /** Two reads of which neither contains the other. */
+  Explanation apart(Seen one, Seen other) {
+    Object only = missing(one, other);
+    Object instead = missing(other, one);
+    return Explanation.of("two reads%s disagree: each shows an element that the other lacks", of)
+        .then("%s showed %s but not %s.", one.operation(), only, instead)
+        .then(
+            "However, %s showed %s but not %s, although elements are never removed.",
+            other.operation(), instead, only)
+        .known(one.operation(), "%s is present, %s is not", only, instead)
+        .broken(other.operation(), "%s is present, %s is not", instead, only);
+  }
 
-    /** A read and its result. */
-    record Seen(OperationRecord operation, Set<Object> elements) {}
-
-    /** Two reads of which neither contains the other. */
-    Finding apart(Seen one, Seen other) {
-      Object only = missing(one, other);
-      Object instead = missing(other, one);
-      return Explanation.of("two reads%s disagree: each shows an element that the other lacks", of)
-          .then("%s showed %s but not %s.", one.operation(), only, instead)
-          .then(
-              "However, %s showed %s but not %s, although elements are never removed.",
-              other.operation(), instead, only)
-          .known(one.operation(), "%s is present, %s is not", only, instead)
-          .broken(other.operation(), "%s is present, %s is not", instead, only)
-          .finding();
+  /** The reads order {@code late} first, though {@code early} completed before it began. */
+  Explanation turned(OperationRecord early, OperationRecord late) {
+    if (!isRead(late)) {
+      return isRead(early) ? tooSoon(early, late) : between(early, late);
     }
+    Object lost = isRead(early) ? missing(seen(early), seen(late)) : element(early);
+    return Explanation.of(
+            isRead(early)
+                ? "the element %2$s%1$s was read, but a later read does not show it"
+                : "a read%s does not show the element %s, which was added before the read began",
+            of,
+            lost)
+        .then(isRead(early) ? "%s showed %s." : "%s added %s.", early, lost)
+        .then("However, %s, which began later, did not show %s.", late, lost)
+        .known(early, "%s is in the set from now on", lost)
+        .broken(late, MISSING, lost);
+  }
 
-    /** The reads order {@code late} first, though {@code early} completed before it began. */
-    Finding turned(OperationRecord early, OperationRecord late) {
-      if (!isRead(late)) {
-        return isRead(early) ? tooSoon(early, late) : between(early, late);
-      }
-      Object lost = isRead(early) ? missing(seen(early), seen(late)) : element(early);
-      return Explanation.of(
-              isRead(early)
-                  ? "the element %2$s%1$s was read, but a later read does not show it"
-                  : "a read%s does not show the element %s, which was added before the read began",
-              of,
-              lost)
-          .then(isRead(early) ? "%s showed %s." : "%s added %s.", early, lost)
-          .then("However, %s, which began later, did not show %s.", late, lost)
-          .known(early, "%s is in the set from now on", lost)
-          .broken(late, MISSING, lost)
-          .finding();
-    }
+  private Explanation tooSoon(OperationRecord read, OperationRecord add) {
+    return Explanation.of("the element %s%s was read before its add began", element(add), of)
+        .then("%s added %s.", add, element(add))
+        .then("However, %s completed before that add began, and showed the element.", read)
+        .showing(add)
+        .broken(read, "%s cannot be in the set yet", element(add));
+  }
 
-    private Finding tooSoon(OperationRecord read, OperationRecord add) {
-      return Explanation.of("the element %s%s was read before its add began", element(add), of)
-          .then("%s added %s.", add, element(add))
-          .then("However, %s completed before that add began, and showed the element.", read)
-          .showing(add)
-          .broken(read, "%s cannot be in the set yet", element(add))
-          .finding();
-    }
+  /** Two adds, where some read shows only the later one. */
+  private Explanation between(OperationRecord early, OperationRecord late) {
+    Object first = element(early);
+    Object second = element(late);
+    OperationRecord read =
+        reads.stream()
+            .filter(seen -> seen.elements().contains(second) && !seen.elements().contains(first))
+            .findFirst()
+            .orElseThrow()
+            .operation();
+    return Explanation.of(
+            "a read%s shows the element %s but not %s, which was added before the add of %s"
+                + " began",
+            of, second, first, second)
+        .then("%s added %s.", early, first)
+        .then("Then %s, which began later, added %s.", late, second)
+        .then("However, %s showed %s but not %s.", read, second, first)
+        .known(early, "%s is in the set", first)
+        .known(late, "%s and %s are in the set", first, second)
+        .broken(read, MISSING, first);
+  }
 
-    /** Two adds, where some read shows only the later one. */
-    private Finding between(OperationRecord early, OperationRecord late) {
-      Object first = element(early);
-      Object second = element(late);
-      OperationRecord read =
-          reads.stream()
-              .filter(seen -> seen.elements().contains(second) && !seen.elements().contains(first))
-              .findFirst()
-              .orElseThrow()
-              .operation();
-      return Explanation.of(
-              "a read%s shows the element %s but not %s, which was added before the add of %s"
-                  + " began",
-              of, second, first, second)
-          .then("%s added %s.", early, first)
-          .then("Then %s, which began later, added %s.", late, second)
-          .then("However, %s showed %s but not %s.", read, second, first)
-          .known(early, "%s is in the set", first)
-          .known(late, "%s and %s are in the set", first, second)
-          .broken(read, MISSING, first)
-          .finding();
-    }
+  private boolean isRead(OperationRecord operation) {
+    return reads.stream().anyMatch(seen -> seen.operation().equals(operation));
+  }
 
-    private boolean isRead(OperationRecord operation) {
-      return reads.stream().anyMatch(seen -> seen.operation().equals(operation));
-    }
+  private Seen seen(OperationRecord read) {
+    return reads.stream().filter(seen -> seen.operation().equals(read)).findFirst().orElseThrow();
+  }
 
-    private Seen seen(OperationRecord read) {
-      return reads.stream().filter(seen -> seen.operation().equals(read)).findFirst().orElseThrow();
-    }
+  private static Object element(OperationRecord add) {
+    return Objects.requireNonNull(add.invoke().value());
+  }
 
-    private static Object element(OperationRecord add) {
-      return Objects.requireNonNull(add.invoke().value());
-    }
-
-    /** An element of {@code one} that {@code other} lacks. */
-    private static Object missing(Seen one, Seen other) {
-      return one.elements().stream()
-          .filter(element -> !other.elements().contains(element))
-          .findFirst()
-          .orElseThrow();
-    }
+  /** An element of {@code one} that {@code other} lacks. */
+  private static Object missing(Seen one, Seen other) {
+    return one.elements().stream()
+        .filter(element -> !other.elements().contains(element))
+        .findFirst()
+        .orElseThrow();
   }
 }

@@ -6,9 +6,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Explanation;
-import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Words;
 import java.util.HashMap;
@@ -37,28 +35,15 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
     List<OperationRecord> operations = Operations.ofClients(history);
     if (operations.stream().anyMatch(operation -> operation.f().equals(DRAIN))) {
       for (List<OperationRecord> queue : Operations.byKey(operations).values()) {
-        Guarantee broken = evaluate(queue);
-        if (broken != null) {
-          return List.of(broken);
+        Map<Object, OperationRecord> enqueues = enqueues(queue);
+        for (OperationRecord operation : queue) {
+          if (misordered(operation, enqueues) instanceof Guarantee broken) {
+            return List.of(broken);
+          }
         }
       }
     }
     return rest.check(history, limits);
-  }
-
-  private @Nullable Guarantee evaluate(List<OperationRecord> queue) {
-    Map<Object, OperationRecord> enqueues = enqueues(queue);
-    for (OperationRecord drain : queue) {
-      if (drain.f().equals(DRAIN)
-          && drain.ok()
-          && drain.lastEntry().value() instanceof List<?> taken) {
-        Guarantee broken = evaluate(drain, taken, enqueues);
-        if (broken != null) {
-          return broken;
-        }
-      }
-    }
-    return null;
   }
 
   /** The enqueue of each element that was enqueued only once. */
@@ -78,8 +63,14 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
     return enqueues;
   }
 
-  private @Nullable Guarantee evaluate(
-      OperationRecord drain, List<?> taken, Map<Object, OperationRecord> enqueues) {
+  /** Null unless the operation is a successful drain that returned elements out of order. */
+  private @Nullable Guarantee misordered(
+      OperationRecord drain, Map<Object, OperationRecord> enqueues) {
+    if (!(drain.f().equals(DRAIN)
+        && drain.ok()
+        && drain.lastEntry().value() instanceof List<?> taken)) {
+      return null;
+    }
     @Nullable OperationRecord earliest = null;
     for (Object element : taken.reversed()) {
       OperationRecord enqueue = element == null ? null : enqueues.get(element);
@@ -99,17 +90,15 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
       OperationRecord drain, OperationRecord first, OperationRecord second) {
     String before = text(first);
     String after = text(second);
-    Finding finding =
-        Explanation.of(
-                "a drain returned element %s before %s, which was enqueued first", after, before)
-            .then("%s enqueued %s, %s.", Words.who(first), before, Words.when(first))
-            .then("Then %s asked to enqueue %s, %s.", Words.who(second), after, Words.when(second))
-            .then("However, %s, returned %s before %s.", drain, after, before)
-            .known(first, "%s is in the queue", before)
-            .showing(second)
-            .broken(drain, "%s is dequeued after %s", before, after)
-            .finding();
-    return Checks.invalid(name, "out-of-order", "Not %s (out-of-order)".formatted(name), finding);
+    return Explanation.of(
+            "a drain returned element %s before %s, which was enqueued first", after, before)
+        .then("%s enqueued %s, %s.", Words.who(first), before, Words.when(first))
+        .then("Then %s asked to enqueue %s, %s.", Words.who(second), after, Words.when(second))
+        .then("However, %s, returned %s before %s.", drain, after, before)
+        .known(first, "%s is in the queue", before)
+        .showing(second)
+        .broken(drain, "%s is dequeued after %s", before, after)
+        .invalid(name, "out-of-order", "Not %s (out-of-order): ".formatted(name));
   }
 
   private static String text(OperationRecord enqueue) {

@@ -3,14 +3,16 @@ package dev.assay.checker.stream;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.OpenOperations;
+import dev.assay.checker.history.OpenOperations.Open;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.verdict.Explanation.Violation;
 import dev.assay.checker.verdict.Findings;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +40,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
   private final List<String> anomalies;
   private final Findings findings;
   private final long mostBytes;
-  private final OpenOperations operations = new OpenOperations();
+  private final OpenOperations operations = new OpenOperations(StreamingObjects::reject);
   private final Map<String, T> objects = new LinkedHashMap<>();
 
   /** The keys of the objects that cannot be checked. */
@@ -103,7 +105,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
 
   /** How many operations were invoked. */
   final long invoked() {
-    return operations.invoked;
+    return operations.invoked();
   }
 
   final long keys() {
@@ -113,7 +115,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
   @Override
   public void accept(Entry recorded) {
     Entry entry = hide.apply(recorded);
-    OperationRecord done = operations.accept(entry);
+    OperationRecord done = completedBy(entry);
     if (entry.type() == EntryType.EVENT) {
       event(entry);
     } else if (stopped == null && entry.actor() instanceof Actor.Client) {
@@ -122,6 +124,21 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
         step(key, entry, done);
       }
     }
+  }
+
+  /** The client operation that this entry completes, or null. */
+  private @Nullable OperationRecord completedBy(Entry entry) {
+    operations.advance(entry);
+    if (Events.isOfOperation(entry) && entry.type() == EntryType.INVOKE) {
+      operations.invoke(entry);
+    } else if (Events.isOfOperation(entry) && operations.complete(entry) instanceof Open begun) {
+      return new OperationRecord(begun.invoke(), entry);
+    }
+    return null;
+  }
+
+  private static void reject(Entry entry, String why) {
+    throw HistoryException.at(entry, "%s", why);
   }
 
   private static String key(Entry invoke) {
@@ -181,7 +198,7 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
 
   /** Ends the operations that are still open as indeterminate. */
   final void endOpenOperations() {
-    for (Entry open : List.copyOf(operations.open.values())) {
+    for (Entry open : operations.open().stream().map(Open::invoke).toList()) {
       T object = objects.get(key(open));
       if (object != null) {
         step(key(open), open, new OperationRecord(open, null));
@@ -209,64 +226,6 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
   public OpenState openState() {
     return objects.values().stream()
         .map(ObjectStream::openState)
-        .reduce(new OpenState(operations.open.size(), 0, 0, 0), OpenState::plus);
-  }
-
-  /** Pairs clients' invocations with their completions and tracks the open ones. */
-  static final class OpenOperations {
-    private final Map<Object, Entry> open = new HashMap<>();
-    private long lastIndex = -1;
-    private long invoked;
-
-    /** The operation that this entry completes, or null. Throws if the history is malformed. */
-    @Nullable OperationRecord accept(Entry entry) {
-      if (entry.index() <= lastIndex) {
-        throw HistoryException.at(
-            entry, "this entry follows index %d, but indexes must increase", lastIndex);
-      }
-      lastIndex = entry.index();
-      if (!(entry.actor() instanceof Actor.Client)) {
-        return null;
-      }
-      if (entry.type() == EntryType.INVOKE) {
-        invoke(entry);
-      }
-      return entry.type().completes() ? complete(entry) : null;
-    }
-
-    private static Object identity(Entry entry) {
-      return entry.op() >= 0 ? (Object) entry.op() : entry.actor();
-    }
-
-    private void invoke(Entry entry) {
-      invoked++;
-      Entry before = open.put(identity(entry), entry);
-      if (before != null) {
-        throw HistoryException.at(
-            entry,
-            "process %s invokes an operation while its operation at index %d is still open",
-            entry.actor(),
-            before.index());
-      }
-    }
-
-    private OperationRecord complete(Entry entry) {
-      Entry invoke = open.remove(identity(entry));
-      if (invoke == null) {
-        throw HistoryException.at(entry, "this completion has no open invocation");
-      }
-      if (!invoke.f().equals(entry.f()) || !invoke.actor().equals(entry.actor())) {
-        throw HistoryException.at(
-            entry,
-            "the %s completed by process %s does not match the %s invoked by process %s at"
-                + " index %d",
-            entry.f(),
-            entry.actor(),
-            invoke.f(),
-            invoke.actor(),
-            invoke.index());
-      }
-      return new OperationRecord(invoke, entry);
-    }
+        .reduce(new OpenState(operations.open().size(), 0, 0, 0), OpenState::plus);
   }
 }

@@ -1,5 +1,6 @@
 package dev.assay.checker.txn;
 
+import dev.assay.checker.verdict.FailureGraph;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The anomalies found so far: all are counted, and the first of each kind is reported. */
 final class Anomalies {
@@ -25,16 +25,24 @@ final class Anomalies {
     examples.computeIfAbsent(kind, _ -> anomaly.get());
   }
 
-  /** Adds an anomaly without a cycle. The explanation calls the transactions T1 and T2. */
-  void add(AnomalyKind kind, String sentence, Supplier<String> explanation, Integer... involved) {
+  /**
+   * Adds an anomaly without a cycle. The sentence and the explanation are patterns over the same
+   * parts; the explanation calls the transactions T1 and T2.
+   */
+  void add(
+      AnomalyKind kind,
+      List<Integer> involved,
+      String sentence,
+      String explanation,
+      List<?> parts) {
     add(
         kind,
-        () ->
-            new Anomaly(
-                kind,
-                sentence,
-                List.of(explanation.get()),
-                Stream.of(involved).distinct().toList()));
+        () -> {
+          List<String> sentences = List.of(explanation.formatted(parts.toArray()));
+          List<Integer> distinct = involved.stream().distinct().toList();
+          return new Anomaly(
+              kind, sentence.formatted(parts.toArray()), sentences, distinct, FailureGraph.NONE);
+        });
   }
 
   Set<AnomalyKind> kinds() {

@@ -15,10 +15,4 @@ record Anomaly(
     String sentence,
     List<String> sentences,
     List<Integer> transactions,
-    FailureGraph graph) {
-
-  /** An anomaly without a graph. */
-  Anomaly(AnomalyKind kind, String sentence, List<String> sentences, List<Integer> transactions) {
-    this(kind, sentence, sentences, transactions, FailureGraph.NONE);
-  }
-}
+    FailureGraph graph) {}

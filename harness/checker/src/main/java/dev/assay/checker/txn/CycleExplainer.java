@@ -176,11 +176,9 @@ record CycleExplainer(TxnHistory history, boolean lists) {
   }
 
   private Reason writeWrite(int from, int to) {
-    for (int op = history.opStart[from]; op < history.opStart[from + 1]; op++) {
-      for (int other = history.opStart[to]; other < history.opStart[to + 1]; other++) {
-        if (history.opKind[op] == TxnHistory.WRITE
-            && history.opKind[other] == TxnHistory.WRITE
-            && history.opKey[op] == history.opKey[other]
+    for (int op : ops(from, TxnHistory.WRITE).toArray()) {
+      for (int other : ops(to, TxnHistory.WRITE).toArray()) {
+        if (history.opKey[op] == history.opKey[other]
             && replaces(history.opElement[op], to, other)) {
           String words = "T%2$d wrote %4$s to key %3$s after T%1$d had written %5$s";
           return new Reason(words, history.keyOf(op), history.written(other), history.written(op));
@@ -218,25 +216,17 @@ record CycleExplainer(TxnHistory history, boolean lists) {
 
   /** Whether the transaction read this element from the register. */
   private boolean reads(int txn, int key, int element) {
-    for (int op = history.opStart[txn]; op < history.opStart[txn + 1]; op++) {
-      if (history.opKind[op] == TxnHistory.READ
-          && history.opKey[op] == key
-          && RegisterReads.shown(history, op) == element) {
-        return true;
-      }
-    }
-    return false;
+    return ops(txn, TxnHistory.READ)
+        .anyMatch(op -> history.opKey[op] == key && RegisterReads.shown(history, op) == element);
   }
 
   private Reason writeRead(int from, int to) {
-    for (int op = history.opStart[to]; op < history.opStart[to + 1]; op++) {
-      if (history.opKind[op] == TxnHistory.READ) {
-        for (int at = history.opLength[op] - 1; at >= 0; at--) {
-          int element = history.shown(op, at);
-          if (history.writer[element] == from) {
-            String words = "T%2$d's read of key %3$s shows %4$s, which T%1$d wrote";
-            return new Reason(words, history.keyOf(op), history.value(element));
-          }
+    for (int op : ops(to, TxnHistory.READ).toArray()) {
+      for (int at = history.opLength[op] - 1; at >= 0; at--) {
+        int element = history.shown(op, at);
+        if (history.writer[element] == from) {
+          String words = "T%2$d's read of key %3$s shows %4$s, which T%1$d wrote";
+          return new Reason(words, history.keyOf(op), history.value(element));
         }
       }
     }
@@ -244,12 +234,9 @@ record CycleExplainer(TxnHistory history, boolean lists) {
   }
 
   private Reason readWrite(int from, int to) {
-    for (int op = history.opStart[from]; op < history.opStart[from + 1]; op++) {
-      for (int other = history.opStart[to]; other < history.opStart[to + 1]; other++) {
-        if (history.opKind[op] == TxnHistory.READ
-            && history.opKind[other] == TxnHistory.WRITE
-            && history.opKey[op] == history.opKey[other]
-            && missed(op, to, other)) {
+    for (int op : ops(from, TxnHistory.READ).toArray()) {
+      for (int other : ops(to, TxnHistory.WRITE).toArray()) {
+        if (history.opKey[op] == history.opKey[other] && missed(op, to, other)) {
           String words = "T%1$d read key %3$s as %4$s and so missed T%2$d's write of %5$s";
           return new Reason(
               words, history.keyOf(op), history.readText(op, lists), history.written(other));
@@ -290,9 +277,11 @@ record CycleExplainer(TxnHistory history, boolean lists) {
   }
 
   private IntStream keys(int txn, byte kind) {
+    return ops(txn, kind).map(op -> history.opKey[op]).distinct();
+  }
+
+  private IntStream ops(int txn, byte kind) {
     return IntStream.range(history.opStart[txn], history.opStart[txn + 1])
-        .filter(op -> history.opKind[op] == kind)
-        .map(op -> history.opKey[op])
-        .distinct();
+        .filter(op -> history.opKind[op] == kind);
   }
 }

@@ -85,22 +85,17 @@ final class ListVersions {
     if (writer == TxnHistory.NONE) {
       anomalies.add(
           AnomalyKind.PHANTOM_READ,
-          "a read of key %s shows %s, which no transaction appended"
-              .formatted(history.key(key), history.value(element)),
-          () ->
-              "T1 saw %s in key %s, but no transaction tried to append it."
-                  .formatted(history.value(element), history.key(key)),
-          who);
+          List.of(who),
+          "a read of key %s shows %s, which no transaction appended",
+          "T1 saw %2$s in key %1$s, but no transaction tried to append it.",
+          List.of(history.key(key), history.value(element)));
     } else if (history.outcome[writer] == TxnHistory.FAIL) {
       anomalies.add(
           AnomalyKind.G1A,
-          "a read of key %s shows %s, which only a failed transaction appended"
-              .formatted(history.key(key), history.value(element)),
-          () ->
-              "T2 saw T1's append of %s to key %s, although T1 aborted."
-                  .formatted(history.value(element), history.key(key)),
-          writer,
-          who);
+          List.of(writer, who),
+          "a read of key %s shows %s, which only a failed transaction appended",
+          "T2 saw T1's append of %2$s to key %1$s, although T1 aborted.",
+          List.of(history.key(key), history.value(element)));
     }
   }
 
@@ -117,14 +112,11 @@ final class ListVersions {
         int key = history.opKey[op];
         anomalies.add(
             AnomalyKind.INCOMPATIBLE_ORDER,
-            ("a read of key %1$s shows %2$s without %3$s before it, although one transaction"
-                    + " appended %3$s and then %2$s")
-                .formatted(history.key(key), later, earlier),
-            () ->
-                "T1 appended %1$s before %2$s, but in %3$s's read, no %1$s precedes %2$s."
-                    .formatted(earlier, later, longestReader(txn, key)),
-            txn,
-            reader[key]);
+            List.of(txn, reader[key]),
+            "a read of key %1$s shows %2$s without %3$s before it, although one transaction"
+                + " appended %3$s and then %2$s",
+            "T1 appended %3$s before %2$s, but in %4$s's read, no %3$s precedes %2$s.",
+            List.of(history.key(key), later, earlier, longestReader(txn, key)));
       }
     }
   }
@@ -171,14 +163,14 @@ final class ListVersions {
     }
     anomalies.add(
         AnomalyKind.INCOMPATIBLE_ORDER,
-        "key %s was read as %s and as %s, neither of which is a prefix of the other"
-            .formatted(
-                history.key(key),
-                history.listText(from, history.opLength[op]),
-                history.listText(start[key], length[key])),
-        () -> divergence(txn, op),
-        txn,
-        reader[key]);
+        List.of(txn, reader[key]),
+        "key %s was read as %s and as %s, neither of which is a prefix of the other",
+        "%4$s",
+        List.of(
+            history.key(key),
+            history.readText(op, true),
+            history.listText(start[key], length[key]),
+            divergence(txn, op)));
     return false;
   }
 
@@ -206,11 +198,10 @@ final class ListVersions {
   private void duplicate(int txn, int key, int element) {
     anomalies.add(
         AnomalyKind.DUPLICATE_ELEMENTS,
-        "a read of key %s shows %s twice".formatted(history.key(key), history.value(element)),
-        () ->
-            "T1 saw %s twice in key %s, but no value is appended to a key twice."
-                .formatted(history.value(element), history.key(key)),
-        txn);
+        List.of(txn),
+        "a read of key %s shows %s twice",
+        "T1 saw %2$s twice in key %1$s, but no value is appended to a key twice.",
+        List.of(history.key(key), history.value(element)));
   }
 
   private void checkIntermediate(int txn, int op) {
@@ -224,14 +215,11 @@ final class ListVersions {
         && !history.lastWriteOfKey(writer, history.writerOp[last])) {
       anomalies.add(
           AnomalyKind.G1B,
-          ("a read of key %s shows an intermediate state: it ends with %s, but the"
-                  + " transaction that appended that element went on to append more")
-              .formatted(history.keyOf(op), history.value(last)),
-          () ->
-              "T2's read of key %s ends with T1's append of %s, without T1's next append to it."
-                  .formatted(history.keyOf(op), history.value(last)),
-          writer,
-          txn);
+          List.of(writer, txn),
+          "a read of key %s shows an intermediate state: it ends with %s, but the"
+              + " transaction that appended that element went on to append more",
+          "T2's read of key %s ends with T1's append of %s, without T1's next append to it.",
+          List.of(history.keyOf(op), history.value(last)));
     }
   }
 
@@ -240,14 +228,12 @@ final class ListVersions {
       if (history.opKind[write] == TxnHistory.WRITE
           && history.opKey[write] == history.opKey[op]
           && shows(op, history.opElement[write], prefix)) {
-        String value = history.written(write);
         anomalies.add(
             AnomalyKind.FUTURE_READ,
-            "a transaction read key %s and saw %s before it appended that element itself"
-                .formatted(history.keyOf(op), value),
-            () ->
-                "Only T1 appended %s, and it did so after the read that shows it.".formatted(value),
-            txn);
+            List.of(txn),
+            "a transaction read key %s and saw %s before it appended that element itself",
+            "Only T1 appended %2$s, and it did so after the read that shows it.",
+            List.of(history.keyOf(op), history.written(write)));
         return;
       }
     }
@@ -297,15 +283,13 @@ final class ListVersions {
     String read = history.readText(op, true);
     anomalies.add(
         AnomalyKind.INTERNAL,
-        "a transaction read key %s as %s, which contradicts its own earlier operations"
-            .formatted(key, read),
-        () ->
-            "After T1's earlier operations, key %s must %s %s, but T1 then read %s."
-                .formatted(
-                    key,
-                    whole ? "be" : "end with",
-                    history.listText(expected::get, expected.size()),
-                    read),
-        txn);
+        List.of(txn),
+        "a transaction read key %s as %s, which contradicts its own earlier operations",
+        "After T1's earlier operations, key %1$s must %3$s %4$s, but T1 then read %2$s.",
+        List.of(
+            key,
+            read,
+            whole ? "be" : "end with",
+            history.listText(expected::get, expected.size())));
   }
 }

@@ -1,6 +1,6 @@
 package dev.assay.checker.txn;
 
-import java.util.function.Supplier;
+import java.util.List;
 
 /** Finds the anomalies of individual register reads, which involve no cycle. */
 record RegisterReads(TxnHistory history, Anomalies anomalies) {
@@ -35,38 +35,36 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
     if (writer == TxnHistory.NONE) {
       anomalies.add(
           AnomalyKind.PHANTOM_READ,
-          what(op, shown) + ", which no transaction wrote",
-          explain("T1 read key %s as %s, but no transaction tried to write that value.", op),
-          txn);
+          List.of(txn),
+          "a read of key %s returned %s, which no transaction wrote",
+          "T1 read key %s as %s, but no transaction tried to write that value.",
+          keyAndValue(op));
     } else if (history.outcome[writer] == TxnHistory.FAIL) {
       anomalies.add(
           AnomalyKind.G1A,
-          what(op, shown) + ", which only a failed transaction wrote",
-          explain("T2 read key %s as %s, which T1 wrote, although T1 aborted.", op),
-          writer,
-          txn);
+          List.of(writer, txn),
+          "a read of key %s returned %s, which only a failed transaction wrote",
+          "T2 read key %s as %s, which T1 wrote, although T1 aborted.",
+          keyAndValue(op));
     } else if (writer == txn && history.writerOp[shown] > op) {
       anomalies.add(
           AnomalyKind.FUTURE_READ,
-          what(op, shown) + ", which the reading transaction wrote only later",
-          explain("T1 read key %s as %s before T1, the only writer of that value, wrote it.", op),
-          txn);
+          List.of(txn),
+          "a read of key %s returned %s, which the reading transaction wrote only later",
+          "T1 read key %s as %s before T1, the only writer of that value, wrote it.",
+          keyAndValue(op));
     } else if (writer != txn && !history.lastWriteOfKey(writer, history.writerOp[shown])) {
       anomalies.add(
           AnomalyKind.G1B,
-          what(op, shown) + ", which the writing transaction itself overwrote",
-          explain("T2 read key %s as %s, but only T1's last write to a key may be visible.", op),
-          writer,
-          txn);
+          List.of(writer, txn),
+          "a read of key %s returned %s, which the writing transaction itself overwrote",
+          "T2 read key %s as %s, but only T1's last write to a key may be visible.",
+          keyAndValue(op));
     }
   }
 
-  private Supplier<String> explain(String pattern, int read) {
-    return () -> pattern.formatted(history.keyOf(read), history.readText(read, false));
-  }
-
-  private String what(int op, int shown) {
-    return "a read of key %s returned %s".formatted(history.keyOf(op), history.value(shown));
+  private List<String> keyAndValue(int read) {
+    return List.of(history.keyOf(read), history.readText(read, false));
   }
 
   private void checkInternal(int txn, int op, int shown) {
@@ -81,12 +79,10 @@ record RegisterReads(TxnHistory history, Anomalies anomalies) {
       if (expected != shown) {
         anomalies.add(
             AnomalyKind.INTERNAL,
-            "a transaction read key %s as %s, although it had just written or read the value %s"
-                .formatted(history.keyOf(op), history.value(shown), history.value(expected)),
-            () ->
-                "After T1's earlier operations, key %s must be %s, but T1 then read %s."
-                    .formatted(history.keyOf(op), history.value(expected), history.value(shown)),
-            txn);
+            List.of(txn),
+            "a transaction read key %s as %s, although it had just written or read the value %s",
+            "After T1's earlier operations, key %1$s must be %3$s, but T1 then read %2$s.",
+            List.of(history.keyOf(op), history.value(shown), history.value(expected)));
       }
       return;
     }

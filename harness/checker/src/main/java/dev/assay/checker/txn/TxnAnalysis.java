@@ -288,18 +288,13 @@ record TxnAnalysis(Anomalies anomalies, int[] order, String unknown) {
       int last = length == 0 ? 0 : history.shown(op, length - 1) + 1;
       Integer other = replaced.putIfAbsent((long) history.opKey[op] << 32 | last, txn);
       if (other != null) {
-        String sentence =
-            "two transactions read key %s as %s, and both replaced that version"
-                .formatted(history.keyOf(op), history.readText(op, lists));
         anomalies.add(
             AnomalyKind.LOST_UPDATE,
-            sentence,
-            () ->
-                ("T1 and T2 read the same version of key %s, wrote to that key and committed, so"
-                        + " the later one missed the other's write.")
-                    .formatted(history.keyOf(op)),
-            other,
-            txn);
+            List.of(other, txn),
+            "two transactions read key %s as %s, and both replaced that version",
+            "T1 and T2 read the same version of key %s, wrote to that key and committed, so"
+                + " the later one missed the other's write.",
+            List.of(history.keyOf(op), history.readText(op, lists)));
       }
     }
   }

@@ -35,13 +35,6 @@ public final class Checks {
     return same || operation.ok() ? operation.session() : null;
   }
 
-  /** The result for one finding, whose reason starts with {@code lead}. */
-  public static Guarantee invalid(String name, String anomaly, String lead, Finding finding) {
-    String reason = "%s: %s.".formatted(lead, finding.sentence());
-    return Guarantee.invalid(name, anomaly, reason, finding.story(), finding.evidence())
-        .knowing(finding.known());
-  }
-
   /** The history entries of these operations, in history order. */
   public static List<Entry> entries(List<OperationRecord> operations) {
     List<Entry> entries = Finding.lines(operations.toArray(OperationRecord[]::new));

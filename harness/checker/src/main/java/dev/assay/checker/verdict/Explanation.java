@@ -100,9 +100,13 @@ public final class Explanation {
 
   /** The result of a check that found only this violation. */
   public Guarantee invalid(String name, String anomaly) {
-    return Guarantee.invalid(
-            name, anomaly, Words.sentence(sentence), sentences, finding().evidence())
-        .knowing(known);
+    return invalid(name, anomaly, "");
+  }
+
+  /** The same, with a reason that starts with {@code prefix}. */
+  public Guarantee invalid(String name, String anomaly, String prefix) {
+    String reason = Words.sentence(prefix + sentence);
+    return Guarantee.invalid(name, anomaly, reason, sentences, finding().evidence()).knowing(known);
   }
 
   public record Violation(String anomaly, Finding finding) {}

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * Private nodes. Each process may {@code enter} its own, {@code write} and {@code leave} it, and
  * {@code listen} for its own changes. A {@code pry} into another's node is refused.
  */
-final class AccessService extends Store.Randomized implements Service {
+final class AccessService extends Store {
   private static final Map<String, String> CHANGES =
       Map.of("enter", "created", "write", "data-changed", "leave", "deleted");
 

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
  * Lists with {@code append} of unique elements and {@code read}. A long list is replaced by a fresh
  * one. At the end every node reads every list.
  */
-final class AppendService extends Store.Randomized implements Service {
+final class AppendService extends Store {
   private static final double READS = 0.3;
   private static final int LONG = 100;
 

@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
  * Banks with {@code open}, {@code transfer} between accounts (a quarter are doomed to fail) and an
  * atomic {@code read} of all accounts. At the end every node reads every bank.
  */
-final class BankService extends Service.OfSeveral {
+final class BankService extends Store.OfSeveral {
   private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e");
   private static final long BALANCE = 100;
   private static final long MOST_AMOUNT = 9;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Rounds of a double barrier: parties {@code enter}, {@code pass} once all are inside, {@code
  * leave}, and {@code exit} once none is. A round that loses a party before it is full is abandoned.
  */
-final class BarrierService extends Store.Randomized implements Service {
+final class BarrierService extends Store {
   private static final int MOST_PARTIES = 3;
   private static final List<String> STAGES = List.of("enter", "pass", "leave", "exit");
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Counters from 0 with {@code increase} by one and {@code read}; all nodes read at the end. */
-final class CounterService extends Service.OfSeveral {
+final class CounterService extends Store.OfSeveral {
   private static final double READS = 0.3;
   private static final Answer UNKNOWN = new Answer(EntryType.INFO, null, "timeout");
 

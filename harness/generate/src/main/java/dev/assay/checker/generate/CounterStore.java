@@ -3,7 +3,7 @@ package dev.assay.checker.generate;
 import java.util.List;
 
 /** A counter with {@code add}, always of 1, and {@code read}. Half of the operations read. */
-final class CounterStore extends Store.Randomized {
+final class CounterStore extends Store {
   private static final Long ONE = 1L;
 
   private final int indeterminate;

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * Elections with {@code campaign}, {@code lead}, {@code publish} and {@code resign}. The first
  * candidate with a live session leads. A publish under less than the highest epoch is refused.
  */
-final class ElectionService extends Service.OfSeveral {
+final class ElectionService extends Store.OfSeveral {
   private static final double RESIGNS = 0.2;
   private static final double GIVES_UP = 0.05;
 

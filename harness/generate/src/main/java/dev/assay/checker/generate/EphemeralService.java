@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * silent client linger for a while. At the end every node lists the survivors, and does so again
  * once all sessions must have expired.
  */
-final class EphemeralService extends Store.Randomized implements Service {
+final class EphemeralService extends Store {
   private static final int MOST_OWNED = 3;
   private static final double VANISHES = 0.05;
 

@@ -3,7 +3,6 @@ package dev.assay.checker.generate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -32,7 +31,6 @@ public enum GeneratedModel implements Subject {
   LIST_APPEND(10, true, setup -> new TxnStore(setup, TxnStore.Kind.LISTS)),
   RW_REGISTER(10, true, setup -> new TxnStore(setup, TxnStore.Kind.REGISTERS));
 
-  private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
   private final int keys;
   private final boolean inside;
   private final Function<Store.Setup, Store> store;
@@ -48,13 +46,8 @@ public enum GeneratedModel implements Subject {
     this.inside = inside;
   }
 
-  @Override
-  public String word() {
-    return word;
-  }
-
   public static Optional<GeneratedModel> of(String word) {
-    return Arrays.stream(values()).filter(model -> model.word.equals(word)).findFirst();
+    return Arrays.stream(values()).filter(model -> model.word().equals(word)).findFirst();
   }
 
   public static List<String> names() {
@@ -76,11 +69,12 @@ public enum GeneratedModel implements Subject {
     Sessions none = new Sessions(List.of());
     // A server reports the zxid with every response.
     boolean hints = settings.hints() || this == ZNODES;
+    boolean zxids = List.of(SET_FULL, TOTAL_QUEUE, PN_COUNTER, UNIQUE_IDS, KAFKA).contains(this);
     List<Schedule.Place> places = new ArrayList<>();
     for (int key = 0; key < (inside ? 1 : count); key++) {
       String name = inside || count == 1 ? null : "k" + key;
       Store.Setup setup =
-          new Store.Setup(settings, inside ? count : 1, planted, none, random.split());
+          new Store.Setup(settings, inside ? count : 1, planted, zxids, none, random.split());
       places.add(new Schedule.Place(name, store.apply(setup), hints));
     }
     return places;

@@ -2,7 +2,6 @@ package dev.assay.checker.generate;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -36,8 +35,7 @@ public enum GeneratedWorkload implements Subject {
   SET_FULL(0, "add read", setup -> new SetFullService(setup, true)),
   TOTAL_QUEUE(0, "enqueue dequeue", TotalQueueService::new);
 
-  private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
-  private final Function<Store.Setup, Service> service;
+  private final Function<Store.Setup, Store> service;
   private final int keys;
   final List<String> kinds;
 
@@ -45,15 +43,15 @@ public enum GeneratedWorkload implements Subject {
    * Takes the default number of objects in use at a time (0 if not configurable) and the operation
    * names as a run's first line lists them.
    */
-  GeneratedWorkload(int keys, String kinds, Function<Store.Setup, Service> service) {
+  GeneratedWorkload(int keys, String kinds, Function<Store.Setup, Store> service) {
     this.keys = keys;
     this.kinds = List.of(kinds.split(" "));
     this.service = service;
   }
 
-  Service service(HistorySettings settings, Sessions sessions, SplittableRandom random) {
+  Store service(HistorySettings settings, Sessions sessions, SplittableRandom random) {
     int count = settings.keys() > 0 ? settings.keys() : keys;
-    return service.apply(new Store.Setup(settings, count, false, sessions, random));
+    return service.apply(new Store.Setup(settings, count, false, true, sessions, random));
   }
 
   @Override
@@ -61,13 +59,8 @@ public enum GeneratedWorkload implements Subject {
     return service.apply(Store.Setup.unused()).plants();
   }
 
-  @Override
-  public String word() {
-    return word;
-  }
-
   public static Optional<GeneratedWorkload> of(String word) {
-    return Arrays.stream(values()).filter(workload -> workload.word.equals(word)).findFirst();
+    return Arrays.stream(values()).filter(workload -> workload.word().equals(word)).findFirst();
   }
 
   public static List<String> names() {

@@ -68,9 +68,8 @@ public final class HistoryGenerator {
     Supplier<Place> any = () -> places.get(random.nextInt(places.size()));
     Lines lines = new Lines(sink, new Sessions(List.of()));
     Schedule schedule = new Schedule(settings, random, places, lines);
-    schedule.onServices(Service::begin);
     Generated made = schedule.run(plantings(model, settings, plants, random, any));
-    schedule.onServices(Service::finish);
+    schedule.finish();
     return new Generated(lines.count(), made.indeterminate(), made.planted());
   }
 
@@ -98,7 +97,7 @@ public final class HistoryGenerator {
       Consumer<Entry> sink) {
     SplittableRandom random = new SplittableRandom(settings.seed());
     Sessions sessions = new Sessions(NODES);
-    Service service = workload.service(settings, sessions, random.split());
+    Store service = workload.service(settings, sessions, random.split());
     Place place = new Place(null, service, settings.hints());
     List<Planting> plantings = plantings(workload, settings, plants, random, () -> place);
     Lines lines = new Lines(sink, sessions);
@@ -112,12 +111,11 @@ public final class HistoryGenerator {
     run.put("seed", settings.seed());
     lines.event(Events.RUN, run);
     lines.event(Events.PHASE, "main");
-    schedule.onServices(Service::begin);
     Generated made = schedule.run(plantings);
     lines.event(Events.HEALED, Map.of("deadlineMillis", DEADLINE_MILLIS));
     lines.event(Events.SERVING, Map.of("millis", 1L));
     lines.event(Events.PHASE, Events.FINAL);
-    schedule.onServices(Service::finish);
+    schedule.finish();
     lines.event(Events.END, Map.of("entries", lines.count()));
     return new Generated(lines.count(), made.indeterminate(), made.planted());
   }

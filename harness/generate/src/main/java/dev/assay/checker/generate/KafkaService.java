@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
 /** Kafka-style logs. A new consumer starts at the committed positions, as in Maelstrom. */
-final class KafkaService extends Store.Randomized implements Service {
+final class KafkaService extends Store {
   private static final List<Object> POLL = List.of("poll");
 
   /** For each key its [offset, message] pairs. Every second offset is a gap. */

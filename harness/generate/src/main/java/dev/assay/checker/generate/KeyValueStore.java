@@ -7,7 +7,7 @@ import java.util.List;
  * argument is a unique number and a space. Half of the operations are gets; one change in eight is
  * a put.
  */
-final class KeyValueStore extends Store.Randomized {
+final class KeyValueStore extends Store {
   private static final int PUTS = 8;
 
   private String text = "";

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * holder works for a while and releases; the others try to acquire. With fencing, work under less
  * than the highest token is refused.
  */
-final class LockService extends Service.OfSeveral {
+final class LockService extends Store.OfSeveral {
   private static final double RELEASES = 0.3;
 
   private final boolean fenced;

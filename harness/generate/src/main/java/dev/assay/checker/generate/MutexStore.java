@@ -8,7 +8,7 @@ import java.util.List;
  * process vanishes while holding the lock: an indeterminate acquire never takes effect, and an
  * indeterminate release always does.
  */
-final class MutexStore extends Store.Randomized {
+final class MutexStore extends Store {
   private static final int FREE = -1;
   private static final int MOST_TIMES = 3;
 

@@ -3,7 +3,7 @@ package dev.assay.checker.generate;
 import java.util.List;
 
 /** A counter with deltas of either sign, whose reads lag until the end. */
-final class PnCounterService extends Store.Randomized implements Service {
+final class PnCounterService extends Store {
   /** Too large for indeterminate adds to explain. */
   private static final long PLANTED = 1L << 40;
 

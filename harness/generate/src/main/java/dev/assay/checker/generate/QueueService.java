@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * FIFO queues that stay short, with {@code enqueue} of unique elements and {@code dequeue}. At the
  * end every node drains them. An indeterminate dequeue names the element it may have taken.
  */
-final class QueueService extends Service.OfSeveral {
+final class QueueService extends Store.OfSeveral {
   private static final int FEW = 8;
 
   private final Map<String, ArrayDeque<Long>> byKey = new HashMap<>();

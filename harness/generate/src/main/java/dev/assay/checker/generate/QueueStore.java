@@ -8,7 +8,7 @@ import java.util.List;
  * A queue that stays short, with {@code enqueue} of unique elements and {@code dequeue}. With
  * plants, no dequeue is indeterminate, since it could account for a missing element.
  */
-final class QueueStore extends Store.Randomized {
+final class QueueStore extends Store {
   private static final int FEW = 4;
 
   private final boolean planted;

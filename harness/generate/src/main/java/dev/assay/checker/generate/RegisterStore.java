@@ -8,7 +8,7 @@ import java.util.List;
  * A register, initially nil, with {@code read}, {@code write} and optionally {@code cas}. Half of
  * the operations are reads; half of the compare-and-sets expect an earlier value and mostly fail.
  */
-final class RegisterStore extends Store.Randomized {
+final class RegisterStore extends Store {
   private final int values;
   private final boolean compareAndSets;
   private Object value = Nil.NIL;

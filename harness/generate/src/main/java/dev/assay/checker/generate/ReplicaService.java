@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * deletes a znode, {@code look} reads one, and {@code inspect} reads all. At the end every node is
  * inspected twice.
  */
-final class ReplicaService extends Store.Randomized implements Service {
+final class ReplicaService extends Store {
   private static final int FOLDERS = 5;
   private static final int NAMES = 6;
   private static final double LOOKS = 0.4;

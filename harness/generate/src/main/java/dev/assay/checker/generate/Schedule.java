@@ -4,9 +4,7 @@ import dev.assay.checker.history.Hint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +18,6 @@ final class Schedule {
   private final HistorySettings settings;
   private final SplittableRandom random;
   private final List<Place> places;
-  private final List<Service> services;
   private final Lines lines;
   private final Sessions sessions;
   private final @Nullable Pending[] open;
@@ -36,8 +33,6 @@ final class Schedule {
     this.settings = settings;
     this.random = random;
     this.places = List.copyOf(places);
-    Stream<Store> stores = places.stream().map(place -> place.store);
-    this.services = stores.filter(Service.class::isInstance).map(Service.class::cast).toList();
     this.lines = lines;
     this.sessions = lines.sessions;
     this.open = new @Nullable Pending[settings.clients()];
@@ -93,6 +88,7 @@ final class Schedule {
 
   /** Generates the history; the plantings must be sorted by position. */
   HistoryGenerator.Generated run(List<Planting> plantings) {
+    places.forEach(place -> place.store.begin(script(place)));
     int next = 0;
     while (ended < settings.operations() || next < plantings.size()) {
       boolean due = next < plantings.size() && plantings.get(next).before() <= begun;
@@ -127,7 +123,7 @@ final class Schedule {
     if (sessions.of(ofProcess) == null || random.nextInt(STEPS_FOR_AN_EXPIRY) > 0) {
       return false;
     }
-    services.forEach(service -> service.ended(ofProcess));
+    places.forEach(place -> place.store.ended(ofProcess));
     lines.pass(Sessions.TIMEOUT_MILLIS + 1_000);
     lines.expire(ofProcess);
     deliver(null);
@@ -169,8 +165,7 @@ final class Schedule {
       lost++;
       Answer done =
           store.lands(request) ? pending.place.perform(pending.begun.process(), request) : null;
-      pending.unknown =
-          store instanceof Service service ? service.unknown(request, done) : request.value();
+      pending.unknown = store.unknown(request, done);
     } else {
       pending.answer = pending.place.perform(pending.begun.process(), request);
       pending.hint = pending.place.hint();
@@ -190,7 +185,7 @@ final class Schedule {
       pending.behind.forEach(lines::deliver);
     } else {
       lines.lose(pending.begun, pending.unknown);
-      services.forEach(service -> service.lost(process[client]));
+      places.forEach(place -> place.store.lost(process[client]));
       sessions.forget(process[client]);
       process[client] = nextProcess++;
     }
@@ -199,13 +194,9 @@ final class Schedule {
     ended++;
   }
 
-  /** Runs a script on each store that is a service. */
-  void onServices(BiConsumer<Service, Script> step) {
-    for (Place place : places) {
-      if (place.store instanceof Service service) {
-        step.accept(service, script(place));
-      }
-    }
+  /** Runs the final requests of each store. */
+  void finish() {
+    places.forEach(place -> place.store.finish(script(place)));
   }
 
   /** A script on an object, run by fresh processes. */

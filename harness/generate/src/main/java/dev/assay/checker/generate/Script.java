@@ -119,9 +119,7 @@ final class Script {
 
   /** Records a true session expiry, after letting the session timeout pass. */
   void expires(int process) {
-    if (place.store instanceof Service service) {
-      service.ended(process);
-    }
+    place.store.ended(process);
     lines.pass(Sessions.TIMEOUT_MILLIS + 1_000);
     lines.expire(process);
     lines.sessions.takeNotices().forEach(lines::deliver);

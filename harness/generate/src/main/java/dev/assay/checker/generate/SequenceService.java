@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Sequences with {@code next}, which returns a number, and {@code drop} of a number that the
  * process received. At the end every node is asked for one more number.
  */
-final class SequenceService extends Service.OfSeveral {
+final class SequenceService extends Store.OfSeveral {
   private static final double DROPS = 0.35;
   private static final int MOST_REMEMBERED = 20;
 

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * Keys that sessions read and write in bursts, while moving between nodes that lag behind each
  * other. A session never goes back in time: its node has seen at least as much as it has.
  */
-final class SessionService extends Store.Randomized implements Service {
+final class SessionService extends Store {
   private static final int MOST_REQUESTS = 6;
   private static final double WRITES = 0.45;
   private static final double READS = 0.45;

@@ -3,7 +3,7 @@ package dev.assay.checker.generate;
 import java.util.List;
 
 /** A set that is read on every node after it has had time to converge. */
-final class SetFullService extends SetStore implements Service {
+final class SetFullService extends SetStore {
   private final boolean ofRun;
 
   SetFullService(Setup setup, boolean ofRun) {

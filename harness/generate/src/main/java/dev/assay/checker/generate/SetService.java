@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** A sorted set of the numbers from 0, which every node reads at the end. */
-final class SetService extends SetStore implements Service {
+final class SetService extends SetStore {
   SetService(Setup setup) {
     super(setup, new TreeSet<>(), 0, 8, 0.3);
   }

@@ -8,7 +8,7 @@ import java.util.List;
  * A set with {@code add} of unique elements and {@code read}. Reads become rarer as the set grows,
  * which bounds the average number of elements returned per operation.
  */
-class SetStore extends Store.Randomized {
+class SetStore extends Store {
   final Collection<Long> elements;
   private final double elementsAnOperation;
   private final double reads;

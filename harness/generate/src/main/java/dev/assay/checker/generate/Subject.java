@@ -2,12 +2,15 @@ package dev.assay.checker.generate;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** The subject of a generated history: a model or a workload. */
 public sealed interface Subject permits GeneratedModel, GeneratedWorkload {
   /** The name, as {@code assay check} takes it. */
-  String word();
+  default String word() {
+    return toString().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
 
   /** The violations that can be planted. */
   List<Plant> all();

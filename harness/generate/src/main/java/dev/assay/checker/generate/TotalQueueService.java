@@ -8,7 +8,7 @@ import java.util.List;
  * A queue that delivers in any order, sometimes twice, and is drained at the end. Dequeues are
  * never indeterminate, since one could account for a lost element.
  */
-final class TotalQueueService extends Store.Randomized implements Service {
+final class TotalQueueService extends Store {
   private static final int ONE_REDELIVERY_IN = 10;
 
   private final List<Long> queue = new ArrayList<>();

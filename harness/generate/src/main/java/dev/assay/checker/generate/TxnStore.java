@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * keys is in use at a time; a key is retired after 32 writes. A transaction reads a register before
  * writing it, which fixes the version order; there would be too many orders to try.
  */
-final class TxnStore extends Store.Randomized {
+final class TxnStore extends Store {
   private static final int WRITES_PER_KEY = 32;
   private static final int MOST_OPERATIONS = 4;
 

@@ -3,7 +3,7 @@ package dev.assay.checker.generate;
 import java.util.List;
 
 /** Generates the ids 1, 2, 3, and so on. */
-final class UniqueIdsService extends Store.Randomized implements Service {
+final class UniqueIdsService extends Store {
   private long last;
 
   UniqueIdsService(Setup setup) {

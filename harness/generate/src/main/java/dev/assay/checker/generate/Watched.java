@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Keys and folders with one-shot watches. A watcher is notified at once, then rereads. */
-abstract class Watched extends Store.Randomized implements Service {
+abstract class Watched extends Store {
   private static final Map<String, Object> CHANGED = Map.of("change", "data-changed");
 
   /** The next fresh value. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A tree of znodes: directories, created first, with at most ten children each. A response's hint
  * is the zxid at which its operation took effect.
  */
-final class ZnodeStore extends Store.Randomized {
+final class ZnodeStore extends Store {
   private static final String[] KINDS = {"create", "set", "set", "get", "get", "exists", "delete"};
   private static final int CHILDREN = 10;
   private static final String OLD = "old";

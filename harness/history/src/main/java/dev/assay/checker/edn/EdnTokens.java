@@ -46,19 +46,13 @@ final class EdnTokens {
     return unit >= '0' && unit <= '9';
   }
 
-  /** Parses an unsigned decimal of at most 18 digits; -1 if the token is anything else. */
-  private static long small(String token) {
-    if (token.length() > 18 || (token.length() > 1 && token.charAt(0) == '0')) {
-      return -1;
+  /** Whether the token is an unsigned decimal of at most 18 digits. */
+  private static boolean isSmall(String token) {
+    boolean small = token.length() <= 18 && (token.length() == 1 || token.charAt(0) != '0');
+    for (int at = 0; small && at < token.length(); at++) {
+      small = isDigit(token.charAt(at));
     }
-    long number = 0;
-    for (int at = 0; at < token.length(); at++) {
-      if (!isDigit(token.charAt(at))) {
-        return -1;
-      }
-      number = number * 10 + (token.charAt(at) - '0');
-    }
-    return number;
+    return small;
   }
 
   private static Edn.Keyword keyword(EdnInput in, String text) {
@@ -73,9 +67,8 @@ final class EdnTokens {
   }
 
   private static Object number(EdnInput in, String token) {
-    long small = small(token);
-    if (small >= 0) {
-      return small;
+    if (isSmall(token)) {
+      return Long.valueOf(token);
     }
     if (token.length() > LONGEST_NUMBER) {
       throw in.broken("a number is too long (%d digits)".formatted(token.length()));

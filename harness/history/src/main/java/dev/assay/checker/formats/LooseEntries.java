@@ -269,14 +269,10 @@ final class LooseEntries {
     if (!(value instanceof Map<?, ?> map)) {
       return null;
     }
-    String order = text(absent(map.get("order")));
-    String scope = text(absent(map.get("scope")));
-    String number = text(absent(map.get("value")));
+    String order = text(map.get("order"));
+    String scope = text(map.get("scope"));
+    String number = text(map.get("value"));
     return order == null || scope == null || number == null ? null : new Hint(order, scope, number);
-  }
-
-  private static @Nullable Object absent(@Nullable Object value) {
-    return value == Nil.NIL ? null : value;
   }
 
   private static @Nullable String text(LineFields fields, Field field) {
@@ -287,6 +283,7 @@ final class LooseEntries {
     return value == null || value instanceof String
         ? (String) value
         : switch (value) {
+          case Nil _ -> null;
           case Long _, Double _, Boolean _, List<?> _, Map<?, ?> _ -> EntryJson.valueText(value);
           default -> throw new HistoryException("not a string: " + value);
         };

@@ -4,6 +4,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,25 +55,19 @@ final class PositionPairs {
     return candidates.getLast();
   }
 
-  private static boolean fits(@Nullable Object asked, @Nullable Object answered) {
-    return none(asked) || none(answered) || sameArguments(asked, answered);
-  }
-
   private static boolean none(@Nullable Object value) {
     return value == null || value == Nil.NIL;
   }
 
-  /** Whether the values are equal, or are the same transaction apart from read results. */
-  private static boolean sameArguments(@Nullable Object asked, @Nullable Object answered) {
-    if (asked == null || asked.equals(answered)) {
+  /** Whether a value is missing, or they are equal apart from a transaction's read results. */
+  private static boolean fits(@Nullable Object asked, @Nullable Object answered) {
+    if (none(asked) || none(answered) || Objects.equals(asked, answered)) {
       return true;
     }
-    if (!(asked instanceof List<?> left)
-        || !(answered instanceof List<?> right)
-        || left.size() != right.size()) {
-      return false;
-    }
-    return IntStream.range(0, left.size()).allMatch(at -> sameStep(left.get(at), right.get(at)));
+    return asked instanceof List<?> left
+        && answered instanceof List<?> right
+        && left.size() == right.size()
+        && IntStream.range(0, left.size()).allMatch(at -> sameStep(left.get(at), right.get(at)));
   }
 
   private static boolean sameStep(@Nullable Object asked, @Nullable Object answered) {

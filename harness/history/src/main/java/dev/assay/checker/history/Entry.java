@@ -66,204 +66,67 @@ public record Entry(
   }
 
   public Entry withIndex(long other) {
-    return new Entry(
-        other,
-        time,
-        type,
-        actor,
-        f,
-        op,
-        key,
-        value,
-        error,
-        node,
-        session,
-        hint,
-        answered,
-        answeredBy);
+    return copy(other, time, type, actor, f, op, key, value, error, node, session, hint);
   }
 
   public Entry withTime(long other) {
-    return new Entry(
-        index,
-        other,
-        type,
-        actor,
-        f,
-        op,
-        key,
-        value,
-        error,
-        node,
-        session,
-        hint,
-        answered,
-        answeredBy);
+    return copy(index, other, type, actor, f, op, key, value, error, node, session, hint);
   }
 
   public Entry withType(EntryType other) {
-    return new Entry(
-        index,
-        time,
-        other,
-        actor,
-        f,
-        op,
-        key,
-        value,
-        error,
-        node,
-        session,
-        hint,
-        answered,
-        answeredBy);
+    return copy(index, time, other, actor, f, op, key, value, error, node, session, hint);
   }
 
   public Entry withActor(Actor other) {
-    return new Entry(
-        index,
-        time,
-        type,
-        other,
-        f,
-        op,
-        key,
-        value,
-        error,
-        node,
-        session,
-        hint,
-        answered,
-        answeredBy);
+    return copy(index, time, type, other, f, op, key, value, error, node, session, hint);
   }
 
   public Entry withF(String other) {
-    return new Entry(
-        index,
-        time,
-        type,
-        actor,
-        other,
-        op,
-        key,
-        value,
-        error,
-        node,
-        session,
-        hint,
-        answered,
-        answeredBy);
+    return copy(index, time, type, actor, other, op, key, value, error, node, session, hint);
   }
 
   public Entry withOp(long other) {
-    return new Entry(
-        index,
-        time,
-        type,
-        actor,
-        f,
-        other,
-        key,
-        value,
-        error,
-        node,
-        session,
-        hint,
-        answered,
-        answeredBy);
+    return copy(index, time, type, actor, f, other, key, value, error, node, session, hint);
   }
 
   public Entry withKey(@Nullable String other) {
-    return new Entry(
-        index,
-        time,
-        type,
-        actor,
-        f,
-        op,
-        other,
-        value,
-        error,
-        node,
-        session,
-        hint,
-        answered,
-        answeredBy);
+    return copy(index, time, type, actor, f, op, other, value, error, node, session, hint);
   }
 
   public Entry withValue(@Nullable Object other) {
-    return new Entry(
-        index,
-        time,
-        type,
-        actor,
-        f,
-        op,
-        key,
-        other,
-        error,
-        node,
-        session,
-        hint,
-        answered,
-        answeredBy);
+    return copy(index, time, type, actor, f, op, key, other, error, node, session, hint);
   }
 
   public Entry withError(@Nullable String other) {
-    return new Entry(
-        index,
-        time,
-        type,
-        actor,
-        f,
-        op,
-        key,
-        value,
-        other,
-        node,
-        session,
-        hint,
-        answered,
-        answeredBy);
+    return copy(index, time, type, actor, f, op, key, value, other, node, session, hint);
   }
 
   public Entry withNode(@Nullable String other) {
-    return new Entry(
-        index,
-        time,
-        type,
-        actor,
-        f,
-        op,
-        key,
-        value,
-        error,
-        other,
-        session,
-        hint,
-        answered,
-        answeredBy);
+    return copy(index, time, type, actor, f, op, key, value, error, other, session, hint);
   }
 
   public Entry withSession(@Nullable String other) {
-    return new Entry(
-        index,
-        time,
-        type,
-        actor,
-        f,
-        op,
-        key,
-        value,
-        error,
-        node,
-        other,
-        hint,
-        answered,
-        answeredBy);
+    return copy(index, time, type, actor, f, op, key, value, error, node, other, hint);
   }
 
   public Entry withHint(@Nullable Hint other) {
+    return copy(index, time, type, actor, f, op, key, value, error, node, session, other);
+  }
+
+  /** An entry with these fields, and this one's {@link #answered} and {@link #answeredBy}. */
+  private Entry copy(
+      long index,
+      long time,
+      EntryType type,
+      Actor actor,
+      String f,
+      long op,
+      @Nullable String key,
+      @Nullable Object value,
+      @Nullable String error,
+      @Nullable String node,
+      @Nullable String session,
+      @Nullable Hint hint) {
     return new Entry(
         index,
         time,
@@ -276,7 +139,7 @@ public record Entry(
         error,
         node,
         session,
-        other,
+        hint,
         answered,
         answeredBy);
   }

@@ -1,9 +1,8 @@
 package dev.assay.checker.history;
 
+import dev.assay.checker.history.OpenOperations.Open;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -21,24 +20,18 @@ final class Pairing {
 
   final IntColumn completions = new IntColumn();
 
-  private final Map<Object, Open> open = new HashMap<>();
+  private final OpenOperations open = new OpenOperations(this::broken);
   private final BitSet denseIds = new BitSet();
   private final Set<Long> otherIds = new HashSet<>();
-  private long lastIndex = -1;
   private int position;
   private String contradiction = "";
 
-  private record Open(Entry invoke, int operation) {}
-
   void accept(Entry entry) {
-    if (entry.index() <= lastIndex) {
-      broken(entry, "this entry follows index %d, but indexes must increase".formatted(lastIndex));
-    }
-    lastIndex = entry.index();
+    open.advance(entry);
     if (entry.type() == EntryType.INVOKE) {
       invoke(entry);
-    } else if (entry.type() != EntryType.EVENT) {
-      complete(entry);
+    } else if (entry.type() != EntryType.EVENT && open.complete(entry) instanceof Open begun) {
+      completions.set((int) begun.number(), position);
     }
     position++;
   }
@@ -50,21 +43,11 @@ final class Pairing {
     }
   }
 
-  private static Object identity(Entry entry) {
-    return entry.op() >= 0 ? (Object) entry.op() : entry.actor();
-  }
-
   private void invoke(Entry entry) {
     if (entry.op() >= 0 && !isNew(entry.op())) {
       broken(entry, "the operation id %d was used before".formatted(entry.op()));
     }
-    Open before = open.put(identity(entry), new Open(entry, invocations.size()));
-    if (before != null) {
-      broken(
-          entry,
-          "process %s invokes an operation while its operation at index %d is still open"
-              .formatted(entry.actor(), before.invoke().index()));
-    }
+    open.invoke(entry);
     invocations.add(position);
     completions.add(NONE);
   }
@@ -76,25 +59,6 @@ final class Pairing {
     boolean used = denseIds.get((int) id);
     denseIds.set((int) id);
     return !used;
-  }
-
-  private void complete(Entry entry) {
-    Open begun = open.remove(identity(entry));
-    if (begun == null) {
-      // In Jepsen's format both lines of a nemesis operation are "info".
-      if (entry.actor() instanceof Actor.Client) {
-        broken(entry, "this completion has no open invocation");
-      }
-      return;
-    }
-    Entry invoke = begun.invoke();
-    if (!invoke.f().equals(entry.f()) || !invoke.actor().equals(entry.actor())) {
-      broken(
-          entry,
-          "the %s completed by process %s does not match the %s invoked by process %s at index %d"
-              .formatted(entry.f(), entry.actor(), invoke.f(), invoke.actor(), invoke.index()));
-    }
-    completions.set(begun.operation(), position);
   }
 
   private void broken(Entry entry, String what) {

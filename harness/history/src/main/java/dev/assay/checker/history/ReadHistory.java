@@ -199,11 +199,6 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
     return byType == null ? 0 : byType[type.ordinal()];
   }
 
-  /** The names of the clients' operations. */
-  public Set<String> functions() {
-    return Set.copyOf(counts.keySet());
-  }
-
   /** By position, the position of the other line of its operation; -1 if there is none. */
   public int[] partners() {
     int[] partners = new int[size()];

@@ -53,7 +53,7 @@ public record TimeOrder(long backwards, long line) {
   public static Optional<List<Entry>> sorted(List<Entry> entries) {
     Map<Object, Long> last = new HashMap<>();
     for (Entry entry : entries) {
-      Object whose = entry.op() >= 0 ? (Object) entry.op() : entry.actor();
+      Object whose = OpenOperations.identity(entry);
       if (Events.isOfOperation(entry) && last.getOrDefault(whose, -1L) > entry.time()) {
         return Optional.empty();
       }

@@ -4,6 +4,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.OpenOperations;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -96,7 +97,7 @@ public final class RunProgress {
   }
 
   private void client(Entry entry) {
-    Object id = entry.op() >= 0 ? (Object) entry.op() : entry.actor();
+    Object id = OpenOperations.identity(entry);
     switch (entry.type()) {
       case INVOKE -> open.put(id, entry.time());
       case OK -> {

@@ -12,60 +12,62 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes a single-file page from a template and its parts. */
+/** A self-contained HTML page whose Content-Security-Policy allows only its own script. */
 public final class Page {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
-  private Page() {}
+  private final String title;
+  private final List<String> styles;
+  private final StringBuilder body;
+  private String policy = "default-src 'none'";
 
-  /**
-   * Writes the page atomically from the template resource {@code shell}. Each name in double braces
-   * is replaced by the finished HTML of that part.
-   */
-  public static void write(String shell, Map<String, Supplier<String>> parts, Path file)
-      throws IOException {
+  /** {@code styles} names files in {@code css/}; {@code body} is finished HTML. */
+  public Page(String title, List<String> styles, String body) {
+    this.title = title;
+    this.styles = styles;
+    this.body = new StringBuilder(body);
+  }
+
+  /** Lets the script send requests to the page's server. */
+  public Page connecting() {
+    policy += "; connect-src 'self'";
+    return this;
+  }
+
+  /** Adds data for the script. It must be base64 or come from {@link #json}. */
+  public Page data(String type, String id, String data) {
+    body.append("\n<script type=\"%s\" id=\"%s\">%s</script>".formatted(type, id, data));
+    return this;
+  }
+
+  /** Adds the page's only script and its hash, so that the CSP blocks any injected script. */
+  public Page script(List<String> names) {
+    String script = "\n(function () {\n\"use strict\";\n" + joined(names, "js/", ".js") + "})();\n";
+    body.append("\n<script>").append(script).append("</script>");
+    policy += "; script-src 'sha256-" + hash(script) + "'";
+    return this;
+  }
+
+  public String text() {
+    String escaped = new Html().text(title).finished();
+    return resource("page.html").formatted(policy, escaped, joined(styles, "css/", ".css"), body);
+  }
+
+  /** Writes the page atomically. */
+  public void write(Path file) throws IOException {
     // Several processes may write the same page at once, so each uses its own temporary file.
     Path unfinished =
         file.resolveSibling(file.getFileName() + "." + ProcessHandle.current().pid() + ".part");
     try {
-      Files.writeString(unfinished, text(shell, parts));
+      Files.writeString(unfinished, text());
       Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
     } finally {
       Files.deleteIfExists(unfinished);
     }
-  }
-
-  public static String text(String shell, Map<String, Supplier<String>> parts) {
-    // Template text and part names alternate.
-    String[] pieces = resource(shell).split("[{]{2}|[}]{2}", -1);
-    for (int i = 1; i < pieces.length; i += 2) {
-      pieces[i] = Objects.requireNonNull(parts.get(pieces[i]), "no such part: " + pieces[i]).get();
-    }
-    return String.join("", pieces);
-  }
-
-  /** The parts of a page without a script. */
-  public static Map<String, Supplier<String>> parts(
-      String title, List<String> styles, Supplier<String> body) {
-    Map<String, Supplier<String>> parts = new TreeMap<>();
-    parts.put("title", () -> new Html().text(title).finished());
-    parts.put("style", () -> joined(styles, "css/", ".css"));
-    parts.put("body", body);
-    return parts;
-  }
-
-  /** Adds the page's only script and its hash, so that the CSP blocks any injected script. */
-  public static void script(List<String> names, Map<String, Supplier<String>> parts) {
-    String script = "\n(function () {\n\"use strict\";\n" + joined(names, "js/", ".js") + "})();\n";
-    parts.put("script", () -> script);
-    parts.put("script-hash", () -> "sha256-" + hash(script));
   }
 
   private static String hash(String text) {

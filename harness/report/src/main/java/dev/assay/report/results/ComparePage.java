@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** The page of two runs side by side; it opens from disk and needs no script. */
 public record ComparePage(Comparison comparison, Function<Path, String> links, Html html) {
@@ -26,17 +24,16 @@ public record ComparePage(Comparison comparison, Function<Path, String> links, H
     Files.createDirectories(folder);
     Function<Path, String> links =
         run -> folder.relativize(run.toAbsolutePath().normalize()).toString();
-    Page.write("hunt.html", parts(comparison, links), file);
+    page(comparison, links).write(file);
   }
 
   /** The page as text; {@code links} maps a run's folder to its path from the page. */
   public static String text(Comparison comparison, Function<Path, String> links) {
-    return Page.text("hunt.html", parts(comparison, links));
+    return page(comparison, links).text();
   }
 
-  private static Map<String, Supplier<String>> parts(
-      Comparison runs, Function<Path, String> links) {
-    return Page.parts("Two runs compared", STYLES, new ComparePage(runs, links, new Html())::body);
+  private static Page page(Comparison runs, Function<Path, String> links) {
+    return new Page("Two runs compared", STYLES, new ComparePage(runs, links, new Html()).body());
   }
 
   private String body() {

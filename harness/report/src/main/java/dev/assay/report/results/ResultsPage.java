@@ -16,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -25,25 +24,19 @@ import java.util.stream.Stream;
  */
 public record ResultsPage(Results results, Path root, boolean served, Html html) {
   private static final List<String> STYLES = List.of("base", "sections", "suite", "results");
-  private static final String NO_REQUESTS = "default-src 'none'";
-  private static final String OWN_REQUESTS = "default-src 'none'; connect-src 'self'";
 
   /** Writes {@code index.html} atomically into the results folder. */
   public static void write(Results results, Path root) throws IOException {
-    Page.write("results.html", parts(results, root, false), root.resolve("index.html"));
+    page(results, root, false).script(List.of("results")).write(root.resolve("index.html"));
   }
 
   public static String served(Results results, Path root) {
-    return Page.text("results.html", parts(results, root, true));
+    return page(results, root, true).connecting().script(List.of("results", "live")).text();
   }
 
-  private static Map<String, Supplier<String>> parts(Results results, Path root, boolean served) {
-    ResultsPage page = new ResultsPage(results, root, served, new Html());
-    Map<String, Supplier<String>> parts = Page.parts("Assay · all runs", STYLES, page::body);
-    parts.put("requests", () -> served ? OWN_REQUESTS : NO_REQUESTS);
-
-    Page.script(served ? List.of("results", "live") : List.of("results"), parts);
-    return parts;
+  private static Page page(Results results, Path root, boolean served) {
+    String body = new ResultsPage(results, root, served, new Html()).body();
+    return new Page("Assay · all runs", STYLES, body);
   }
 
   private String body() {

@@ -1,7 +1,6 @@
 package dev.assay.report.results;
 
 import dev.assay.report.results.ResultsScan.Results.Batch;
-import dev.assay.report.results.RunSummary.LeanJson;
 import dev.assay.report.results.RunSummary.Standing;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
@@ -17,7 +16,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -101,38 +99,54 @@ public final class ResultsScan {
     try {
       batches.add(
           kind.equals("suite")
-              ? suite(page, LeanJson.read(json, Set.of("runs", "kinds")))
-              : hunt(page, LeanJson.read(json, Set.of("bases", "settings", "promise"))));
+              ? suite(page, RunSummary.parse(json, SuiteFile.class))
+              : hunt(page, RunSummary.parse(json, HuntFile.class)));
     } catch (IOException unreadable) {
       batches.add(new Batch(page, "unknown", "", "unreadable", unreadable.toString()));
     }
   }
 
-  private static Batch suite(String page, LeanJson json) {
-    List<String> systems = json.list("systems").stream().map(it -> it.text("name")).toList();
-    String where = String.join(", ", systems) + ", cluster " + json.text("cluster");
-    String about = json.text("profile") + " profile, " + where + ", seed " + json.number("seed");
-    return new Batch(page, json.text("verdict"), json.text("began"), about, json.text("reason"));
+  /** The fields of {@code suite.json} that the list shows. */
+  record SuiteFile(
+      String verdict,
+      String reason,
+      String began,
+      String profile,
+      String cluster,
+      long seed,
+      List<Named> systems) {}
+
+  record Named(String name) {}
+
+  /** The fields of {@code hunt.json} that the list shows. */
+  record HuntFile(
+      String verdict, String began, String cluster, long runs, long seed, List<Bug> entries) {}
+
+  record Bug(String kind, boolean equivalent, boolean caught) {}
+
+  private static Batch suite(String page, SuiteFile json) {
+    List<String> systems = json.systems().stream().map(Named::name).toList();
+    String where = String.join(", ", systems) + ", cluster " + json.cluster();
+    String about = json.profile() + " profile, " + where + ", seed " + json.seed();
+    return new Batch(page, json.verdict(), json.began(), about, json.reason());
   }
 
-  private static Batch hunt(String page, LeanJson json) {
-    List<LeanJson> entries = json.list("entries");
-    List<LeanJson> bugs =
+  private static Batch hunt(String page, HuntFile json) {
+    List<Bug> entries = json.entries();
+    List<Bug> bugs =
         entries.stream()
-            .filter(entry -> entry.text("kind").equals("bug") && !entry.isTrue("equivalent"))
+            .filter(entry -> entry.kind().equals("bug") && !entry.equivalent())
             .toList();
-    List<LeanJson> controls =
-        entries.stream().filter(entry -> entry.text("kind").equals("benign")).toList();
+    List<Bug> controls = entries.stream().filter(entry -> entry.kind().equals("benign")).toList();
     String found =
         caught(bugs, "bug") + " caught, " + caught(controls, "negative control") + " flagged";
-    String runs = Wording.count(json.number("runs"), "run");
-    String about =
-        "cluster " + json.text("cluster") + ", " + runs + ", seed " + json.number("seed");
-    return new Batch(page, json.text("verdict"), json.text("began"), about, found);
+    String runs = Wording.count(json.runs(), "run");
+    String about = "cluster " + json.cluster() + ", " + runs + ", seed " + json.seed();
+    return new Batch(page, json.verdict(), json.began(), about, found);
   }
 
-  private static String caught(List<LeanJson> entries, String thing) {
-    long caught = entries.stream().filter(entry -> entry.isTrue("caught")).count();
+  private static String caught(List<Bug> entries, String thing) {
+    long caught = entries.stream().filter(Bug::caught).count();
     return caught + " of " + Wording.count(entries.size(), thing);
   }
 

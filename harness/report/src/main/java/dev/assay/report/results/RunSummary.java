@@ -1,5 +1,7 @@
 package dev.assay.report.results;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,23 +10,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.filter.FilteringParserDelegate;
-import tools.jackson.core.filter.TokenFilter;
-import tools.jackson.core.filter.TokenFilter.Inclusion;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A run's entry in a list, read from {@code run.json} and {@code verdict.json} alone. The findings
  * are empty if the run was not checked.
  */
 public record RunSummary(Path folder, Standing standing, Setup setup, Findings findings) {
-  private static final Set<String> NOT_LISTED =
-      Set.of("plan", "story", "evidence", "details", "leadersSeen", "operationsByKind");
+  /**
+   * Unknown fields are skipped unbuilt: evidence and plans can dwarf the rest, and one list reads
+   * hundreds of files. Missing fields are empty or 0.
+   */
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+          .changeDefaultNullHandling(
+              _ -> JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.AS_EMPTY))
+          .build();
 
   /** A run's verdict, or why it has none. */
   public enum Standing {
@@ -99,14 +106,14 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
    * @throws IOException if a file is unreadable; the message says which and why
    */
   static RunSummary read(Path folder, Standing unchecked) throws IOException {
-    Setup setup = setup(LeanJson.read(folder.resolve("run.json"), NOT_LISTED));
+    Setup setup = parse(folder.resolve("run.json"), Setup.class);
     Path verdict = folder.resolve("verdict.json");
     if (!Files.exists(verdict)) {
-      return new RunSummary(folder, unchecked, setup, findings(LeanJson.EMPTY));
+      return new RunSummary(folder, unchecked, setup, new Findings("", Map.of(), List.of(), 0, 0));
     }
-    LeanJson json = LeanJson.read(verdict, NOT_LISTED);
+    VerdictFile json = parse(verdict, VerdictFile.class);
     Standing standing =
-        switch (json.text("verdict")) {
+        switch (json.verdict()) {
           case "valid" -> Standing.VALID;
           case "invalid" -> Standing.INVALID;
           case "unknown" -> Standing.UNKNOWN;
@@ -117,102 +124,42 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
 
   static RunSummary unreadable(Path folder, String why) {
     Findings reason = new Findings(why, Map.of(), List.of(), 0, 0);
-    return new RunSummary(folder, Standing.UNREADABLE, setup(LeanJson.EMPTY), reason);
+    return new RunSummary(folder, Standing.UNREADABLE, JSON.readValue("{}", Setup.class), reason);
   }
 
-  private static Setup setup(LeanJson json) {
-    return new Setup(
-        json.text("started"),
-        json.text("system"),
-        json.text("cluster"),
-        json.number("nodes"),
-        json.text("workload"),
-        json.texts("faultWords"),
-        json.texts("faults"),
-        json.number("concurrency"),
-        json.number("timeLimitMillis"),
-        json.number("seed"),
-        json.text("bug"),
-        json.pairs("settings"),
-        json.pairs("versions"));
+  /** The fields of {@code verdict.json} that a list shows. */
+  record VerdictFile(
+      String verdict,
+      String reason,
+      List<Checked> guarantees,
+      Map<String, Long> operations,
+      long leaders) {
+    record Checked(String name, String verdict, String anomaly) {}
   }
 
-  private static Findings findings(LeanJson json) {
+  private static Findings findings(VerdictFile json) {
     Map<String, String> guarantees = new TreeMap<>();
     Set<String> anomalies = new LinkedHashSet<>();
-    for (LeanJson guarantee : json.list("guarantees")) {
-      guarantees.put(guarantee.text("name"), guarantee.text("verdict"));
-      anomalies.add(guarantee.text("anomaly"));
+    for (VerdictFile.Checked guarantee : json.guarantees()) {
+      guarantees.put(guarantee.name(), guarantee.verdict());
+      anomalies.add(guarantee.anomaly());
     }
     anomalies.remove("");
-    long ok = json.fields().path("operations").path("ok").asLong(0);
-    return new Findings(
-        json.text("reason"), guarantees, List.copyOf(anomalies), ok, json.number("leaders"));
+    long ok = json.operations().getOrDefault("ok", 0L);
+    return new Findings(json.reason(), guarantees, List.copyOf(anomalies), ok, json.leaders());
   }
 
-  /**
-   * A JSON file's object without unwanted fields: evidence and plans can dwarf the rest, and one
-   * list reads hundreds of files.
-   */
-  record LeanJson(JsonNode fields) {
-    private static final JsonMapper JSON = new JsonMapper();
-    static final LeanJson EMPTY = new LeanJson(JSON.createObjectNode());
-
-    /**
-     * Reads a file, skipping the fields named in {@code leftOut} at any depth.
-     *
-     * @throws IOException if it is unreadable or not a JSON object; the message says why
-     */
-    static LeanJson read(Path file, Set<String> leftOut) throws IOException {
-      TokenFilter wanted =
-          new TokenFilter() {
-            @Override
-            public @Nullable TokenFilter includeProperty(String name) {
-              return leftOut.contains(name) ? null : this;
-            }
-          };
-      byte[] bytes = Files.readAllBytes(file);
-      try (JsonParser parser =
-          new FilteringParserDelegate(
-              JSON.createParser(bytes), wanted, Inclusion.INCLUDE_ALL_AND_PATH, true)) {
-        if (JSON.readTree(parser) instanceof ObjectNode object) {
-          return new LeanJson(object);
-        }
+  /** Reads the fields of a file that a record has; an exception names the file and the reason. */
+  static <T> T parse(Path file, Class<T> type) throws IOException {
+    try (JsonParser parser = JSON.createParser(Files.readAllBytes(file))) {
+      if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new IOException(file + ": not a JSON object");
-      } catch (JacksonException e) {
-        throw new IOException(file + ": not JSON: " + e.getOriginalMessage(), e);
       }
-    }
-
-    /** A string field; empty if absent. */
-    String text(String name) {
-      return fields.path(name).stringValue("");
-    }
-
-    /** An integer field; 0 if absent. */
-    long number(String name) {
-      return fields.path(name).asLong(0);
-    }
-
-    boolean isTrue(String name) {
-      return fields.path(name).booleanValue(false);
-    }
-
-    /** A list of strings; empty if absent. */
-    List<String> texts(String name) {
-      return fields.path(name).valueStream().map(text -> text.stringValue("")).toList();
-    }
-
-    /** A list of objects; empty if absent. */
-    List<LeanJson> list(String name) {
-      return fields.path(name).valueStream().map(LeanJson::new).toList();
-    }
-
-    /** An object's fields as strings, by name. */
-    Map<String, String> pairs(String name) {
-      Map<String, String> pairs = new TreeMap<>();
-      fields.path(name).forEachEntry((key, value) -> pairs.put(key, value.asString("")));
-      return pairs;
+      return JSON.readValue(parser, type);
+    } catch (DatabindException e) {
+      throw new IOException(file + ": a field has the wrong type: " + e.getOriginalMessage(), e);
+    } catch (JacksonException e) {
+      throw new IOException(file + ": not JSON: " + e.getOriginalMessage(), e);
     }
   }
 }

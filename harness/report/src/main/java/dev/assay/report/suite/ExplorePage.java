@@ -22,8 +22,7 @@ public record ExplorePage(ExploreTable table, Html html) {
 
   public static void write(ExploreTable table, Path file) throws IOException {
     String title = "Explore " + table.system() + " · " + Wording.title(table.overall());
-    Page.write(
-        "hunt.html", Page.parts(title, STYLES, new ExplorePage(table, new Html())::body), file);
+    new Page(title, STYLES, new ExplorePage(table, new Html()).body()).write(file);
   }
 
   private String body() {

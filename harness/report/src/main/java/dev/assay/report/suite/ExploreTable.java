@@ -144,12 +144,7 @@ public record ExploreTable(
     JUnitFile junit = new JUnitFile("assay explore " + system);
     junit.property("seed", Long.toString(seed));
     for (Part.Case each : cases()) {
-      JUnitFile.Kind kind =
-          each.status() == Status.INVALID ? JUnitFile.Kind.FAILURE : JUnitFile.Kind.ERROR;
-      JUnitFile.Problem problem =
-          each.status() == Status.VALID
-              ? null
-              : new JUnitFile.Problem(kind, "", each.reason(), each.again());
+      JUnitFile.Problem problem = each.problem(each.again());
       junit.add(new JUnitFile.Case("assay.explore." + system, each.name(), "", problem, reason));
     }
     junit.write(file, JUnitFile.seconds(millis() / 1e3), "");

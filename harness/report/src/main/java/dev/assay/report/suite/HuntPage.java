@@ -21,7 +21,7 @@ public record HuntPage(HuntTable table, Html html) {
   /** Writes the page atomically. */
   public static void write(HuntTable table, Path file) throws IOException {
     String title = "Seeded bugs · " + Wording.title(table.verdict());
-    Page.write("hunt.html", Page.parts(title, STYLES, new HuntPage(table, new Html())::body), file);
+    new Page(title, STYLES, new HuntPage(table, new Html()).body()).write(file);
   }
 
   private String body() {

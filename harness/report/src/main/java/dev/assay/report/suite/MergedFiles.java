@@ -5,7 +5,6 @@ import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.text.Html;
 import dev.assay.report.text.JUnitFile;
-import dev.assay.report.text.JUnitFile.Kind;
 import dev.assay.report.text.JUnitFile.Problem;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
@@ -20,7 +19,7 @@ public record MergedFiles(MergedParts merged, List<Part.Case> cases, Html html) 
   public static void write(MergedParts merged, Path folder) throws IOException {
     MergedFiles files = new MergedFiles(merged, merged.cases(), new Html());
     String title = "Merged parts · " + Wording.title(merged.verdict());
-    Page.write("hunt.html", Page.parts(title, STYLES, files::body), folder.resolve(PAGE));
+    new Page(title, STYLES, files.body()).write(folder.resolve(PAGE));
     files.junit(folder.resolve("junit.xml"));
   }
 
@@ -65,15 +64,7 @@ public record MergedFiles(MergedParts merged, List<Part.Case> cases, Html html) 
   private void junit(Path junitXml) throws IOException {
     JUnitFile file = new JUnitFile("assay " + merged.whole().command());
     for (Part.Case one : cases) {
-      Kind kind =
-          switch (one.status()) {
-            case VALID -> null;
-            case WAIVED -> Kind.SKIPPED;
-            case INVALID -> Kind.FAILURE;
-            case ERROR, UNKNOWN, NOT_RUN -> Kind.ERROR;
-          };
-      Problem problem =
-          kind == null ? null : new Problem(kind, "", one.reason(), "repeat: " + one.again());
+      Problem problem = one.problem("repeat: " + one.again());
       file.add(new JUnitFile.Case("assay." + merged.whole().unit(), one.name(), "", problem, ""));
     }
     file.write(junitXml, "", "");

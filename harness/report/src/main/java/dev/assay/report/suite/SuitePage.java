@@ -25,8 +25,7 @@ public record SuitePage(SuiteTable table, Html html) {
   /** Writes the page atomically. */
   public static void write(SuiteTable table, Path file) throws IOException {
     String title = "Suite · " + Wording.title(table.verdict());
-    Page.write(
-        "hunt.html", Page.parts(title, STYLES, new SuitePage(table, new Html())::body), file);
+    new Page(title, STYLES, new SuitePage(table, new Html()).body()).write(file);
   }
 
   private String body() {
