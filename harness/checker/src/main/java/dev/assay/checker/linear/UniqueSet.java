@@ -155,7 +155,7 @@ final class UniqueSet {
   }
 
   /** Two reads of which neither contains the other. */
-  Explanation apart(Seen one, Seen other) {
+  private Explanation apart(Seen one, Seen other) {
     Object only = missing(one, other);
     Object instead = missing(other, one);
     return Explanation.of("two reads%s disagree: each shows an element that the other lacks", of)
@@ -168,7 +168,7 @@ final class UniqueSet {
   }
 
   /** The reads order {@code late} first, though {@code early} completed before it began. */
-  Explanation turned(OperationRecord early, OperationRecord late) {
+  private Explanation turned(OperationRecord early, OperationRecord late) {
     if (!isRead(late)) {
       return isRead(early) ? tooSoon(early, late) : between(early, late);
     }

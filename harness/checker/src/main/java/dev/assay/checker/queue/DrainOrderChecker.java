@@ -37,7 +37,8 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
       for (List<OperationRecord> queue : Operations.byKey(operations).values()) {
         Map<Object, OperationRecord> enqueues = enqueues(queue);
         for (OperationRecord operation : queue) {
-          if (misordered(operation, enqueues) instanceof Guarantee broken) {
+          Guarantee broken = misordered(operation, enqueues);
+          if (broken != null) {
             return List.of(broken);
           }
         }

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -129,12 +130,14 @@ abstract class StreamingObjects<T extends StreamingObjects.ObjectStream>
   /** The client operation that this entry completes, or null. */
   private @Nullable OperationRecord completedBy(Entry entry) {
     operations.advance(entry);
-    if (Events.isOfOperation(entry) && entry.type() == EntryType.INVOKE) {
-      operations.invoke(entry);
-    } else if (Events.isOfOperation(entry) && operations.complete(entry) instanceof Open begun) {
-      return new OperationRecord(begun.invoke(), entry);
+    if (!Events.isOfOperation(entry)) {
+      return null;
     }
-    return null;
+    if (entry.type() == EntryType.INVOKE) {
+      operations.invoke(entry);
+      return null;
+    }
+    return new OperationRecord(Objects.requireNonNull(operations.complete(entry)).invoke(), entry);
   }
 
   private static void reject(Entry entry, String why) {

@@ -27,6 +27,7 @@ import static dev.assay.checker.txn.AnomalyKind.PHANTOM_READ;
 
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -86,14 +87,18 @@ public enum Consistency {
       List.of(STRONG_SESSION_SERIALIZABLE, STRONG_SNAPSHOT_ISOLATION), G2_ITEM_REALTIME);
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
-  private final List<Consistency> weaker;
+
+  /** All weaker models, also those included indirectly. */
+  private final Set<Consistency> included = new HashSet<>();
+
   private final Set<AnomalyKind> forbidden = EnumSet.noneOf(AnomalyKind.class);
 
   Consistency(List<Consistency> weaker, AnomalyKind... own) {
-    this.weaker = weaker;
+    included.addAll(weaker);
     forbidden.addAll(List.of(own));
     for (Consistency each : weaker) {
       forbidden.addAll(each.forbidden);
+      included.addAll(each.included);
     }
   }
 
@@ -189,14 +194,10 @@ public enum Consistency {
     return forbidden.contains(G2_ITEM) && forbidden.contains(INTERNAL);
   }
 
-  private boolean includes(Consistency other) {
-    return this == other || weaker.stream().anyMatch(each -> each.includes(other));
-  }
-
   /** The weakest of these models: those that include none of the others. */
   static List<Consistency> weakest(List<Consistency> models) {
     return models.stream()
-        .filter(each -> models.stream().noneMatch(other -> other != each && each.includes(other)))
+        .filter(each -> models.stream().noneMatch(each.included::contains))
         .toList();
   }
 

@@ -51,7 +51,7 @@ record ObviousOrder(
   }
 
   private OperationRecord operation(Entry line) {
-    return operations.stream().filter(each -> line.equals(each.completion())).findFirst().get();
+    return operations.stream().filter(each -> each.returnIndex() == line.index()).findFirst().get();
   }
 
   private String sessionOf(Entry line) {

@@ -30,8 +30,11 @@ final class Pairing {
     open.advance(entry);
     if (entry.type() == EntryType.INVOKE) {
       invoke(entry);
-    } else if (entry.type() != EntryType.EVENT && open.complete(entry) instanceof Open begun) {
-      completions.set((int) begun.number(), position);
+    } else if (entry.type() != EntryType.EVENT) {
+      Open begun = open.complete(entry);
+      if (begun != null) {
+        completions.set((int) begun.number(), position);
+      }
     }
     position++;
   }
