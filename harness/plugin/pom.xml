@@ -45,10 +45,5 @@
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>dev.assay</groupId>
-      <artifactId>assay-workloads</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

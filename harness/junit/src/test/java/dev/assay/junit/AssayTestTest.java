@@ -182,7 +182,7 @@ final class AssayTestTest {
 
   @Test
   void aConfigurationErrorIsReportedOnceBeforeAnyRun() {
-    assertWrong("workload", "unknown workload nonsense; expected one of: access, append");
+    assertWrong("workload", "unknown workload nonsense; expected one of: frozen, access, append");
     assertWrong("timeLimit", "'soon' is not a duration");
     assertWrong("runs", "runs must be between 1 and 1000, not 0");
     assertWrong("nodes", "--nodes must be between 1 and 9, not 12");
