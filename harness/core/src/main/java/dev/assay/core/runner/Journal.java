@@ -77,12 +77,12 @@ final class Journal {
   }
 
   Entry invoked(OpenOperation open, String session) {
-    return write(client(EntryType.INVOKE, open, open.operation().value(), null, session, null));
+    return write(client(EntryType.INVOKE, open, argument(open), null, session, null));
   }
 
   Entry completed(
       OpenOperation open, Outcome outcome, String session, @Nullable String answeredBy) {
-    @Nullable Object asked = open.operation().value();
+    @Nullable Object asked = argument(open);
     Entry entry =
         switch (outcome) {
           case Outcome.Ok(@Nullable Object value, @Nullable Hint hint) ->
@@ -94,6 +94,12 @@ final class Journal {
         };
     Boolean answered = outcome instanceof Outcome.Fail fail ? fail.answered() : null;
     return write(entry.withAnswer(answered, answeredBy));
+  }
+
+  /** A user's operation may contain nulls, which a history holds as nil. */
+  private static @Nullable Object argument(OpenOperation open) {
+    Object value = open.operation().value();
+    return value == null ? null : HistoryValues.plain(value);
   }
 
   private Entry client(
