@@ -101,23 +101,7 @@ final class PublishedCommand extends Subcommand.WithJson {
         Optional<Reproduction.Run> run =
             runner.explore(bug, seed, trials, new ExploreProgress(DataLimit.configured()));
         long millis = run.map(Reproduction.Run::millis).orElse(trials.elapsedNanos() / 1_000_000);
-        printJson(
-            Map.of(
-                "bug",
-                bug.name(),
-                "has",
-                bug.affected(),
-                "found",
-                run.isPresent(),
-                "millis",
-                millis));
-        text()
-            .printf(
-                "%s on release %s: %s after %d s%n",
-                bug.name(),
-                bug.affected(),
-                run.isPresent() ? "found" : "not found",
-                millis / 1_000);
+        print(bug, run.isPresent(), millis);
         code = run.isPresent() ? code : ExitCode.UNKNOWN;
         if (interruption.asked()) {
           return ExitCode.INTERRUPTED;
@@ -125,5 +109,13 @@ final class PublishedCommand extends Subcommand.WithJson {
       }
     }
     return code;
+  }
+
+  private void print(PublishedBug bug, boolean found, long millis) {
+    printJson(Map.of("bug", bug.name(), "has", bug.affected(), "found", found, "millis", millis));
+    text()
+        .printf(
+            "%s on release %s: %s after %d s%n",
+            bug.name(), bug.affected(), found ? "found" : "not found", millis / 1_000);
   }
 }
