@@ -189,7 +189,7 @@ final class AssayTestTest {
     assertWrong("settings", "a setting must be key=value, not latencyMicros");
     assertWrong("simulatedServer", "http-registers runs only as local processes");
     assertWrong("twoSystems", "@AssayTest takes either server or system");
-    assertWrong("notServed", "supported workloads: register, register-local");
+    assertWrong("notServed", "supported workloads: frozen, register, register-local");
     assertWrong("unmade", "Unmade needs an accessible constructor without parameters");
     assertWrong("noDistribution", "set ASSAY_HOME (or -Dassay.home) to an unpacked release");
   }
