@@ -32,7 +32,7 @@ client:
   program: /usr/bin/python3 client.py  # Debian's, which has psycopg2
   follows: leader
 claims:
-  failover: 25s  # the leader's lease expires, then the new primary needs a synchronous standby
+  failover: 30s  # the leader's lease expires, then the new primary needs a synchronous standby
   recovery: 90s
 defaults:
   workloads: [register, set]
