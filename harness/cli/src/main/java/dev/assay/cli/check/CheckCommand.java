@@ -260,7 +260,8 @@ public final class CheckCommand extends Subcommand.WithJson {
     try (Interruption interruption = Interruption.watch()) {
       interruption.then(check::stop);
       FollowedCheck.Result result = check.run();
-      print(file, result);
+      List<Entry> start = HistoryStart.of(file, form).entries().stream().limit(1).toList();
+      print(file, result, used.assumed(start, Optional.empty()));
       return check.stopped() ? ExitCode.INTERRUPTED : ExitCode.of(result.guarantee().verdict());
     }
   }
@@ -347,12 +348,12 @@ public final class CheckCommand extends Subcommand.WithJson {
         evidence,
         Optional.of(parts),
         Optional.of(recorded.history().notices()),
-        used.assumed(Remarks.assumed(model, entries, meaning, used.settings(meaning))),
+        used.assumed(entries, Remarks.assumed(model, entries, meaning, used.settings(meaning))),
         Optional.of(Remarks.hints(model, entries)),
         Keys.of(judgement));
   }
 
-  private void print(Path file, FollowedCheck.Result result) {
+  private void print(Path file, FollowedCheck.Result result, Optional<String> assumed) {
     Guarantee guarantee = result.guarantee();
     Checked checked =
         new Checked(
@@ -365,13 +366,14 @@ public final class CheckCommand extends Subcommand.WithJson {
             guarantee.evidence().stream().map(EntryJson::toMap).toList(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty(),
+            assumed,
             Optional.empty(),
             Optional.empty());
     printJson(checked);
     if (!json) {
       headline(checked, 0, checked.verdict(), TerminalText.line(checked.reason()));
       guarantee.story().forEach(each -> System.out.println("    " + TerminalText.line(each)));
+      assumed.ifPresent(each -> System.out.println("    assumed " + shown(each)));
     }
   }
 

@@ -6,6 +6,7 @@ import dev.assay.checker.bank.BankChecker;
 import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.JsonValues;
 import dev.assay.checker.history.Nil;
@@ -33,6 +34,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -165,7 +167,9 @@ final class CheckOptions implements Cloneable {
       all.independent = true;
       taken.add("--independent");
     }
-    if (consistency == null && !all.ofWorkload() && all.is(NamedCheck::isTransactional)) {
+    if (consistency == null
+        && all.is(NamedCheck::isTransactional)
+        && folder.start().ofRun(Events.CONSISTENCY).isEmpty()) {
       all.consistency = folder.onlyConsistency().orElse(null);
       taken.add(
           all.consistency != null
@@ -186,11 +190,13 @@ final class CheckOptions implements Cloneable {
     }
   }
 
-  /** The other assumptions, after the settings that a folder supplied. */
-  Optional<String> assumed(Optional<String> others) {
-    return fromFolder.isEmpty()
-        ? others
-        : Optional.of("from the folder: " + fromFolder + others.map("; "::concat).orElse(""));
+  /** The settings that a folder or the history supplied, and then the other assumptions. */
+  Optional<String> assumed(List<Entry> history, Optional<String> others) {
+    Optional<String> ofFolder =
+        fromFolder.isEmpty() ? Optional.empty() : Optional.of("from the folder: " + fromFolder);
+    return Stream.of(ofFolder, selectedBy(history), others)
+        .flatMap(Optional::stream)
+        .reduce((first, second) -> first + "; " + second);
   }
 
   boolean ofFolder() {
@@ -299,10 +305,32 @@ final class CheckOptions implements Cloneable {
     }
   }
 
-  /** Independent of whether --model or --workload named the check. A run's counters start at 0. */
+  /**
+   * Independent of whether --model or --workload named the check. The workload's rules need its own
+   * operations and final phase, and its counters start at 0.
+   */
   private boolean workloadRules(List<Entry> history) {
+    Object recorded = Events.run(history).get("workload");
+    boolean ofThisWorkload =
+        recorded == null
+            ? !Events.run(history).isEmpty() || Events.finalPhase(history) < Long.MAX_VALUE
+            : recorded.equals(subject());
     return word(RULES, "--rules", rules)
-        .orElse(CheckRegistry.isRun(history) && (initial == null || initial.equals("0")));
+        .orElse(ofThisWorkload && (initial == null || initial.equals("0")));
+  }
+
+  /** The option that the history supplied, unless --model or --workload already suggests it. */
+  private Optional<String> selectedBy(List<Entry> history) {
+    if (rules == null && is(NamedCheck::takesRules) && workloadRules(history) != ofWorkload()) {
+      return Optional.of(
+          ofWorkload()
+              ? "--rules model, since this is not a run of the workload (or pass --rules workload)"
+              : "--rules workload, since this is a run of the workload (or pass --rules model)");
+    }
+    return consistency == null && !ofWorkload() && is(NamedCheck::isTransactional)
+        ? Optional.ofNullable(Events.run(history).get(Events.CONSISTENCY))
+            .map("--consistency %s, which the run claims"::formatted)
+        : Optional.empty();
   }
 
   /** The checker for {@code --follow}, given the history's first line, if it has one yet. */

@@ -29,6 +29,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A name that is both a model and a workload selects the same check under either option. */
 final class SharedNamesTest {
+  private static final String RUN =
+      """
+      {"index":0,"type":"event","process":"nemesis","f":"run",\
+      "value":{"workload":"%s","consistency":"serializable"}}
+      """;
+
   @TempDir private Path folder;
 
   static List<String> shared() {
@@ -37,11 +43,13 @@ final class SharedNamesTest {
 
   /** The first guarantee, which is that of the data. */
   private static JsonNode checked(Path file, String options) throws Exception {
+    return output(file, options).requiredAt("/guarantees/0");
+  }
+
+  private static JsonNode output(Path file, String options) throws Exception {
     List<String> words = new ArrayList<>(List.of("check", "--json", file.toString()));
     words.addAll(List.of(options.split(" ")));
-    return new JsonMapper()
-        .readTree(AssayCall.of(words.toArray(String[]::new)).out())
-        .requiredAt("/guarantees/0");
+    return new JsonMapper().readTree(AssayCall.of(words.toArray(String[]::new)).out());
   }
 
   private Path generated(String subject, String plant, String file) throws Exception {
@@ -99,6 +107,44 @@ final class SharedNamesTest {
     assertThat(checked(run, "--model set").path("name").asString()).isEqualTo("durable");
     assertThat(checked(run, "--model set --rules model").path("name").asString())
         .isEqualTo("linearizable");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--workload set, --model set, --rules workload",
+    "--workload set, --model set --follow, --rules workload",
+    "--workload set, --workload set, ''",
+    "--workload set, --model set --rules workload, ''",
+    "set, --workload set, --rules model",
+    "set, --model set, ''"
+  })
+  void rulesThatTheOptionDoesNotSuggestAreReported(String subject, String options, String rules)
+      throws Exception {
+    JsonNode output = output(generated(subject, "", "h.jsonl"), options);
+    assertThat(output.path("assumed").asString("").replaceAll(",.*", "")).isEqualTo(rules);
+  }
+
+  @Test
+  void anEndEventOrARunOfAnotherWorkloadKeepsTheRulesOfTheModel() throws Exception {
+    String operations =
+        """
+        {"index":1,"type":"invoke","process":0,"f":"add","value":2}
+        {"index":2,"type":"ok","process":0,"f":"add","value":2}
+        {"index":3,"type":"invoke","process":0,"f":"read"}
+        {"index":4,"type":"ok","process":0,"f":"read","value":2}
+        {"index":5,"type":"event","process":"nemesis","f":"end"}
+        """;
+    for (String start : List.of("", RUN.formatted("mine"))) {
+      Path file = Files.writeString(folder.resolve("h.jsonl"), start + operations);
+      assertThat(checked(file, "--model counter").path("verdict").asString()).isEqualTo("valid");
+    }
+  }
+
+  @Test
+  void theConsistencyThatARunClaimsIsReported() throws Exception {
+    Files.writeString(folder.resolve("history.jsonl"), RUN.formatted("list-append"));
+    assertThat(output(folder, "--model list-append").path("assumed").asString())
+        .startsWith("--consistency serializable");
   }
 
   @Test
