@@ -128,18 +128,8 @@ public final class FaultKinds {
     }
 
     public Means(
-        Set<ActionKind> actions,
-        Map<ActionKind, String> lacking,
-        boolean peers,
-        boolean leader,
-        boolean clients,
-        FaultPolicy policy) {
-      this(actions, lacking, peers, leader, clients, policy, "", List.of());
-    }
-
-    public Means(
         Set<ActionKind> actions, Map<ActionKind, String> lacking, boolean peers, boolean leader) {
-      this(actions, lacking, peers, leader, true, FaultPolicy.DEFAULT);
+      this(actions, lacking, peers, leader, true, FaultPolicy.DEFAULT, "", List.of());
     }
 
     /** These means as those of the main group of a cluster with more groups. */

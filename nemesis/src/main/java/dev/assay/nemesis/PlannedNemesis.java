@@ -94,12 +94,7 @@ public final class PlannedNemesis implements Nemesis {
     }
   }
 
-  /** A nemesis for plans that were drawn from a seed. */
-  public PlannedNemesis(Cluster cluster, Driver driver) {
-    this(cluster, driver, List.of(), null);
-  }
-
-  /** A nemesis for any plan; only a replay of an earlier run's timing needs {@code lines}. */
+  /** Only a replay of an earlier run's timing needs {@code lines}. */
   public PlannedNemesis(
       Cluster cluster, Driver driver, List<PlannedFault> plan, @Nullable ClientLines lines) {
     this.cluster = cluster;
@@ -209,7 +204,8 @@ public final class PlannedNemesis implements Nemesis {
     begun.waitedNanos = driver.now() - begun.sinceNanos;
     if (begun.kind.rolls()) {
       begun.rolling =
-          Rolling.start(cluster, driver, action, evidence -> rolled(begun, action, evidence));
+          new Rolling(cluster, driver, action, evidence -> rolled(begun, action, evidence));
+      begun.rolling.next();
       return;
     }
     attempt(begun, action);

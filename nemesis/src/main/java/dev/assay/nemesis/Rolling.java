@@ -27,7 +27,8 @@ final class Rolling {
   private final List<Evidence> seen = new ArrayList<>();
   private boolean hurried;
 
-  private Rolling(Cluster cluster, Driver driver, FaultAction action, Consumer<Evidence> done) {
+  /** Calls {@code done} on the driver after the last node. */
+  Rolling(Cluster cluster, Driver driver, FaultAction action, Consumer<Evidence> done) {
     this.cluster = cluster;
     this.driver = driver;
     this.action = action;
@@ -35,20 +36,13 @@ final class Rolling {
     this.waiting = new ArrayDeque<>(action.nodes());
   }
 
-  /** Starts with the action's first node; calls {@code done} on the driver after the last. */
-  static Rolling start(
-      Cluster cluster, Driver driver, FaultAction action, Consumer<Evidence> done) {
-    Rolling rolling = new Rolling(cluster, driver, action, done);
-    rolling.next();
-    return rolling;
-  }
-
   /** Stops waiting for nodes to serve. */
   void hurry() {
     hurried = true;
   }
 
-  private void next() {
+  /** Proceeds to the next node; the first call starts the action. */
+  void next() {
     String node = waiting.poll();
     if (node == null) {
       done.accept(Evidence.all(seen, "; "));

@@ -205,18 +205,6 @@ public final class Schedule {
     return List.copyOf(plan);
   }
 
-  /** The plan for a cluster with one group of nodes. */
-  public static List<PlannedFault> draw(
-      List<String> kinds,
-      List<String> nodes,
-      Duration timeLimit,
-      Seed seed,
-      List<String> moments,
-      boolean inTurns,
-      FaultPolicy policy) {
-    return draw(kinds, NodeGroups.of(nodes), timeLimit, seed, moments, inTurns, policy);
-  }
-
   /**
    * The fault {@code core}, which kills all voters but a quorum; observers stay up. No other fault
    * should be in effect meanwhile. The quorum must make progress within {@code deadline}, which

@@ -15,6 +15,7 @@ import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
@@ -197,7 +198,14 @@ class FailoverInARunTest {
             .toList();
     List<String> kinds = Shortlist.of(words, possible, limit, seed);
     List<PlannedFault> plan =
-        Schedule.draw(kinds, NODES, limit, new Seed(seed), List.of(), true, FaultPolicy.DEFAULT);
+        Schedule.draw(
+            kinds,
+            NodeGroups.of(NODES),
+            limit,
+            new Seed(seed),
+            List.of(),
+            true,
+            FaultPolicy.DEFAULT);
     return run(store, kinds, plan, seconds, MinorityFaults.of(kinds, NODES, limit));
   }
 
@@ -212,7 +220,7 @@ class FailoverInARunTest {
             plan,
             store.driver,
             store,
-            new PlannedNemesis(store, store.driver),
+            new PlannedNemesis(store, store.driver, List.of(), null),
             new PlanInARunTest.Pings(),
             (_, node) -> store.client(node),
             history::add);

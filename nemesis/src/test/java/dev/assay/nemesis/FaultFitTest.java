@@ -29,7 +29,8 @@ class FaultFitTest {
       new FaultPolicy(new TimeRange(2_000, 8_000), new TimeRange(500, 500), true);
 
   private static FaultKinds.Means means(FaultPolicy usual) {
-    return new FaultKinds.Means(FaultKinds.actions(), Map.of(), true, true, true, usual);
+    return new FaultKinds.Means(
+        FaultKinds.actions(), Map.of(), true, true, true, usual, "", List.of());
   }
 
   private static RunSpec fitted(
@@ -45,7 +46,7 @@ class FaultFitTest {
     Duration limit = Duration.ofMillis(spec.timeLimitMillis());
     return Schedule.draw(
         spec.faults(),
-        spec.nodeNames(),
+        NodeGroups.of(spec.nodeNames()),
         limit,
         new Seed(spec.seed()),
         List.of(),
@@ -97,7 +98,9 @@ class FaultFitTest {
     RunSpec spec = fitted(FaultFit.NONE, usual, MIXED, 3, 30, 1);
     assertThat(spec).isEqualTo(fitted(FREE, FaultFit.usual(5_000, true), MIXED, 3, 30, 1));
     assertThat(spec.faultPolicy()).isEqualTo(FaultPolicy.DEFAULT);
-    assertThat(FaultFit.notes(new RunDescription(spec, MIXED, "", Map.of(), List.of()), usual))
+    assertThat(
+            FaultFit.notes(
+                new RunDescription(spec, MIXED, "", Map.of(), List.of(), Map.of()), usual))
         .singleElement()
         .asString()
         .endsWith(
@@ -152,10 +155,14 @@ class FaultFitTest {
   void aScheduleGetsNoNotesOnTheTimesAndTargetsOfDrawnFaults() {
     FaultPolicy usual = FaultFit.usual(60_000, false);
     RunSpec spec = fitted(FaultFit.NONE, usual, MIXED, 3, 30, 1);
-    assertThat(FaultFit.notes(new RunDescription(spec, MIXED, "", Map.of(), List.of()), usual))
+    assertThat(
+            FaultFit.notes(
+                new RunDescription(spec, MIXED, "", Map.of(), List.of(), Map.of()), usual))
         .hasSize(2);
     var schedule = List.of(new PlannedFault(1, "kill", 0, 1, Map.of(PlanStep.STEPWISE, true)));
-    assertThat(FaultFit.notes(new RunDescription(spec, MIXED, "", Map.of(), schedule), usual))
+    assertThat(
+            FaultFit.notes(
+                new RunDescription(spec, MIXED, "", Map.of(), schedule, Map.of()), usual))
         .isEmpty();
   }
 }

@@ -9,6 +9,7 @@ import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.FaultPolicy;
@@ -97,7 +98,13 @@ class PlanInARunTest {
     List<Entry> history = new ArrayList<>();
     List<PlannedFault> plan =
         Schedule.draw(
-            kinds, FakeCluster.NODES, limit, new Seed(seed), List.of(), false, FaultPolicy.DEFAULT);
+            kinds,
+            NodeGroups.of(FakeCluster.NODES),
+            limit,
+            new Seed(seed),
+            List.of(),
+            false,
+            FaultPolicy.DEFAULT);
     long millis = limit.toMillis();
     RunSpec spec = new RunSpec("fake", "sim", 3, "pings", kinds, 4, 0, millis, seed, "", Map.of());
     RunParts parts =
@@ -106,7 +113,7 @@ class PlanInARunTest {
             plan,
             driver,
             cluster,
-            new PlannedNemesis(cluster, driver),
+            new PlannedNemesis(cluster, driver, List.of(), null),
             new Pings(),
             (_, _) -> new Echo(driver),
             history::add);

@@ -35,7 +35,13 @@ class PlanOfAllKindsTest {
 
   private static List<PlannedFault> draw(long seed) {
     return Schedule.draw(
-        ALL, FIVE, HALF_A_MINUTE, new Seed(seed), MOMENTS, false, FaultPolicy.DEFAULT);
+        ALL,
+        NodeGroups.of(FIVE),
+        HALF_A_MINUTE,
+        new Seed(seed),
+        MOMENTS,
+        false,
+        FaultPolicy.DEFAULT);
   }
 
   private static FaultKind kind(PlannedFault fault) {
@@ -110,7 +116,13 @@ class PlanOfAllKindsTest {
     for (long seed = 0; seed < SEEDS; seed++) {
       assertThat(
               Schedule.draw(
-                  ALL, FIVE, HALF_A_MINUTE, new Seed(seed), List.of(), false, FaultPolicy.DEFAULT))
+                  ALL,
+                  NodeGroups.of(FIVE),
+                  HALF_A_MINUTE,
+                  new Seed(seed),
+                  List.of(),
+                  false,
+                  FaultPolicy.DEFAULT))
           .noneMatch(PlanOfAllKindsTest::triggered);
     }
   }
@@ -185,7 +197,7 @@ class PlanOfAllKindsTest {
       List<PlannedFault> plan =
           Schedule.draw(
               List.of("core", "kill", "partition", "power-loss"),
-              FIVE,
+              NodeGroups.of(FIVE),
               Duration.ofSeconds(45),
               new Seed(seed),
               MOMENTS,
@@ -211,7 +223,7 @@ class PlanOfAllKindsTest {
     List<PlannedFault> plan =
         Schedule.draw(
             List.of("core"),
-            FIVE,
+            NodeGroups.of(FIVE),
             Duration.ofSeconds(5),
             new Seed(1),
             List.of(),

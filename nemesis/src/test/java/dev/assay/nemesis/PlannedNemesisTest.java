@@ -24,7 +24,7 @@ class PlannedNemesisTest {
 
   private final VirtualTimeDriver driver = new VirtualTimeDriver();
   private final FakeCluster cluster = new FakeCluster(driver);
-  private final PlannedNemesis nemesis = new PlannedNemesis(cluster, driver);
+  private final PlannedNemesis nemesis = new PlannedNemesis(cluster, driver, List.of(), null);
   private final List<Map<String, Object>> answers = new ArrayList<>();
 
   private static PlannedFault fault(int id, String kind, Map<String, Object> drawn) {

@@ -32,7 +32,7 @@ class ScheduleTest {
 
   private static List<PlannedFault> draw(List<String> kinds, Duration limit, long seed) {
     return Schedule.draw(
-        kinds, THREE, limit, new Seed(seed), List.of(), false, FaultPolicy.DEFAULT);
+        kinds, NodeGroups.of(THREE), limit, new Seed(seed), List.of(), false, FaultPolicy.DEFAULT);
   }
 
   private static FaultKind kind(PlannedFault fault) {
@@ -118,7 +118,7 @@ class ScheduleTest {
         for (PlannedFault fault :
             Schedule.draw(
                 List.of(kind.word()),
-                FIVE,
+                NodeGroups.of(FIVE),
                 Duration.ofMinutes(2),
                 new Seed(seed),
                 List.of(),

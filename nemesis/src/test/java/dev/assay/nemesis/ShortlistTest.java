@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
@@ -66,7 +67,7 @@ class ShortlistTest {
       List<PlannedFault> plan =
           Schedule.draw(
               mixed(seed),
-              THREE,
+              NodeGroups.of(THREE),
               HALF_A_MINUTE,
               new Seed(seed),
               List.of(),
@@ -84,9 +85,23 @@ class ShortlistTest {
     for (long seconds : List.of(8L, 20L, 30L)) {
       Duration limit = Duration.ofSeconds(seconds);
       assertThat(
-              Schedule.draw(few, THREE, limit, new Seed(7), List.of(), true, FaultPolicy.DEFAULT))
+              Schedule.draw(
+                  few,
+                  NodeGroups.of(THREE),
+                  limit,
+                  new Seed(7),
+                  List.of(),
+                  true,
+                  FaultPolicy.DEFAULT))
           .isEqualTo(
-              Schedule.draw(few, THREE, limit, new Seed(7), List.of(), false, FaultPolicy.DEFAULT));
+              Schedule.draw(
+                  few,
+                  NodeGroups.of(THREE),
+                  limit,
+                  new Seed(7),
+                  List.of(),
+                  false,
+                  FaultPolicy.DEFAULT));
     }
   }
 
@@ -110,7 +125,13 @@ class ShortlistTest {
         Map<Track, Long> ends = new HashMap<>();
         for (PlannedFault fault :
             Schedule.draw(
-                kinds, THREE, limit, new Seed(seed), List.of(), true, FaultPolicy.DEFAULT)) {
+                kinds,
+                NodeGroups.of(THREE),
+                limit,
+                new Seed(seed),
+                List.of(),
+                true,
+                FaultPolicy.DEFAULT)) {
           Track track = FaultKind.of(fault.kind()).orElseThrow().track();
           assertThat(fault.atNanos())
               .as("%s s, seed %d: %s", seconds, seed, fault)

@@ -46,7 +46,8 @@ class EndpointOptionsTest {
   void anEarlierRunIsRepeatedOnTheSameEndpoints() throws IOException {
     RunSpec spec = spec("--endpoints", "a:1,b:2", "--faults", "reset", "--seed", "7");
     Path file = folder.resolve("run.json");
-    RunSpecJson.write(file, new RunDescription(spec, List.of("reset"), "now", Map.of(), List.of()));
+    RunSpecJson.write(
+        file, new RunDescription(spec, List.of("reset"), "now", Map.of(), List.of(), Map.of()));
     assertThat(spec("--from", file.toString())).isEqualTo(spec);
     assertThat(spec("--from", file.toString(), "--endpoints", "c:3").own().endpoints())
         .containsExactly("c:3");
@@ -128,7 +129,8 @@ class EndpointOptionsTest {
     assertThat(spec.faults()).contains("stop").doesNotContain("pause", "kill");
     assertThat(spec(spec.own().options().toArray(String[]::new)).own()).isEqualTo(spec.own());
     Path file = folder.resolve("run.json");
-    RunSpecJson.write(file, new RunDescription(spec, List.of("mixed"), "now", Map.of(), List.of()));
+    RunSpecJson.write(
+        file, new RunDescription(spec, List.of("mixed"), "now", Map.of(), List.of(), Map.of()));
     assertThat(spec("--from", file.toString())).isEqualTo(spec);
     RunSpec.Own other = spec("--from", file.toString(), "--endpoints", "c:3").own();
     assertThat(other.faultCommands()).isEmpty();

@@ -35,7 +35,8 @@ class RepeatIT {
             5, "pause", 1_500_000_000L, 1_000_000_000L, Map.of("order", List.of("n1"), "size", 1L));
     Path file = folder.resolve("run.json");
     RunSpecJson.write(
-        file, new RunDescription(spec, List.of("mixed"), "now", Map.of(), List.of(pause)));
+        file,
+        new RunDescription(spec, List.of("mixed"), "now", Map.of(), List.of(pause), Map.of()));
     AssayProcess run = AssayProcess.run(folder, "run", "--from", "run.json");
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out())

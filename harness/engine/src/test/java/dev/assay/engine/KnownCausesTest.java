@@ -24,7 +24,8 @@ final class KnownCausesTest {
           List.of(),
           "now",
           Map.of(),
-          List.of());
+          List.of(),
+          Map.of());
 
   private static final Guarantee BROKEN =
       Guarantee.invalid(

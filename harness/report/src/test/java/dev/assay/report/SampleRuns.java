@@ -28,7 +28,8 @@ public final class SampleRuns {
             List.of("mixed"),
             "2026-11-20T%02d:%02d:00Z".formatted(seed / 60, seed % 60),
             Map.of("assay", "1"),
-            List.of()));
+            List.of(),
+            Map.of()));
     if (!verdict.isEmpty()) {
       judge(folder, verdict);
     }

@@ -58,7 +58,8 @@ class FaultTimesTest {
 
     RunSpec shrunk = recorded.spec().withTimeLimitMillis(2_000);
     RunSpecJson.write(
-        run.files().run(), new RunDescription(shrunk, shrunk.faults(), "", Map.of(), List.of()));
+        run.files().run(),
+        new RunDescription(shrunk, shrunk.faults(), "", Map.of(), List.of(), Map.of()));
     assertThat(test(FaultPolicy.DEFAULT, run.files().folder()).spec()).isEqualTo(shrunk);
   }
 

@@ -74,23 +74,17 @@ public final class Generators {
     return Phases.of(generators, false);
   }
 
-  /** Runs a copy of the template for every node that a slot is pinned to. */
+  /**
+   * Runs a copy of the template for every node that a slot is pinned to. A copy sees only its
+   * node's slots, so within it use {@link #concat}: {@link #phases} would wait forever.
+   */
   public static Generator eachNode(Generator template) {
     return new EachNode(template, List.of());
   }
 
-  /**
-   * Retries the template's first operation until it succeeds. The pause starts at {@code
-   * pauseNanos} and doubles with each failure, up to {@code mostPauseNanos}.
-   */
-  public static Generator untilOk(Generator template, long pauseNanos, long mostPauseNanos) {
-    return new UntilOk(
-        template, new UntilOk.Pause(pauseNanos, mostPauseNanos), UntilOk.NONE, Long.MIN_VALUE);
-  }
-
   /** Retries the template's first operation until it succeeds, with pauses of 20 to 500 ms. */
   public static Generator untilOk(Generator template) {
-    return untilOk(template, 20_000_000, 500_000_000);
+    return new UntilOk(template, UntilOk.FIRST_PAUSE_NANOS, UntilOk.NONE, Long.MIN_VALUE);
   }
 
   public static Generator untilOk(Operation operation) {
@@ -290,20 +284,16 @@ public final class Generators {
    * Retries an operation with exponential backoff until it succeeds. The single open attempt is
    * tracked by its process, so its completion is seen even if the process is then renumbered.
    *
+   * @param pause the pause after the next failure
    * @param process the process of the open attempt, {@link #NONE} or {@link #DONE}
    * @param notBeforeNanos the earliest time of the next attempt
    */
-  record UntilOk(Generator template, Pause pause, int process, long notBeforeNanos)
+  record UntilOk(Generator template, long pause, int process, long notBeforeNanos)
       implements Generator {
     static final int NONE = -1;
     static final int DONE = -2;
-
-    /** The pause after the next failure, and its upper bound. */
-    record Pause(long nanos, long mostNanos) {
-      Pause longer() {
-        return new Pause(Math.min(2 * nanos, mostNanos), mostNanos);
-      }
-    }
+    static final long FIRST_PAUSE_NANOS = 20_000_000;
+    static final long MOST_PAUSE_NANOS = 500_000_000;
 
     @Override
     public Next next(Context context) {
@@ -332,7 +322,8 @@ public final class Generators {
       }
       return entry.type() == EntryType.OK
           ? new UntilOk(template, pause, DONE, notBeforeNanos)
-          : new UntilOk(template, pause.longer(), NONE, context.nowNanos() + pause.nanos());
+          : new UntilOk(
+              template, Math.min(2 * pause, MOST_PAUSE_NANOS), NONE, context.nowNanos() + pause);
     }
   }
 

@@ -27,16 +27,6 @@ public record RunDescription(
     unavailable = new TreeMap<>(unavailable);
   }
 
-  /** A run in which all requested fault kinds were available. */
-  public RunDescription(
-      RunSpec spec,
-      List<String> faultWords,
-      String started,
-      Map<String, String> versions,
-      List<PlannedFault> plan) {
-    this(spec, faultWords, started, versions, plan, Map.of());
-  }
-
   public RunDescription withPlan(List<PlannedFault> other) {
     return new RunDescription(spec, faultWords, started, versions, other, unavailable);
   }

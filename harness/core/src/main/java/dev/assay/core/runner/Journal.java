@@ -40,18 +40,7 @@ final class Journal {
   }
 
   void event(Actor actor, String f, Object value) {
-    write(
-        next(
-            EntryType.EVENT,
-            actor,
-            f,
-            -1,
-            null,
-            HistoryValues.plain(value),
-            null,
-            null,
-            null,
-            null));
+    write(next(EntryType.EVENT, actor, f, -1, null, plain(value), null, null, null, null));
   }
 
   /** Records a notice that a client received. */
@@ -63,7 +52,7 @@ final class Journal {
             notice.f(),
             -1,
             notice.key(),
-            notice.value() == null ? null : HistoryValues.plain(notice.value()),
+            plain(notice.value()),
             null,
             node,
             session.isEmpty() ? null : session,
@@ -72,17 +61,17 @@ final class Journal {
 
   void nemesis(EntryType type, String f, long op, Map<String, Object> value, String error) {
     @Nullable String text = error.isEmpty() ? null : error;
-    Object kept = HistoryValues.plain(value);
-    write(next(type, new Actor.Nemesis(), f, op, null, kept, text, null, null, null));
+    write(next(type, new Actor.Nemesis(), f, op, null, plain(value), text, null, null, null));
   }
 
   Entry invoked(OpenOperation open, String session) {
-    return write(client(EntryType.INVOKE, open, argument(open), null, session, null));
+    return write(
+        client(EntryType.INVOKE, open, plain(open.operation().value()), null, session, null));
   }
 
   Entry completed(
       OpenOperation open, Outcome outcome, String session, @Nullable String answeredBy) {
-    @Nullable Object asked = argument(open);
+    @Nullable Object asked = plain(open.operation().value());
     Entry entry =
         switch (outcome) {
           case Outcome.Ok(@Nullable Object value, @Nullable Hint hint) ->
@@ -96,9 +85,8 @@ final class Journal {
     return write(entry.withAnswer(answered, answeredBy));
   }
 
-  /** A user's operation may contain nulls, which a history holds as nil. */
-  private static @Nullable Object argument(OpenOperation open) {
-    Object value = open.operation().value();
+  /** A user's value may contain nulls, which a history holds as nil. */
+  private static @Nullable Object plain(@Nullable Object value) {
     return value == null ? null : HistoryValues.plain(value);
   }
 

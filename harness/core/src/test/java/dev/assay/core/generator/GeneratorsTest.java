@@ -65,7 +65,7 @@ class GeneratorsTest {
             Generators.limit(3, counting("a")),
             Generators.phases(counting("a"), counting("b")),
             Generators.eachNode(counting("a")),
-            Generators.untilOk(counting("a"), 1, 2),
+            Generators.untilOk(counting("a")),
             Generators.perKey(SEED, 3, "k", keys));
     for (Generator generator : all) {
       Generator current = generator;
@@ -196,18 +196,18 @@ class GeneratorsTest {
 
   @Test
   void repeatsUntilOkWithGrowingPauses() {
-    Generator generator = Generators.untilOk(Generators.once(operation("read")), 10, 30);
+    Generator generator = Generators.untilOk(Generators.once(operation("read")));
     long now = 0;
     List<Long> begun = new ArrayList<>();
-    for (int attempt = 0; attempt < 4; attempt++) {
+    for (int attempt = 0; attempt < 7; attempt++) {
       Next.Emit emit = emit(generator, idle(now));
-      begun.add(now);
+      begun.add(now / 1_000_000);
       assertThat(emit.after().next(idle(now))).isInstanceOf(Next.Pending.class);
       generator = emit.after().update(idle(now), entry(EntryType.FAIL, emit.process(), "k"));
       Next next = generator.next(idle(now));
       now = ((Next.Pending) next).retryAtNanos();
     }
-    assertThat(begun).containsExactly(0L, 10L, 30L, 60L);
+    assertThat(begun).containsExactly(0L, 20L, 60L, 140L, 300L, 620L, 1120L);
     Next.Emit last = emit(generator, idle(now));
     Generator done = last.after().update(idle(now), entry(EntryType.OK, last.process(), "k"));
     assertThat(done.next(idle(now))).isInstanceOf(Next.Exhausted.class);
@@ -215,13 +215,13 @@ class GeneratorsTest {
 
   @Test
   void untilOkEndsAlsoWhenItsOperationsCrash() {
-    Generator generator = Generators.untilOk(Generators.once(operation("read")), 10, 10);
+    Generator generator = Generators.untilOk(Generators.once(operation("read")));
     Next.Emit crashed = emit(generator, at(0, 0));
     Generator after = crashed.after().update(at(0, 0), entry(EntryType.INFO, 0, "k"));
-    Next.Emit again = emit(after, at(20, 6));
+    Next.Emit again = emit(after, at(20_000_000, 6));
     assertThat(again.process()).isEqualTo(6);
-    Generator done = again.after().update(at(21, 6), entry(EntryType.OK, 6, "k"));
-    assertThat(done.next(at(22, 6))).isInstanceOf(Next.Exhausted.class);
+    Generator done = again.after().update(at(21_000_000, 6), entry(EntryType.OK, 6, "k"));
+    assertThat(done.next(at(22_000_000, 6))).isInstanceOf(Next.Exhausted.class);
   }
 
   @Test

@@ -54,7 +54,7 @@ class RunSpecJsonTest {
     RunSpec mine =
         new RunSpec("own", "endpoints", 2, "register", List.of(), 3, 0, 100, 7, "", Map.of(), own);
     RunDescription run =
-        new RunDescription(mine, List.of("none"), RUN.started(), Map.of(), List.of());
+        new RunDescription(mine, List.of("none"), RUN.started(), Map.of(), List.of(), Map.of());
     assertThat(RunSpecJson.parse(RunSpecJson.toText(run))).isEqualTo(run);
     assertThat(spec.own()).isEqualTo(RunSpec.Own.NONE);
     assertThat(RunSpecJson.toText(RUN)).doesNotContain("endpoints", "client", "plugin");

@@ -271,7 +271,7 @@ final class World {
     @Override
     public Generator finalReads(List<String> keys) {
       Operation read = new Operation("read", keys.getFirst(), null);
-      return Generators.eachNode(Generators.untilOk(Generators.once(read), MILLI, SECOND));
+      return Generators.eachNode(Generators.untilOk(read));
     }
 
     @Override

@@ -165,6 +165,8 @@ public interface Backend {
         peers,
         tested.server().probe().reportsLeader(),
         !tested.clients().followsLeader(),
-        usual);
+        usual,
+        "",
+        List.of());
   }
 }

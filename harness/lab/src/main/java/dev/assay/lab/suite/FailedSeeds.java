@@ -57,7 +57,7 @@ public record FailedSeeds(List<PlannedRun> runs) {
     List<JsonNode> failed = new ArrayList<>();
     for (PlannedRun run : runs) {
       RunDescription description =
-          new RunDescription(run.spec(), run.faultWords(), now, versions, List.of());
+          new RunDescription(run.spec(), run.faultWords(), now, versions, List.of(), Map.of());
       failed.add(MAPPER.readTree(RunSpecJson.toText(description)));
     }
     Map<String, Object> json = new LinkedHashMap<>();

@@ -43,7 +43,7 @@ final class ResultsServerTest {
         new RunSpec("reference", "process", 3, "set", List.of(), 1, 0, 1_000, 5, "", Map.of());
     RunSpecJson.write(
         run.resolve("run.json"),
-        new RunDescription(spec, List.of(), "2026-11-20T10:00:00Z", Map.of(), List.of()));
+        new RunDescription(spec, List.of(), "2026-11-20T10:00:00Z", Map.of(), List.of(), Map.of()));
     server = ResultsServer.start(results, 0);
   }
 

@@ -106,7 +106,8 @@ final class OldRunPruningTest {
             List.of(),
             NOW.minus(Duration.ofDays(daysOld)).toString(),
             Map.of(),
-            List.of()));
+            List.of(),
+            Map.of()));
     Files.createDirectories(run.resolve("nodes/n1"));
     if (!verdict.isEmpty()) {
       Files.writeString(run.resolve("verdict.json"), "{\"verdict\":\"" + verdict + "\"}\n");

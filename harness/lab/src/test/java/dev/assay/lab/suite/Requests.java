@@ -82,7 +82,8 @@ final class Requests {
 
   static SuiteRun ended(PlannedRun run, Judgement judgement, Waivers waivers) {
     RunFiles files = new RunFiles(Path.of("run"));
-    var description = new RunDescription(run.spec(), run.faultWords(), "", Map.of(), List.of());
+    var description =
+        new RunDescription(run.spec(), run.faultWords(), "", Map.of(), List.of(), Map.of());
     return SuiteRun.of(
         new RunResult(description, Backends.PROCESS, true, "", files, judgement, 10), waivers);
   }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,7 +66,12 @@ final class ComparisonTest {
     RunSpecJson.write(
         files.run(),
         new RunDescription(
-            input.spec(), List.of("mixed"), "2026-11-20T10:00:00Z", input.versions(), List.of()));
+            input.spec(),
+            List.of("mixed"),
+            "2026-11-20T10:00:00Z",
+            input.versions(),
+            List.of(),
+            Map.of()));
     Files.writeString(
         files.history(),
         input.history().stream()

@@ -1,6 +1,7 @@
 package dev.assay.testbed.sim;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
@@ -45,7 +46,7 @@ public final class FaultPlans {
         new ArrayList<>(
             Schedule.draw(
                 kinds,
-                nodes,
+                NodeGroups.of(nodes),
                 Duration.ofMillis(faults),
                 seed,
                 moments(spec),
