@@ -134,7 +134,8 @@ final class SharedNamesTest {
         {"index":4,"type":"ok","process":0,"f":"read","value":2}
         {"index":5,"type":"event","process":"nemesis","f":"end"}
         """;
-    for (String start : List.of("", RUN.formatted("mine"))) {
+    String note = "{\"index\":0,\"type\":\"event\",\"process\":\"nemesis\",\"f\":\"note\"}\n";
+    for (String start : List.of(note, RUN.formatted("mine"))) {
       Path file = Files.writeString(folder.resolve("h.jsonl"), start + operations);
       assertThat(checked(file, "--model counter").path("verdict").asString()).isEqualTo("valid");
     }
