@@ -61,7 +61,9 @@ public record ServerBench(
     if (rounds < 1 || peer.equals(OWN)) {
       throw new UsageException("--rounds must be at least 1, and --peer must not be 'reference'");
     }
-    var _ = Systems.named(peer);
+    UsageException.refuse(
+        !(Systems.named(peer).define(Map.of()).clients() instanceof Clients.Sessions),
+        "--peer " + peer + " has no sessions on a tree of znodes: use --peer zookeeper");
     var known = peer.equals("zookeeper") ? List.of(PROXY, DIRECT, "large") : List.of(PROXY);
     for (String part : parts) {
       if (!known.contains(part)) {

@@ -198,11 +198,6 @@ public final class FaultSchedule {
     return Optional.ofNullable(keys.get(key));
   }
 
-  /** This schedule as a run on a cluster with one group of nodes. */
-  public ScriptedRun on(RunSpec spec) {
-    return on(spec, NodeGroups.of(spec.nodeNames()));
-  }
-
   /**
    * This schedule as a run with the cluster and clients of {@code spec}. Throws {@code
    * UsageException} if the cluster lacks a node that a fault names.

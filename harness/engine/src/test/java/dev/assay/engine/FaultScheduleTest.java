@@ -59,7 +59,8 @@ class FaultScheduleTest {
     String text =
         "# comment\nrate = 20\n\nclock-jump 700 100 roles=leader\nkill 100 500 roles=f1+n3 # why\n";
     FaultSchedule schedule = FaultSchedule.parse("s", text);
-    ScriptedRun run = schedule.on(RunRequest.DEFAULTS);
+    ScriptedRun run =
+        schedule.on(RunRequest.DEFAULTS, NodeGroups.of(RunRequest.DEFAULTS.nodeNames()));
     List<PlannedFault> plan = Objects.requireNonNull(run.plan());
     assertThat(schedule.get("rate")).contains("20");
     assertThat(PlanStep.isStepwise(plan)).isTrue();
@@ -112,7 +113,9 @@ class FaultScheduleTest {
         "duringStart=true\nkill 1 1 roles=leader"
       })
   void aNodeThatDoesNotExistIsRefusedBeforeTheRun(String text) {
-    assertThatThrownBy(() -> FaultSchedule.parse("s", text).on(RunRequest.DEFAULTS))
+    assertThatThrownBy(() ->
+            FaultSchedule.parse("s", text)
+                .on(RunRequest.DEFAULTS, NodeGroups.of(RunRequest.DEFAULTS.nodeNames())))
         .isInstanceOf(UsageException.class);
   }
 
@@ -124,8 +127,12 @@ class FaultScheduleTest {
     String saved =
         Character.toString(0xfeff) + clean.replace(' ', (char) 0xa0).replace("\n", "\r\n");
     Path file = Files.write(folder.resolve("s"), saved.getBytes(charset));
-    assertThat(FaultSchedule.read(file).on(RunRequest.DEFAULTS))
-        .isEqualTo(FaultSchedule.parse("s", clean).on(RunRequest.DEFAULTS));
+    assertThat(
+            FaultSchedule.read(file)
+                .on(RunRequest.DEFAULTS, NodeGroups.of(RunRequest.DEFAULTS.nodeNames())))
+        .isEqualTo(
+            FaultSchedule.parse("s", clean)
+                .on(RunRequest.DEFAULTS, NodeGroups.of(RunRequest.DEFAULTS.nodeNames())));
   }
 
   @Test

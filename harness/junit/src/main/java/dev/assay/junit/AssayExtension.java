@@ -31,7 +31,9 @@ final class AssayExtension implements TestTemplateInvocationContextProvider {
       ExtensionContext context) {
     AssayTest test = annotation(context).orElseThrow();
     try {
-      return seeded(test, context).stream();
+      // Each test holds its system's class loader, which must be released when the test ends.
+      List<TestTemplateInvocationContext> waiting = seeded(test, context);
+      return Stream.generate(waiting::removeFirst).limit(waiting.size());
     } catch (UsageException wrong) {
       Method method = context.getRequiredTestMethod();
       throw new ExtensionConfigurationException(
@@ -57,8 +59,8 @@ final class AssayExtension implements TestTemplateInvocationContextProvider {
     List<TestTemplateInvocationContext> all = new ArrayList<>();
     for (long seed : requests.seeds()) {
       RunRequest request = requests.request(seed);
-      for (TestDefinition definition :
-          request.tests(requests.server(), declared, requests.again())) {
+      request.containers = declared;
+      for (TestDefinition definition : request.tests()) {
         all.add(new SeededTest(test, definition, Path.of(test.out()), requests.again()));
       }
     }

@@ -41,21 +41,24 @@ record Requests(AssayTest test, List<Long> seeds, String again, @Nullable OwnSer
 
   /** The request for this seed, as the command line would build it. */
   RunRequest request(long seed) {
-    return new RunRequest(
-        given(test.system()),
-        given(test.cluster()),
-        test.nodes() == 0 ? null : test.nodes(),
-        test.workload().isEmpty() ? List.of() : List.of(test.workload()),
-        List.of(test.faults()),
-        test.concurrency() == 0 ? null : test.concurrency(),
-        test.rate() == 0 ? null : test.rate(),
-        timeLimit(test.timeLimit()),
-        seed,
-        given(test.bug()),
-        settings(test.settings()),
-        RunSpec.Own.described(test.file()),
-        null,
-        new FaultPolicy(range(test.faultDuration()), range(test.faultInterval()), true));
+    RunRequest request = new RunRequest();
+    request.system = given(test.system());
+    request.cluster = given(test.cluster());
+    request.nodes = test.nodes() == 0 ? null : test.nodes();
+    request.workloads = test.workload().isEmpty() ? List.of() : List.of(test.workload());
+    request.faults = List.of(test.faults());
+    request.concurrency = test.concurrency() == 0 ? null : test.concurrency();
+    request.rate = test.rate() == 0 ? null : test.rate();
+    request.timeLimit = timeLimit(test.timeLimit());
+    request.seed = seed;
+    request.bug = given(test.bug());
+    request.settings = settings(test.settings());
+    request.own = RunSpec.Own.described(test.file());
+    request.faultTimes =
+        new FaultPolicy(range(test.faultDuration()), range(test.faultInterval()), true);
+    request.server = server;
+    request.rerun = again;
+    return request;
   }
 
   private static TimeRange range(String text) {

@@ -11,6 +11,6 @@ import java.util.List;
 /** A run that is yet to be defined, with its faults as the user named them. */
 public record PlannedRun(RunSpec spec, List<String> faultWords) {
   public RunResult run(Path out, RunListener listener) throws IOException, InterruptedException {
-    return TestSetup.define(spec, faultWords).run(out, listener);
+    return TestSetup.of(spec).test(spec, faultWords, null).run(out, listener);
   }
 }

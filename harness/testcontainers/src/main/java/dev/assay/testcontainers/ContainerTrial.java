@@ -2,8 +2,6 @@ package dev.assay.testcontainers;
 
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.core.run.FaultPolicy;
-import dev.assay.core.run.RunSpec;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.plugin.OwnServer;
@@ -13,7 +11,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.testcontainers.containers.GenericContainer;
@@ -21,21 +18,14 @@ import org.testcontainers.containers.GenericContainer;
 /** Builds and executes a run on your containers, with the defaults of {@code assay run}. */
 public final class ContainerTrial {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerTrial.class);
-  private static final String AGAIN = "the same ContainerTrial with the seed ";
 
   private final List<GenericContainer<?>> nodes;
-  private @Nullable String system;
-  private @Nullable OwnServer server;
-  private String workload = "register";
-  private List<String> faults = List.of();
-  private @Nullable Integer concurrency;
-  private @Nullable Duration timeLimit;
-  private @Nullable Long seed;
-  private Map<String, String> settings = Map.of();
+  private final RunRequest request = new RunRequest();
   private Path out = Path.of("target", "assay");
 
   private ContainerTrial(List<GenericContainer<?>> nodes) {
     this.nodes = nodes;
+    request.rerun = "the same ContainerTrial with the seed ";
   }
 
   /**
@@ -48,49 +38,49 @@ public final class ContainerTrial {
 
   /** The system that the nodes run: {@code reference}, {@code zookeeper} or {@code etcd}. */
   public ContainerTrial system(String system) {
-    this.system = system;
+    request.system = system;
     return this;
   }
 
   /** Your own server, instead of a built-in system. */
   public ContainerTrial server(OwnServer server) {
-    this.server = server;
+    request.server = server;
     return this;
   }
 
   /** The name of the workload. */
   public ContainerTrial workload(String workload) {
-    this.workload = workload;
+    request.workloads = List.of(workload);
     return this;
   }
 
   /** Fault kinds and groups, or {@code none}. */
   public ContainerTrial faults(String... faults) {
-    this.faults = List.of(faults);
+    request.faults = List.of(faults);
     return this;
   }
 
   /** The number of clients. */
   public ContainerTrial concurrency(int concurrency) {
-    this.concurrency = concurrency;
+    request.concurrency = concurrency;
     return this;
   }
 
   /** How long clients run. */
   public ContainerTrial timeLimit(Duration timeLimit) {
-    this.timeLimit = timeLimit;
+    request.timeLimit = timeLimit;
     return this;
   }
 
   /** The seed, to repeat the plan of an earlier run. */
   public ContainerTrial seed(long seed) {
-    this.seed = seed;
+    request.seed = seed;
     return this;
   }
 
   /** The servers' configuration, where their guarantees depend on it. */
   public ContainerTrial settings(Map<String, String> settings) {
-    this.settings = Map.copyOf(settings);
+    request.settings = Map.copyOf(settings);
     return this;
   }
 
@@ -114,29 +104,13 @@ public final class ContainerTrial {
 
   /** Injects faults while clients run, and checks the history. */
   public Outcome run() throws IOException, InterruptedException {
-    if (system != null && server != null) {
+    if (request.system != null && request.server != null) {
       throw new IllegalArgumentException(
           "a ContainerTrial takes either server or system, not both");
     }
-    RunRequest request =
-        new RunRequest(
-            system,
-            null,
-            null,
-            List.of(workload),
-            faults,
-            concurrency,
-            null,
-            timeLimit,
-            seed,
-            null,
-            settings,
-            RunSpec.Own.NONE,
-            null,
-            FaultPolicy.DEFAULT);
     try (StartedNodes started = new StartedNodes(nodes)) {
-      RunResult checked =
-          request.tests(server, started.start(), AGAIN).getFirst().run(out, LOG::info);
+      request.containers = started.start();
+      RunResult checked = request.tests().getFirst().run(out, LOG::info);
       return new Outcome(checked.judgement(), checked.spec().seed(), checked.files().report());
     }
   }

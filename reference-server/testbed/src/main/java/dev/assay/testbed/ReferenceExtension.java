@@ -48,6 +48,11 @@ public final class ReferenceExtension implements SystemExtension {
 
   private record Extended(String name, SystemProvider plain) implements SystemProvider {
     @Override
+    public Map<String, String> stockSettings() {
+      return plain.stockSettings();
+    }
+
+    @Override
     public SystemDefinition define(Map<String, String> settings) {
       Sharding ring = RingRuns.of(settings).orElse(null);
       SystemDefinition system = plain.define(settings);

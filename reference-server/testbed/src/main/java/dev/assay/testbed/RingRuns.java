@@ -87,12 +87,6 @@ public record RingRuns(int count) implements Sharding {
     return ensembles(settings) == 0 ? Map.of() : UNSERVED;
   }
 
-  /** Why a workload cannot run with these settings; empty if it can. */
-  public static String refusal(String workload, Map<String, String> settings) {
-    String why = unserved(settings).get(workload);
-    return why == null ? "" : "a ring does not support the workload " + workload + ": " + why;
-  }
-
   @Override
   public BuiltInWorkload workload(RunSpec spec) {
     return Workloads.named(spec.workload()).onRing(new TestedRing(count, spec.nodes()).movingKey());

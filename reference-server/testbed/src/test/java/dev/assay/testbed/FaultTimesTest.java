@@ -25,23 +25,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The times of faults, from the request to {@code run.json} and back. */
 class FaultTimesTest {
   private static TestDefinition test(FaultPolicy times, @Nullable Path from) throws IOException {
-    return new RunRequest(
-            null,
-            from == null ? "sim" : null,
-            null,
-            List.of(),
-            List.of(),
-            null,
-            20.0,
-            null,
-            7L,
-            null,
-            Map.of(),
-            RunSpec.Own.NONE,
-            from,
-            times)
-        .tests()
-        .getFirst();
+    RunRequest request = new RunRequest();
+    request.cluster = from == null ? "sim" : null;
+    request.rate = 20.0;
+    request.seed = 7L;
+    request.from = from;
+    request.faultTimes = times;
+    return request.tests().getFirst();
   }
 
   @Test

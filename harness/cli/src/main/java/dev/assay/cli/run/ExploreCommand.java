@@ -73,7 +73,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     Shard.requireSeed(shard, seed);
     Long earlier = resume == null ? null : ExploreFiles.seed(resume);
     long from = givenOrRandom(seed == null ? earlier : seed);
-    Target explored = Target.of(target.place(system).withSeed(from), workloads, faults);
+    Target explored = Target.of(target.request(system).place().withSeed(from), workloads, faults);
     return explore(explored, from, atOnce);
   }
 

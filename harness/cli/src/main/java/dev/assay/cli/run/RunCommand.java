@@ -127,21 +127,16 @@ public final class RunCommand extends Subcommand.WithNodeData {
   }
 
   private List<TestDefinition> requested() throws IOException {
-    return new RunRequest(
-            system,
-            target.cluster,
-            target.nodes,
-            workloads,
-            faults,
-            concurrency,
-            rate,
-            timeLimit,
-            seed,
-            target.bug,
-            RingRuns.with(target.settings, ensembles),
-            target.own(),
-            replay,
-            target.times())
-        .tests();
+    RunRequest request = target.request(system);
+    request.settings = RingRuns.with(target.settings, ensembles);
+    request.workloads = workloads;
+    request.faults = faults;
+    request.faultTimes = target.times();
+    request.concurrency = concurrency;
+    request.rate = rate;
+    request.timeLimit = timeLimit;
+    request.seed = seed;
+    request.from = replay;
+    return request.tests();
   }
 }

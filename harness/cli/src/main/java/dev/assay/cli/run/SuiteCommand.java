@@ -147,10 +147,10 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     int each = UsageException.within("--seeds", asked, 1, MOST_SEEDS);
     WorkloadCatalog catalog = WorkloadCatalog.of(target.own().plugin());
     workloads.forEach(catalog::named);
-    RunSpec first = target.place(systems.isEmpty() ? null : systems.getFirst());
+    RunSpec first = target.request(systems.isEmpty() ? null : systems.getFirst()).place();
     List<SuiteRequest.Tested> tested = new ArrayList<>(List.of(SuiteRequest.Tested.of(first)));
     for (String system : systems.stream().distinct().skip(1).toList()) {
-      tested.add(SuiteRequest.Tested.of(target.place(system)));
+      tested.add(SuiteRequest.Tested.of(target.request(system).place()));
     }
     boolean transactions =
         tested.stream()

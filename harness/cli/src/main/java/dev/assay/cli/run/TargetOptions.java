@@ -6,7 +6,6 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -99,24 +98,16 @@ final class TargetOptions {
         hosts == null ? List.of() : hosts);
   }
 
-  /** A template run with the cluster, the seeded bug and the system (null for the default). */
-  RunSpec place(@Nullable String system) throws IOException {
-    return new RunRequest(
-            system,
-            cluster,
-            nodes,
-            List.of(),
-            List.of("none"),
-            null,
-            null,
-            null,
-            null,
-            bug,
-            settings,
-            own(),
-            null,
-            FaultPolicy.DEFAULT)
-        .place();
+  /** A request with these options and the system (null for the default). */
+  RunRequest request(@Nullable String system) {
+    RunRequest request = new RunRequest();
+    request.system = system;
+    request.cluster = cluster;
+    request.nodes = nodes;
+    request.bug = bug;
+    request.settings = settings;
+    request.own = own();
+    return request;
   }
 
   /** The number of concurrent runs: one on shared machines, where runs would break each other. */

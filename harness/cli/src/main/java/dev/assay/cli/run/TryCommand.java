@@ -11,7 +11,6 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
-import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunResult;
@@ -65,25 +64,17 @@ public final class TryCommand extends Subcommand {
         Descriptions.of(own)
             .orElseThrow(() -> new UsageException("--file is empty"))
             .changesMembers();
-    List<String> faults = List.of(members ? "membership" : "none");
+    RunRequest request = new RunRequest();
+    request.own = own;
+    request.cluster = cluster;
+    request.settings = settings;
+    request.workloads = workloads;
+    request.faults = List.of(members ? "membership" : "none");
+    request.concurrency = CLIENTS;
+    request.rate = RATE;
+    request.timeLimit = LENGTH;
     List<Integer> codes = new ArrayList<>();
-    for (TestDefinition test :
-        new RunRequest(
-                null,
-                cluster,
-                null,
-                workloads,
-                faults,
-                CLIENTS,
-                RATE,
-                LENGTH,
-                null,
-                null,
-                settings,
-                own,
-                null,
-                FaultPolicy.DEFAULT)
-            .tests()) {
+    for (TestDefinition test : request.tests()) {
 
       RunResult checked;
       try {

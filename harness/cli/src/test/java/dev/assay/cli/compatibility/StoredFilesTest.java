@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.formats.HistoryFiles;
 import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.history.Entry;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.FaultSchedule;
@@ -75,7 +76,9 @@ final class StoredFilesTest {
   void aScheduleGivesThePlanThatItsReleaseRecorded(String name) throws IOException {
     Path schedules = STORED.resolve("1e6fade6/schedules");
     RunDescription before = RunSpecJson.read(schedules.resolve(name + ".json"));
-    ScriptedRun now = FaultSchedule.read(schedules.resolve(name + ".schedule")).on(before.spec());
+    ScriptedRun now =
+        FaultSchedule.read(schedules.resolve(name + ".schedule"))
+            .on(before.spec(), NodeGroups.of(before.spec().nodeNames()));
     assertThat(now.plan()).isNotEmpty().isEqualTo(before.plan());
     assertThat(now.spec()).isEqualTo(before.spec());
   }

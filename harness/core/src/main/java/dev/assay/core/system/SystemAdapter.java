@@ -3,6 +3,7 @@ package dev.assay.core.system;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.Command;
@@ -26,7 +27,7 @@ public record SystemAdapter(SystemUnderTest system, Map<String, String> configur
     implements SystemProvider,
         Launcher,
         StatusProbe,
-        Clients,
+        Clients.Sessions,
         Abilities.Containers,
         Abilities.Bootstrap,
         Abilities.KnownIssues {
@@ -47,7 +48,8 @@ public record SystemAdapter(SystemUnderTest system, Map<String, String> configur
   private SystemDefinition definition() {
     long failover = system.failoverMillis(configuration);
     Claims claims =
-        new Claims(system.recoveryMillis(), failover, system.keepsData(), system.consistency());
+        new Claims(
+            system.recoveryMillis(), failover, system.keepsData(), system.consistency(), true);
     Map<ActionKind, String> excluded = new TreeMap<>();
     system
         .unsupportedActions()
@@ -76,10 +78,14 @@ public record SystemAdapter(SystemUnderTest system, Map<String, String> configur
   @Override
   public Client.Factory clients(
       Workload workload, Function<String, String> address, String scope, long timeoutMillis) {
-    Sessions sessions = system::sessions;
     return system
         .clients(workload.name(), address, scope, timeoutMillis)
-        .orElseGet(() -> sessions.clients(workload, address, scope, timeoutMillis));
+        .orElseGet(() -> Sessions.super.clients(workload, address, scope, timeoutMillis));
+  }
+
+  @Override
+  public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
+    return system.sessions(address, timeoutMillis);
   }
 
   @Override

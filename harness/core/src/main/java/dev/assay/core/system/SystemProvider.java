@@ -2,10 +2,18 @@ package dev.assay.core.system;
 
 import java.util.Map;
 
-/** A system before its settings are known. Built-in ones are found by the service loader. */
+/**
+ * A system before its settings are known. Built-in ones are found by the service loader. An
+ * instance may hold state, so it serves one group of nodes in one run.
+ */
 public interface SystemProvider {
   /** The name on the command line. */
   String name();
+
+  /** The defaults of servers that the user starts, where claims depend on them. */
+  default Map<String, String> stockSettings() {
+    return Map.of();
+  }
 
   /**
    * Defines the system for one run, and starts no node. An invalid setting throws {@link

@@ -9,6 +9,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
+import dev.assay.core.system.Claims;
 import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
@@ -153,11 +154,9 @@ public interface Backend {
             .map(shards -> shards.capabilities(here))
             .orElse(Sharding.withChanges(here, 1));
     can = can.without(NodeVersions.unsupportedActions(settings, tested.server()));
-    // Built-in systems' plans ignore their settings, so that seeds keep their meaning.
-    boolean builtIn =
-        tested.server().launcher().getClass().getName().startsWith("dev.assay.systems.");
-    long failover = builtIn ? 0 : tested.claims().failoverMillis();
-    FaultPolicy usual = FaultFit.usual(failover, tested.claims().keepsData());
+    Claims claims = tested.claims();
+    FaultPolicy usual =
+        FaultFit.usual(claims.pacesFaults() ? claims.failoverMillis() : 0, claims.keepsData());
     boolean peers = controlsLinks(tested);
     return new FaultKinds.Means(
         can.actions(),

@@ -64,12 +64,6 @@ final class HostsBackend extends RealBackend {
   }
 
   @Override
-  SystemDefinition attach(TestDefinition test) {
-    var _ = hosts(test);
-    return test.system();
-  }
-
-  @Override
   boolean hasDisks(RunSpec spec) {
     return capabilities(spec.own()).actions().contains(ActionKind.DISK_SLOW);
   }

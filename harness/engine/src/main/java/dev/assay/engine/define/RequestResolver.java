@@ -5,11 +5,11 @@ import static dev.assay.engine.UsageException.unlessGiven;
 import static dev.assay.engine.UsageException.within;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.Sharding;
 import dev.assay.engine.TestDefinition;
@@ -23,6 +23,8 @@ import dev.assay.engine.system.SystemExtension;
 import dev.assay.engine.system.Systems;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
+import dev.assay.plugin.OwnServer;
+import dev.assay.plugin.OwnSystem;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.plugin.description.Description;
 import java.io.IOException;
@@ -32,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -46,45 +47,34 @@ final class RequestResolver {
   private static final int MOST_CLIENTS = 500;
 
   private final RunRequest request;
-  private final @Nullable SystemProvider inProcess;
-  private final @Nullable UsersContainers containers;
-  private final String rerun;
   private final Optional<Description> file;
 
   /** A run whose system and nodes are resolved. */
   private record Placed(RunSpec spec, TestSetup setup) {}
 
-  RequestResolver(
-      RunRequest request,
-      @Nullable SystemProvider inProcess,
-      @Nullable UsersContainers containers,
-      String rerun) {
+  RequestResolver(RunRequest request) {
     this.request = request;
-    this.inProcess = inProcess;
-    this.containers = containers;
-    this.rerun = rerun;
-    this.file = Descriptions.of(request.own());
+    this.file = Descriptions.of(request.own);
   }
 
   List<TestDefinition> tests() throws IOException {
-    long seed =
-        request.seed() == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : request.seed();
+    long seed = request.seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : request.seed;
     RunSpec base = defaults().withSeed(seed);
     List<String> words =
         or(file.map(each -> each.defaults().faults()).orElse(List.of()), DEFAULT_FAULTS);
-    List<String> workloads = Descriptions.workloads(request.workloads(), file, request.own());
+    List<String> workloads = Descriptions.workloads(request.workloads, request.own);
     List<PlannedFault> plan = null;
-    if (request.from() != null) {
-      RunDescription earlier = RecordedRun.forReplay(request.from(), request.own().plugin());
+    if (request.from != null) {
+      RunDescription earlier = RecordedRun.forReplay(request.from, request.own.plugin());
       base = earlier.spec();
       words = earlier.faultWords();
-      workloads = request.workloads();
+      workloads = request.workloads;
       plan = earlier.plan();
-    } else if (request.bug() != null) {
-      base = exposing(request.bug(), seed);
+    } else if (request.bug != null) {
+      base = exposing(request.bug, seed);
       words = base.faults();
     }
-    List<String> named = or(request.faults(), words);
+    List<String> named = or(request.faults, words);
     List<TestDefinition> all = new ArrayList<>();
     for (String workload : or(workloads, List.of(base.workload()))) {
       Placed placed = placed(base);
@@ -98,7 +88,7 @@ final class RequestResolver {
   }
 
   RunSpec place() throws IOException {
-    return completed(placed(defaults()), RunRequest.DEFAULTS.workload(), request.faults());
+    return completed(placed(defaults()), RunRequest.DEFAULTS.workload(), List.of("none"));
   }
 
   private static List<String> or(List<String> given, List<String> otherwise) {
@@ -111,10 +101,10 @@ final class RequestResolver {
   }
 
   private RunSpec exposing(String bug, long seed) {
-    Backend remote = request.own().hosts().isEmpty() ? null : Backends.HOSTS;
-    Backend hosting = request.cluster() == null ? remote : Backends.named(request.cluster());
-    boolean customized = !request.workloads().isEmpty() || !request.faults().isEmpty();
-    String system = requireNonNullElse(request.system(), RunRequest.DEFAULTS.system());
+    Backend remote = request.own.hosts().isEmpty() ? null : Backends.HOSTS;
+    Backend hosting = request.cluster == null ? remote : Backends.named(request.cluster);
+    boolean customized = !request.workloads.isEmpty() || !request.faults.isEmpty();
+    String system = requireNonNullElse(request.system, RunRequest.DEFAULTS.system());
     return SystemExtension.of(system)
         .orElseThrow(() -> noBugs(system, bug))
         .exposing(bug, hosting, customized, seed);
@@ -126,19 +116,18 @@ final class RequestResolver {
 
   /** Whether a run is repeated on the same cluster, and so keeps its expanded fault kinds. */
   private boolean sameCluster() {
-    return request.from() != null
-        && request.faults().isEmpty()
-        && request.cluster() == null
-        && request.nodes() == null
-        && request.system() == null
-        && request.own().equals(RunSpec.Own.NONE);
+    return request.from != null
+        && request.faults.isEmpty()
+        && request.cluster == null
+        && request.nodes == null
+        && request.system == null
+        && request.own.equals(RunSpec.Own.NONE);
   }
 
   private Placed placed(RunSpec base) throws IOException {
     RunSpec.Own own =
         OwnOptions.merged(
-            request.own(),
-            request.cluster() == null ? base.own() : base.own().withHosts(List.of()));
+            request.own, request.cluster == null ? base.own() : base.own().withHosts(List.of()));
     Backend hosting = hosting(base, own);
 
     SystemProvider supplied = supplied(base, own);
@@ -149,38 +138,38 @@ final class RequestResolver {
         supplied instanceof DescribedSystem it ? Descriptions.otherNodes(it.description()) : 0;
     int nodes = nodes(base, own, others);
     String name =
-        supplied == null ? requireNonNullElse(request.system(), base.system()) : supplied.name();
-    Map<String, String> settings = new TreeMap<>(base.settings());
-    settings.putAll(request.settings());
-    boolean usersServers = containers != null || !own.compose().isEmpty();
-    if (usersServers && Set.of(RunRequest.DEFAULTS.system(), "zookeeper").contains(name)) {
-      // The harness's short default tick would demand too fast a failover of the user's servers.
-      settings.putIfAbsent("tickTime", "2000");
-    }
+        supplied == null ? requireNonNullElse(request.system, base.system()) : supplied.name();
     RunSpec spec = base.withSystem(name).withCluster(hosting.name()).withNodes(nodes).withOwn(own);
-    spec = spec.withSettings(settings).withBug(requireNonNullElse(request.bug(), base.bug()));
-    return new Placed(spec, loaded(spec, supplied, hosting));
+    SystemProvider provider = TestSetup.provider(spec, supplied, hosting);
+    boolean usersServers = request.containers != null || !own.compose().isEmpty();
+    Map<String, String> settings =
+        new TreeMap<>(usersServers ? provider.stockSettings() : Map.of());
+    settings.putAll(base.settings());
+    settings.putAll(request.settings);
+    spec = spec.withSettings(settings).withBug(requireNonNullElse(request.bug, base.bug()));
+    return new Placed(spec, loaded(spec, provider, supplied == null, hosting));
   }
 
   /** Loads the system, and rejects a bug, settings or a hosting that it does not support. */
-  private TestSetup loaded(RunSpec spec, @Nullable SystemProvider supplied, Backend hosting)
-      throws IOException {
+  private TestSetup loaded(
+      RunSpec spec, SystemProvider provider, boolean builtIn, Backend hosting) {
     if (!spec.bug().isEmpty()) {
       SystemExtension.of(spec.system())
-          .filter(_ -> supplied == null)
+          .filter(_ -> builtIn)
           .orElseThrow(() -> noBugs(spec.system(), spec.bug()))
           .requireBug(spec.bug());
     }
     SystemExtension.ALL.stream()
         .filter(other -> !other.system().equals(spec.system()))
         .forEach(other -> other.requireUnused(spec.settings()));
-    TestSetup setup = TestSetup.of(spec, supplied, hosting, rerun);
-    if (supplied == null) {
+    boolean inProcess = request.server != null || request.containers != null;
+    TestSetup setup = TestSetup.of(spec, provider, hosting, inProcess ? request.rerun : "");
+    if (builtIn) {
       var known = setup.system().server().ability(SystemExtension.KnownSettings.class);
-      known.ifPresent(settings -> settings.require(request.settings()));
+      known.ifPresent(settings -> settings.require(request.settings));
     } else {
       refuse(
-          !(supplied instanceof DescribedSystem) && !hosting.runs(setup.system(), spec.settings()),
+          !(provider instanceof DescribedSystem) && !hosting.runs(setup.system(), spec.settings()),
           "the system " + spec.system() + " runs only as local processes: use --cluster process");
     }
     return setup;
@@ -191,24 +180,24 @@ final class RequestResolver {
     RunSpec base = placed.spec();
     FaultKinds.Means means = placed.setup().means(base);
     List<String> exact = sameCluster() ? means.naming(words) : words;
-    int clients = requireNonNullElse(request.concurrency(), base.concurrency());
-    double rate = requireNonNullElse(request.rate(), base.rate());
+    int clients = requireNonNullElse(request.concurrency, base.concurrency());
+    double rate = requireNonNullElse(request.rate, base.rate());
     refuse(!(rate >= 0 && rate <= 1e6), "--rate must be between 0 and 1000000, not " + rate);
-    Duration limit = request.timeLimit();
+    Duration limit = request.timeLimit;
     long millis = limit == null ? base.timeLimitMillis() : limit.toMillis();
     RunSpec spec =
         base.withWorkload(placed.setup().workloads().named(workload).name())
             .withFaults(unlessGiven(() -> FaultKinds.expand(exact, base.nodes(), means)))
             .withClients(within("--concurrency", clients, 1, MOST_CLIENTS), rate, millis)
-            .withSeed(requireNonNullElse(request.seed(), base.seed()));
+            .withSeed(requireNonNullElse(request.seed, base.seed()));
     FaultPolicy earlier = base.faultPolicy();
-    boolean sameTimes = request.from() != null && !request.times().paced();
+    boolean sameTimes = request.from != null && !request.faultTimes.paced();
     if (sameCluster() && sameTimes && limit == null) {
       // A repeated run keeps its fault timing even if shrinking has left no room for it.
       return spec.withFaultPolicy(
           new FaultPolicy(earlier.duration(), earlier.interval(), means.usual().keepsData()));
     }
-    FaultFit fit = new FaultFit(request.times().over(earlier), limit != null || sameTimes);
+    FaultFit fit = new FaultFit(request.faultTimes.over(earlier), limit != null || sameTimes);
     return unlessGiven(() -> placed.setup().hosting().fitted(fit, spec, words, means.usual()));
   }
 
@@ -224,57 +213,61 @@ final class RequestResolver {
     }
     if (!own.hosts().isEmpty()) {
       int hosts = own.hosts().size();
-      int needed = others + requireNonNullElse(request.nodes(), 1);
+      int needed = others + requireNonNullElse(request.nodes, 1);
       refuse(
           others > 0 && hosts < needed,
           "each node of each group needs a host of its own: give at least %d --hosts, not %d"
               .formatted(needed, hosts));
       int most = within("the number of --hosts", hosts, 1, MOST_NODES + others) - others;
-      int usual = request.from() == null ? most : base.nodes();
-      return within("on these hosts, --nodes", requireNonNullElse(request.nodes(), usual), 1, most);
+      int usual = request.from == null ? most : base.nodes();
+      return within("on these hosts, --nodes", requireNonNullElse(request.nodes, usual), 1, most);
     }
-    int usual = containers == null ? base.nodes() : containers.ids().size();
-    return within("--nodes", requireNonNullElse(request.nodes(), usual), 1, MOST_NODES);
+    int usual = request.containers == null ? base.nodes() : request.containers.ids().size();
+    return within("--nodes", requireNonNullElse(request.nodes, usual), 1, MOST_NODES);
   }
 
   private Backend hosting(RunSpec base, RunSpec.Own own) {
+    boolean serversGiven = request.cluster != null || request.nodes != null || request.bug != null;
     if (!own.compose().isEmpty()) {
-      refuse(
-          request.cluster() != null || request.nodes() != null || request.bug() != null,
-          "--compose defines the servers: omit --cluster, --nodes and --bug");
+      refuse(serversGiven, "--compose defines the servers: omit --cluster, --nodes and --bug");
       return Backends.COMPOSE;
     }
     if (!own.endpoints().isEmpty()) {
       String why = " does not apply to the running servers of --endpoints";
-      refuse(request.cluster() != null, "--cluster" + why);
-      refuse(request.nodes() != null, "--nodes" + why);
-      refuse(request.bug() != null || !base.bug().isEmpty(), "--bug" + why);
-      refuse(!request.settings().isEmpty() || !base.settings().isEmpty(), "--set" + why);
+      refuse(request.cluster != null, "--cluster" + why);
+      refuse(request.nodes != null, "--nodes" + why);
+      refuse(request.bug != null || !base.bug().isEmpty(), "--bug" + why);
+      refuse(!request.settings.isEmpty() || !base.settings().isEmpty(), "--set" + why);
       return Backends.ENDPOINTS;
     }
     if (!own.hosts().isEmpty()) {
-      refuse(request.cluster() != null, "--hosts sets where the nodes run: omit --cluster");
+      refuse(request.cluster != null, "--hosts sets where the nodes run: omit --cluster");
       return Backends.HOSTS;
     }
-    if (containers != null) {
-      return new BorrowedBackend(containers);
+    if (request.containers != null) {
+      refuse(
+          serversGiven,
+          "the test's containers define the cluster: omit the options cluster, nodes and bug");
+      return new BorrowedBackend(request.containers);
     }
-    Backend named = Backends.named(requireNonNullElse(request.cluster(), base.cluster()));
+    Backend named = Backends.named(requireNonNullElse(request.cluster, base.cluster()));
     refuse(!named.notSelectable().isEmpty(), named.notSelectable());
     return named;
   }
 
   /** The user-supplied system; null for a built-in one. */
   private @Nullable SystemProvider supplied(RunSpec base, RunSpec.Own own) throws IOException {
-    String name = request.system();
+    String name = request.system;
     refuse(!own.client().isEmpty() && name != null, "give either --client or --system");
     refuse(!own.file().isEmpty() && name != null, "give either --file or --system");
-    if (inProcess != null) {
-      return inProcess;
+    OwnServer server = request.server;
+    if (server != null) {
+      return unlessGiven(() -> new SystemAdapter(new OwnSystem(server)));
+    }
+    if (request.containers != null) {
+      return Systems.client(requireNonNullElse(name, base.system()));
     }
     boolean same = name == null && own.plugin().equals(base.own().plugin());
-    return file.isPresent()
-        ? Descriptions.system(file.get())
-        : Systems.supplied(own, same ? base.system() : name);
+    return Systems.supplied(own, same ? base.system() : name);
   }
 }

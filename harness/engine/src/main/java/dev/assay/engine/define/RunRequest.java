@@ -1,18 +1,12 @@
 package dev.assay.engine.define;
 
-import static dev.assay.engine.UsageException.refuse;
-
 import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.system.SystemAdapter;
-import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.RepeatCommand;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.system.Systems;
 import dev.assay.plugin.OwnServer;
-import dev.assay.plugin.OwnSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,28 +15,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for runs. Null or empty values come from an earlier run or from the defaults.
- *
- * @param workloads run one after the other
- * @param faults fault kinds and groups
- * @param from the folder of an earlier run to repeat
- * @param times the timing of faults
+ * The options of a command or a Java test. The caller sets those that the user has given; null or
+ * empty ones come from an earlier run or from the defaults. Not thread-safe.
  */
-public record RunRequest(
-    @Nullable String system,
-    @Nullable String cluster,
-    @Nullable Integer nodes,
-    List<String> workloads,
-    List<String> faults,
-    @Nullable Integer concurrency,
-    @Nullable Double rate,
-    @Nullable Duration timeLimit,
-    @Nullable Long seed,
-    @Nullable String bug,
-    Map<String, String> settings,
-    RunSpec.Own own,
-    @Nullable Path from,
-    FaultPolicy times) {
+public final class RunRequest {
 
   /** The default run, but without faults. */
   public static final RunSpec DEFAULTS =
@@ -59,35 +35,39 @@ public record RunRequest(
           "",
           Map.of());
 
+  public @Nullable String system;
+  public @Nullable String cluster;
+  public @Nullable Integer nodes;
+  public @Nullable String bug;
+  public Map<String, String> settings = Map.of();
+  public RunSpec.Own own = RunSpec.Own.NONE;
+  public List<String> workloads = List.of();
+  public @Nullable Integer concurrency;
+  public @Nullable Double rate;
+  public @Nullable Duration timeLimit;
+  public @Nullable Long seed;
+  public List<String> faults = List.of();
+  public FaultPolicy faultTimes = FaultPolicy.DEFAULT;
+
+  /** The folder of an earlier run to repeat. */
+  public @Nullable Path from;
+
+  /** A Java test's own server. */
+  public @Nullable OwnServer server;
+
+  /** The nodes, if a Java test has started them; the settings then describe their servers. */
+  public @Nullable UsersContainers containers;
+
+  /** The command that repeats a Java test, without the seed. */
+  public String rerun = "";
+
   /** One test per workload, ready to run here. Throws {@link UsageException} if invalid. */
   public List<TestDefinition> tests() throws IOException {
-    return tests(null, null, "");
-  }
-
-  /**
-   * The tests of a Java program.
-   *
-   * @param server its own server, if any
-   * @param containers the nodes, if it has started them; the settings then describe their servers
-   * @param rerun the command that repeats the program, without the seed
-   */
-  public List<TestDefinition> tests(
-      @Nullable OwnServer server, @Nullable UsersContainers containers, String rerun)
-      throws IOException {
-    refuse(
-        containers != null && (cluster != null || nodes != null || bug != null),
-        "the test's containers define the cluster: omit the options cluster, nodes and bug");
-    SystemProvider provider = null;
-    if (server != null) {
-      provider = UsageException.unlessGiven(() -> new SystemAdapter(new OwnSystem(server)));
-    } else if (containers != null) {
-      provider = Systems.client(system == null ? DEFAULTS.system() : system);
-    }
-    return new RequestResolver(this, provider, containers, provider == null ? "" : rerun).tests();
+    return new RequestResolver(this).tests();
   }
 
   /** The requested cluster, system and seeded bug, whichever workloads the system supports. */
   public RunSpec place() throws IOException {
-    return new RequestResolver(this, null, null, "").place();
+    return new RequestResolver(this).place();
   }
 }

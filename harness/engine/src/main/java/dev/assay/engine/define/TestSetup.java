@@ -38,29 +38,24 @@ public record TestSetup(
 
   public static TestSetup of(RunSpec spec, Backend hosting) throws IOException {
     SystemProvider supplied = Systems.supplied(spec.own(), spec.system());
-    return of(spec, supplied, hosting, "");
+    return of(spec, provider(spec, supplied, hosting), hosting, "");
+  }
+
+  static TestSetup of(RunSpec spec, SystemProvider provider, Backend hosting, String rerun) {
+    SystemDefinition system = UsageException.unlessGiven(() -> provider.define(spec.settings()));
+    return new TestSetup(system, hosting, WorkloadCatalog.of(spec.own().plugin()), rerun);
   }
 
   /** {@code supplied} is the user's own system, or null for the built-in one of {@code spec}. */
-  static TestSetup of(
-      RunSpec spec, @Nullable SystemProvider supplied, Backend hosting, String rerun)
+  static SystemProvider provider(RunSpec spec, @Nullable SystemProvider supplied, Backend hosting)
       throws IOException {
     SystemProvider provider =
         hosting.embeddedSystem(spec.system(), supplied != null).orElse(supplied);
-    if (provider == null) {
-      boolean started = spec.own().endpoints().isEmpty();
-      provider = started ? Systems.named(spec.system()) : Systems.client(spec.system());
+    if (provider != null) {
+      return provider;
     }
-    return new TestSetup(
-        Systems.define(provider, spec.settings()),
-        hosting,
-        WorkloadCatalog.of(spec.own().plugin()),
-        rerun);
-  }
-
-  /** The test of a stored run, with the plan drawn from its seed. */
-  public static TestDefinition define(RunSpec spec, List<String> faultWords) throws IOException {
-    return of(spec).test(spec, faultWords, null);
+    boolean started = spec.own().endpoints().isEmpty();
+    return started ? Systems.named(spec.system()) : Systems.client(spec.system());
   }
 
   public static TestDefinition define(ScriptedRun run) throws IOException {
@@ -70,14 +65,12 @@ public record TestSetup(
   /** Without a {@code plan}, the hosting draws one from the seed, and any open settings too. */
   public TestDefinition test(
       RunSpec asked, List<String> faultWords, @Nullable List<PlannedFault> plan) {
-    RunSpec spec =
-        plan == null ? UsageException.unlessGiven(() -> hosting.completed(asked)) : asked;
-    var faults =
-        new TestDefinition.Faults(
-            faultWords,
-            plan == null ? hosting.plan(spec, means(spec).nodeGroups(spec.nodeNames())) : plan,
-            plan != null);
-    return test(spec, faults);
+    if (plan != null) {
+      return test(asked, new TestDefinition.Faults(faultWords, plan, true));
+    }
+    RunSpec spec = UsageException.unlessGiven(() -> hosting.completed(asked));
+    List<PlannedFault> drawn = hosting.plan(spec, means(spec).nodeGroups(spec.nodeNames()));
+    return test(spec, new TestDefinition.Faults(faultWords, drawn, false));
   }
 
   public TestDefinition test(RunSpec spec, TestDefinition.Faults faults) {

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Turns description files into systems, and into the defaults of their runs. */
 public final class Descriptions {
@@ -38,15 +37,15 @@ public final class Descriptions {
     }
   }
 
-  public static SystemProvider system(Description description) throws IOException {
+  static SystemProvider system(Description description) throws IOException {
     Optional<String> protocol = description.protocol();
-    Map<String, SystemProvider> loaded = new ConcurrentHashMap<>();
     return new DescribedSystem(
         description,
         protocol.isPresent() ? Systems.client(protocol.get()) : null,
-        name -> loaded.computeIfAbsent(name, Descriptions::builtIn));
+        Descriptions::builtIn);
   }
 
+  /** A new instance for each group, since a system may remember its nodes. */
   private static SystemProvider builtIn(String name) {
     try {
       return Systems.named(name);
@@ -82,13 +81,7 @@ public final class Descriptions {
 
   /** The given workloads if there are any, or else the description's; may be empty. */
   public static List<String> workloads(List<String> given, RunSpec.Own own) {
-    return workloads(given, of(own), own);
-  }
-
-  /** The same, for a description that has been read. */
-  public static List<String> workloads(
-      List<String> given, Optional<Description> description, RunSpec.Own own) {
-    return description
+    return of(own)
         .filter(_ -> given.isEmpty())
         .map(file ->
             UsageException.unlessGiven(

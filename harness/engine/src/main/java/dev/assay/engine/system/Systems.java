@@ -5,7 +5,6 @@ import static dev.assay.engine.UsageException.refuse;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.system.SystemAdapter;
-import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.workload.PluginJar;
@@ -60,11 +59,6 @@ public final class Systems {
   public static SystemProvider client(String name) throws IOException {
     Optional<SystemProvider> found = find(name, Thread.currentThread().getContextClassLoader());
     return found.isPresent() ? found.get() : named(name);
-  }
-
-  /** Throws {@link UsageException} for an invalid setting. */
-  public static SystemDefinition define(SystemProvider system, Map<String, String> settings) {
-    return UsageException.unlessGiven(() -> system.define(settings));
   }
 
   /** The user's system, picked by {@code name} if there are several; null for a built-in one. */

@@ -45,10 +45,8 @@ public final class Explorer {
 
   private record Numbered(Job job, long seed) {}
 
-  /** Receives the progress of a search. */
-  public interface Listener {
-    /** Returns the listener for one trial; called on the trial's thread. */
-    RunListener ofRun();
+  /** Receives the progress of a search, and of its runs on their threads. */
+  public interface Listener extends RunListener {
 
     void ended(String line);
   }
@@ -122,8 +120,7 @@ public final class Explorer {
     Stopwatch watch = new Stopwatch();
     try {
       RunResult run =
-          TestSetup.define(target.run(job.script(), trial.seed()))
-              .run(files.runs(), listener.ofRun());
+          TestSetup.define(target.run(job.script(), trial.seed())).run(files.runs(), listener);
       watcher.checked(run);
       return new Observer(target, job.script(), run).outcome(job, files.link(run.files().folder()));
     } catch (NotStartedException failed) {

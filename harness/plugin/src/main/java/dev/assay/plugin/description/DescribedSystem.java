@@ -66,6 +66,7 @@ public record DescribedSystem(
     String usual =
         builtIn == null ? Consistency.STRICT_SERIALIZABLE.word() : builtIn.claims().transactions();
     String model = usual.isEmpty() ? "" : own.transactions().orElse(usual);
-    return new Claims(own.recovery().toMillis(), own.failover().toMillis(), own.keepsData(), model);
+    return new Claims(
+        own.recovery().toMillis(), own.failover().toMillis(), own.keepsData(), model, true);
   }
 }

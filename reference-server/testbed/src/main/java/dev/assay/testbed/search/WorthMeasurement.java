@@ -16,7 +16,6 @@ import dev.assay.engine.Versions;
 import dev.assay.engine.backend.Backends;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.RunFindings;
-import dev.assay.lab.Trials;
 import dev.assay.testbed.bugs.SearchTarget;
 import dev.assay.testbed.bugs.SearchTargets;
 import dev.assay.testbed.search.SearchRunner.Load;
@@ -28,7 +27,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
  * Measures which seeded bugs are found by runs on processes at each load level. Empty {@code names}
@@ -62,24 +60,19 @@ public record WorthMeasurement(List<String> names, int rounds, long seed, Path f
     int round = bugs.size() * LEVELS.size();
     listener.notice("%d runs for %d bugs (--seed %d)".formatted(round * rounds, bugs.size(), seed));
     List<SeededRuns.Run> measured = new ArrayList<>();
-    Trials.Trial<Long, SeededRuns.Run> trial =
-        number -> {
-          SearchTarget target = bugs.get((int) (number % round) / LEVELS.size());
-          long drawn = SearchRunner.draw(new Seed(seed), number / round);
-          return run(target, (int) (number % LEVELS.size()), drawn, out, listener);
-        };
-    Consumer<SeededRuns.Run> keep =
-        run -> {
+    for (int number = 0; number < rounds; number++) {
+      long drawn = SearchRunner.draw(new Seed(seed), number);
+      for (SearchTarget target : bugs) {
+        for (int level = 0; level < LEVELS.size(); level++) {
+          SeededRuns.Run run = run(target, level, drawn, out, listener);
           measured.add(run);
-          String found = run.found() ? "found" : "not found";
-          String which = "%4d %-26s level %d".formatted(measured.size(), run.bug(), run.level());
+          String which = "%4d %-26s level %d".formatted(measured.size(), run.bug(), level);
           String load = "%d operations under %d faults".formatted(run.operations(), run.faults());
-          listener.notice(which + ": " + load + ", " + found);
-          if (measured.size() % round == 0) {
-            write(measured);
-          }
-        };
-    new Trials(1, Trials.UNLIMITED).first((long) round * rounds, trial, _ -> false, keep);
+          listener.notice(which + ": " + load + (run.found() ? ", found" : ", not found"));
+        }
+      }
+      write(measured);
+    }
   }
 
   private static SeededRuns.Run run(

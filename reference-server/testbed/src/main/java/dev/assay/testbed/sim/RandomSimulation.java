@@ -149,8 +149,9 @@ public final class RandomSimulation {
   static WorldSettings world(RunSpec spec) {
     Map<String, String> settings = new TreeMap<>(spec.settings());
     settings.keySet().removeAll(List.of(SCHEDULE, FAULT_MILLIS, MOMENTS, SALT, RingRuns.ENSEMBLES));
-    String why = RingRuns.refusal(spec.workload(), spec.settings());
-    Arguments.refuse(!why.isEmpty(), why);
+    String why = RingRuns.unserved(spec.settings()).get(spec.workload());
+    Arguments.refuse(
+        why != null, "a ring does not support the workload " + spec.workload() + ": " + why);
     return WorldSettings.of(settings);
   }
 }

@@ -82,7 +82,7 @@ public final class RedisSystem extends InstalledSystem {
    */
   @Override
   public SystemDefinition define(Map<String, String> settings) {
-    Claims claims = new Claims(75_000, 0, true, Consistency.STRICT_SERIALIZABLE.word());
+    Claims claims = new Claims(75_000, 0, true, Consistency.STRICT_SERIALIZABLE.word(), false);
     String why = "redis-server hangs at startup when libfaketime is loaded";
     return new SystemDefinition(server(claims).withoutClocks(why), this);
   }

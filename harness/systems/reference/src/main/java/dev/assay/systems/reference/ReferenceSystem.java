@@ -101,6 +101,11 @@ public final class ReferenceSystem
   }
 
   @Override
+  public Map<String, String> stockSettings() {
+    return ZooCfgWriter.STOCK_SETTINGS;
+  }
+
+  @Override
   public SystemDefinition define(Map<String, String> settings) {
     var _ = ServerJvm.options(settings);
     String ensembles = settings.get(RingLayout.ENSEMBLES);

@@ -91,6 +91,11 @@ public final class ZooKeeperSystem
   }
 
   @Override
+  public Map<String, String> stockSettings() {
+    return ZooCfgWriter.STOCK_SETTINGS;
+  }
+
+  @Override
   public SystemDefinition define(Map<String, String> settings) {
     var _ = ServerJvm.options(settings);
     long failover = Math.max(FAILOVER_MILLIS, ZooCfgWriter.failoverMillis(settings));

@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
 
 /** Writes {@code zoo.cfg}, one key and value per line. */
 public final class ZooCfgWriter {
+  /** The harness's short default tick would demand too fast a failover of a user's servers. */
+  public static final Map<String, String> STOCK_SETTINGS = Map.of("tickTime", "2000");
+
   private static final String NAME = "zoo.cfg";
 
   /** Measured: one to two seconds. The rest is margin for a busy machine. */
