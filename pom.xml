@@ -59,6 +59,8 @@
     <docker-java.version>3.7.1</docker-java.version>
     <slf4j.version>2.0.18</slf4j.version>
     <junit.version>6.1.3</junit.version>
+    <!-- With IfMatch, a Maven that runs on JDK 25 compiles in its own JVM, which is faster. -->
+    <use.maven.jdk>Never</use.maven.jdk>
     <!-- Modules with a public API set this to false. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The number of JVMs that run unit test classes in parallel. -->
@@ -429,7 +431,6 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.15.0</version>
           <configuration>
-            <fork>true</fork>
             <failOnWarning>true</failOnWarning>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
@@ -509,7 +510,7 @@
             </goals>
             <configuration>
               <version>[25,26)</version>
-              <useJdk>Never</useJdk>
+              <useJdk>${use.maven.jdk}</useJdk>
             </configuration>
           </execution>
         </executions>
@@ -664,6 +665,7 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <fork>true</fork>
               <annotationProcessorPaths>
                 <path>
                   <groupId>com.google.errorprone</groupId>
