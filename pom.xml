@@ -65,8 +65,11 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The number of JVMs that run unit test classes in parallel. -->
     <test.forks>1</test.forks>
-    <!-- C1 only: short tests end before C2 would pay off. Leave empty for long tests. -->
+    <!-- C1 only: short tests end before C2 would pay off. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- For modules whose tests compute for minutes. Full C2 would take half of their CPU time. -->
+    <long.test.compiler>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</long.test.compiler>
+    <long.test.forks>2</long.test.forks>
     <!-- The tags of the tests to skip: by default, all long tests. -->
     <tests.left>judges|simulation|runs|outside|mutants</tests.left>
     <unit.tests.left>${tests.left}</unit.tests.left>
@@ -614,6 +617,8 @@
       <id>built</id>
       <properties>
         <mdep.skip>true</mdep.skip>
+        <!-- Other modules keep the cores busy, and each JVM would compile the same code. -->
+        <long.test.forks>1</long.test.forks>
       </properties>
       <build>
         <plugins>

@@ -13,8 +13,8 @@
   <properties>
     <assay.module>dev.assay.checker</assay.module>
     <maven.javadoc.skip>false</maven.javadoc.skip>
-    <test.forks>2</test.forks>
-    <test.compiler />
+    <test.forks>${long.test.forks}</test.forks>
+    <test.compiler>${long.test.compiler}</test.compiler>
   </properties>
   <dependencies>
     <dependency>

@@ -12,6 +12,7 @@
   <description>Deterministic simulation on virtual time</description>
   <properties>
     <assay.module>dev.assay.simulator</assay.module>
+    <test.compiler>${long.test.compiler}</test.compiler>
   </properties>
   <dependencies>
     <dependency>

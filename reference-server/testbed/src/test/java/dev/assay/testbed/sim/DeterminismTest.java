@@ -2,6 +2,7 @@ package dev.assay.testbed.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.core.run.JvmFlags;
 import dev.assay.core.run.RunSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,15 +38,22 @@ class DeterminismTest {
           "-Duser.timezone=Asia/Kathmandu",
           "-Dfile.encoding=COMPAT");
 
+  private static List<String> first = List.of();
+
   @TempDir private Path folder;
+
+  @BeforeAll
+  static void runOnce() {
+    first = Fingerprint.runs().stream().map(Fingerprint::of).toList();
+  }
 
   @Test
   void aRunIsTheSameTwiceInOneProcess() {
     List<RunSpec> runs = Fingerprint.runs();
-    List<String> once = runs.stream().map(Fingerprint::of).toList();
+
     for (int i = runs.size() - 1; i >= 0; i--) {
       RunSpec spec = runs.get(i);
-      if (!Fingerprint.of(spec).equals(once.get(i))) {
+      if (!Fingerprint.of(spec).equals(first.get(i))) {
         notice(spec, RunDifference.text(spec));
       }
     }
@@ -56,7 +65,7 @@ class DeterminismTest {
     List<RunSpec> runs = Fingerprint.runs();
     assertThat(there).hasSameSizeAs(runs);
     for (int i = 0; i < runs.size(); i++) {
-      if (!Fingerprint.of(runs.get(i)).equals(there.get(i))) {
+      if (!first.get(i).equals(there.get(i))) {
         Path text = folder.resolve("trace.txt");
         inAnotherProcess(List.of(Integer.toString(i), text.toString()));
         notice(runs.get(i), Files.readAllLines(text));
@@ -77,6 +86,7 @@ class DeterminismTest {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(OTHERWISE);
+    command.addAll(JvmFlags.of("thrifty"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.add(Fingerprint.class.getName());
     command.addAll(arguments);
