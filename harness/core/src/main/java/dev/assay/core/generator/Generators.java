@@ -11,6 +11,8 @@ import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -76,7 +78,7 @@ public final class Generators {
 
   /**
    * Runs a copy of the template for every node that a slot is pinned to. A copy sees only its
-   * node's slots, so within it use {@link #concat}: {@link #phases} would wait forever.
+   * node's slots.
    */
   public static Generator eachNode(Generator template) {
     return new EachNode(template, List.of());
@@ -237,15 +239,16 @@ public final class Generators {
    *
    * @param current the state of the generator at {@code position}; null when none is left
    * @param barrier whether the next generator waits until all operations have completed
+   * @param used the slots to wait for; an enclosing generator may hide the others
    */
-  record Phases(List<Generator> all, int position, @Nullable Generator current, boolean barrier)
+  record Phases(List<Generator> all, int position, @Nullable Generator current, boolean barrier, Set<Integer> used)
       implements Generator {
     Phases {
       all = List.copyOf(all);
     }
 
     static Phases of(List<Generator> all, boolean barrier) {
-      return new Phases(all, 0, all.isEmpty() ? null : all.getFirst(), barrier);
+      return new Phases(all, 0, all.isEmpty() ? null : all.getFirst(), barrier, Set.of());
     }
 
     @Override
@@ -255,14 +258,18 @@ public final class Generators {
       while (asked != null) {
         switch (asked.next(context)) {
           case Next.Emit emit -> {
-            return emit.then(new Phases(all, index, emit.after(), barrier));
+            Set<Integer> slots = new TreeSet<>(used);
+if (barrier) {
+slots.add(emit.process() % context.slots());
+}
+return emit.then(new Phases(all, index, emit.after(), barrier, slots));
           }
           case Next.Pending(long retryAt, Generator after) -> {
-            return new Next.Pending(retryAt, new Phases(all, index, after, barrier));
+            return new Next.Pending(retryAt, new Phases(all, index, after, barrier, used));
           }
           case Next.Exhausted _ -> {
-            if (barrier && context.free().size() < context.slots()) {
-              return new Next.Pending(Long.MAX_VALUE, new Phases(all, index, asked, true));
+            if (!context.free().stream().map(process -> process % context.slots()).toList().containsAll(used)) {
+              return new Next.Pending(Long.MAX_VALUE, new Phases(all, index, asked, true, used));
             }
             index++;
             asked = index < all.size() ? all.get(index) : null;
@@ -276,7 +283,7 @@ public final class Generators {
     public Generator update(Context context, Entry entry) {
       return current == null
           ? this
-          : new Phases(all, position, current.update(context, entry), barrier);
+          : new Phases(all, position, current.update(context, entry), barrier, used);
     }
   }
 
@@ -391,9 +398,9 @@ public final class Generators {
         return this;
       }
       int part = partOf(context, process);
-      List<Generator> told = new ArrayList<>(parts);
-      told.set(part, parts.get(part).update(restricted(context, part), entry));
-      return new EachNode(template, told);
+      List<Generator> updated = new ArrayList<>(parts);
+      updated.set(part, parts.get(part).update(restricted(context, part), entry));
+      return new EachNode(template, updated);
     }
   }
 
@@ -453,9 +460,9 @@ public final class Generators {
         Keyed keyed = active.get(i);
         if (keyed.key().equals(entry.key())) {
           Generator after = keyed.generator().update(context, entry);
-          List<Keyed> told = new ArrayList<>(active);
-          told.set(i, new Keyed(keyed.key(), after));
-          return new PerKey(dice, keys, told, nextKey);
+          List<Keyed> updated = new ArrayList<>(active);
+          updated.set(i, new Keyed(keyed.key(), after));
+          return new PerKey(dice, keys, updated, nextKey);
         }
       }
       return this;
