@@ -63,6 +63,7 @@ class EndpointsIT {
     return List.of(
         AssayProcess.java(),
         "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
         "--enable-native-access=ALL-UNNAMED",
         "--sun-misc-unsafe-memory-access=allow",
         "-cp",

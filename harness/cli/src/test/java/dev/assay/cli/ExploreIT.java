@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Searches and schedules, from command to verdict. */
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
-@Order(3)
+@Order(7)
 final class ExploreIT {
   /** Replaces a file in place at each start, and does not start if it finds the file empty. */
   private static final String FRAGILE =

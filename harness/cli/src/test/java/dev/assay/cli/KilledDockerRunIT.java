@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Timeout(300)
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
-@Order(5)
+@Order(8)
 final class KilledDockerRunIT {
   private static final String REQUIRED = "ASSAY_REQUIRE_DOCKER";
   private static final Duration LIMIT = Duration.ofMinutes(2);

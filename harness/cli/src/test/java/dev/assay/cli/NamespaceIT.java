@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** {@code --cluster namespace}, from command to verdict. */
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
+@Order(6)
 final class NamespaceIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final long NOBODY = 65_534;

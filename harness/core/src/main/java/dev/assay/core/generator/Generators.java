@@ -241,7 +241,12 @@ public final class Generators {
    * @param barrier whether the next generator waits until all operations have completed
    * @param used the slots to wait for; an enclosing generator may hide the others
    */
-  record Phases(List<Generator> all, int position, @Nullable Generator current, boolean barrier, Set<Integer> used)
+  record Phases(
+      List<Generator> all,
+      int position,
+      @Nullable Generator current,
+      boolean barrier,
+      Set<Integer> used)
       implements Generator {
     Phases {
       all = List.copyOf(all);
@@ -259,16 +264,19 @@ public final class Generators {
         switch (asked.next(context)) {
           case Next.Emit emit -> {
             Set<Integer> slots = new TreeSet<>(used);
-if (barrier) {
-slots.add(emit.process() % context.slots());
-}
-return emit.then(new Phases(all, index, emit.after(), barrier, slots));
+            if (barrier) {
+              slots.add(emit.process() % context.slots());
+            }
+            return emit.then(new Phases(all, index, emit.after(), barrier, slots));
           }
           case Next.Pending(long retryAt, Generator after) -> {
             return new Next.Pending(retryAt, new Phases(all, index, after, barrier, used));
           }
           case Next.Exhausted _ -> {
-            if (!context.free().stream().map(process -> process % context.slots()).toList().containsAll(used)) {
+            if (!context.free().stream()
+                .map(process -> process % context.slots())
+                .toList()
+                .containsAll(used)) {
               return new Next.Pending(Long.MAX_VALUE, new Phases(all, index, asked, true, used));
             }
             index++;

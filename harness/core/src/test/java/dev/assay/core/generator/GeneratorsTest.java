@@ -176,14 +176,16 @@ class GeneratorsTest {
 
   @Test
   void phasesOfOneNodeDoNotWaitForOtherNodes() {
- Generator generator = Generators.eachNode(Generators.phases(Generators.once(operation("a")), Generators.once(operation("b"))));
- Generator begun = emit(generator, at(0, 0)).after();
- assertThat(begun.next(at(0, 3))).isInstanceOf(Next.Pending.class);
- assertThat(emit(begun, at(0, 0)).operation().f()).isEqualTo("b");
-}
+    Generator generator =
+        Generators.eachNode(
+            Generators.phases(Generators.once(operation("a")), Generators.once(operation("b"))));
+    Generator begun = emit(generator, at(0, 0)).after();
+    assertThat(begun.next(at(0, 3))).isInstanceOf(Next.Pending.class);
+    assertThat(emit(begun, at(0, 0)).operation().f()).isEqualTo("b");
+  }
 
-@Test
-void concatDoesNotWait() {
+  @Test
+  void concatDoesNotWait() {
     Generator generator =
         Generators.concat(
             List.of(Generators.once(operation("a")), Generators.once(operation("b"))));
