@@ -1,0 +1,87 @@
+library: etcd-io/raft 3.4.23
+held-out: false
+files:
+  etcdserver/api/snap/snapshotter.go: 78874a11149875da98c1f8cd35ff240201b110088bf89faf0b8147d402e445cf
+  raft/log.go: 5092009b71826818c178b5ff3161c9e61add97d58b047b86ce169d222f786227
+  raft/node.go: bfad68f0dee64d6ef1120f4b62553cc47983fd0403d49ca707734a6a2d8ba1ab
+  raft/raft.go: 4629281de941daf6e36f56b9418abcb2151099b46319bbc5a473a0c473a3459a
+  wal/wal.go: fab071986630c7adad9a74058a60bc82bcff0af7eab53fe94724ee98eb4c4e50
+mutants:
+  - name: vote-compares-length
+    kind: election
+    rule: "Raft paper 5.4.1: a voter compares the last terms of the logs before their lengths."
+    breaks: "A deposed leader with a long uncommitted suffix is elected again. Acknowledged writes are lost, or a follower panics."
+    edits:
+      - {file: raft/log.go, line: 280, lines: 1, with: "return l.lastIndex() <= lasti"}
+  - name: vote-not-recorded
+    kind: election
+    rule: "Raft paper 5.2: a node votes for at most one candidate in a term."
+    breaks: "Two nodes pass the pre-vote together, and the third elects both. They commit different entries at one index."
+    edits:
+      - {file: raft/raft.go, line: 981, lines: 1, with: ""}
+  - name: commit-old-term
+    kind: commit
+    rule: "Raft paper 5.4.2, figure 8: a leader never commits an entry of an earlier term by counting replicas."
+    breaks: "A re-elected leader commits its old entry by counting, instead of appending a no-op. A client reads it, the leader fails before the next write, and a node with an entry of a term in between is elected. The replicas diverge, or a follower panics."
+    edits:
+      - {file: raft/log.go, line: 292, lines: 1, with: "if l.committed < maxIndex {"}
+      - {file: raft/raft.go, line: 761, lines: 10, with: ""}
+      - {file: raft/raft.go, line: 1600, lines: 1, with: "return r.raftLog.committed >= r.pendingConfIndex // the last index at the election"}
+  - name: heartbeat-commits-unmatched
+    kind: commit
+    rule: "Raft paper, figure 2: a follower commits only entries that are known to match the leader's log."
+    breaks: "A deposed leader receives a heartbeat before its log is repaired, and applies writes that no other node has."
+    edits:
+      - {file: raft/raft.go, line: 521, lines: 1, with: "commit := r.raftLog.committed"}
+      - {file: raft/raft.go, line: 1389, lines: 0, with: "m.Commit = min(m.Commit, r.raftLog.lastIndex())"}
+  - name: append-ignores-previous-term
+    kind: log
+    rule: "Raft paper 5.3: a follower refuses entries unless the preceding entry has the same index and term."
+    breaks: "A deposed leader misses two elections, so the first probe points into its uncommitted suffix. It keeps and applies part of that suffix."
+    edits:
+      - {file: raft/log.go, line: 89, lines: 1, with: "if index <= l.lastIndex() {"}
+  - name: read-without-quorum
+    kind: read
+    rule: "Raft thesis 6.4, step 3: a leader confirms its leadership with a majority before a read."
+    breaks: "A leader is paused or cut off, and its successor commits a write. It serves stale reads until it steps down."
+    edits:
+      - {file: raft/raft.go, line: 1692, lines: 1, with: "switch ReadOnlyLeaseBased {"}
+  - name: read-before-first-commit
+    kind: read
+    rule: "Raft thesis 6.4, step 1: a leader serves no reads until it has committed an entry of its term."
+    breaks: "A leader acknowledges a write and fails before it sends the commit index. Its successor serves a stale read before its no-op commits."
+    edits:
+      - {file: raft/raft.go, line: 1098, lines: 4, with: ""}
+  - name: append-from-old-term
+    kind: message
+    rule: "Raft paper 5.1: a node rejects a request with a stale term."
+    breaks: "A late append of the old leader replaces entries that a follower has acknowledged to the new leader, but not yet committed. The follower applies the wrong entries, or panics."
+    edits:
+      - {file: raft/raft.go, line: 874, lines: 1, with: "case m.Type != pb.MsgApp && r.Term > m.Term:"}
+  - name: snapshot-always-installed
+    kind: snapshot
+    rule: "Raft paper 7, figure 13: a follower keeps its log and state if a snapshot covers only a prefix of its log."
+    breaks: "A snapshot arrives late, or is sent again because its acknowledgement was lost. The follower discards acknowledged entries or installs the snapshot twice, and panics."
+    edits:
+      - {file: raft/raft.go, line: 1410, lines: 3, with: ""}
+      - {file: raft/raft.go, line: 1452, lines: 6, with: ""}
+  - name: vote-not-synced
+    kind: sync
+    rule: "Raft paper, figure 2: the term and the vote are durable before a node responds."
+    breaks: "A node votes, crashes before it receives an entry, and votes for another candidate in the same term. The two leaders' entries have equal terms, so the replicas diverge."
+    edits:
+      - {file: raft/node.go, line: 585, lines: 1, with: "return entsnum > 0"}
+  - name: sync-before-flush
+    kind: sync
+    rule: "Raft paper, figure 2: entries are durable before a node responds."
+    breaks: "The WAL syncs before it writes its buffer, so a power loss discards the last batch. Acknowledged writes are lost, or a follower panics at the next heartbeat."
+    edits:
+      - {file: wal/wal.go, line: 792, lines: 5, with: ""}
+      - {file: wal/wal.go, line: 804, lines: 0, with: "if err == nil && w.encoder != nil { err = w.encoder.flush() }"}
+  - name: snapshot-not-synced
+    kind: sync
+    rule: "Raft thesis 5.1: a snapshot is durable before it replaces log entries."
+    breaks: "A follower installs a snapshot, appends entries and loses power. Without the snapshot its WAL has a gap, and it cannot restart."
+    edits:
+      - {file: etcdserver/api/snap/snapshotter.go, line: 31, lines: 1, with: ""}
+      - {file: etcdserver/api/snap/snapshotter.go, line: 90, lines: 1, with: "err = os.WriteFile(spath, d, 0666)"}
