@@ -2,8 +2,10 @@ package dev.assay.core.spi;
 
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.Traffic;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -55,6 +57,11 @@ public interface Cluster extends AutoCloseable {
    */
   default void awaitMoment(String moment, long nanos, Consumer<String> done) {
     done.accept("");
+  }
+
+  /** The messages between the nodes, if the cluster can observe and hold them. */
+  default Optional<Traffic> traffic() {
+    return Optional.empty();
   }
 
   /** Registers the listener for node events. Called once, before {@link #start}. */

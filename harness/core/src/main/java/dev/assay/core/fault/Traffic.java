@@ -1,0 +1,34 @@
+package dev.assay.core.fault;
+
+import java.util.function.Consumer;
+
+/**
+ * Observes and slows the messages between the nodes, without knowing their protocol. A
+ * <em>message</em> is a packet, or a read of the proxy, that carries a server's data. A cluster
+ * that has this interface also supports {@link #HOLD}. Thread-safe; no method blocks.
+ */
+public interface Traffic {
+  /**
+   * The parameter of a cut that keeps the links' data, and delivers it when the cut is healed. It
+   * takes effect, and is proven, within milliseconds.
+   */
+  String HOLD = "hold";
+
+  /** With {@link #HOLD}: new connections and later datagrams overtake the held data. */
+  String OVERTAKE = "overtake";
+
+  /** Starts to observe, and then calls {@code done} with an empty string, or with the error. */
+  void start(Consumer<String> done);
+
+  /** Stops observing, since that slows the links. No hold may be in effect. */
+  void stop(Runnable done);
+
+  /** Sets the latency of all links between nodes. A hold also catches the messages in flight. */
+  void lag(long nanos);
+
+  /** The number of messages that have entered the link since {@link #start}, held or not. */
+  long sent(FaultAction.Link link);
+
+  /** The number of messages that have left the link for its receiver since {@link #start}. */
+  long delivered(FaultAction.Link link);
+}
