@@ -108,9 +108,11 @@ class LauncherTest {
   @Test
   void aChangedServerDescriptionCausesNoBuild() throws IOException, InterruptedException {
     assertThat(exit(launch("check"))).isZero();
-    Path file = Files.createDirectories(home.resolve("examples/servers/a")).resolve("assay.yaml");
-    Files.setLastModifiedTime(
-        Files.createFile(file), FileTime.from(Instant.parse("2100-01-01T00:00:00Z")));
+    for (String example : List.of("examples/servers/a", "examples/mutants/a")) {
+      Path file = Files.createDirectories(home.resolve(example)).resolve("assay.yaml");
+      Files.setLastModifiedTime(
+          Files.createFile(file), FileTime.from(Instant.parse("2100-01-01T00:00:00Z")));
+    }
     assertThat(exit(launch("check"))).isZero();
     assertThat(builds()).isEqualTo(1);
   }

@@ -10,19 +10,21 @@ import java.io.PrintStream;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** The parent of the commands for seeded and published bugs. */
+/** The parent of the commands for seeded bugs, published bugs and mutants. */
 @Command(
     name = "bugs",
     subcommands = {
       BugsCommand.BugsListCommand.class,
       BugsHuntCommand.class,
       BugsWorthCommand.class,
-      PublishedCommand.class
+      PublishedCommand.class,
+      MutantsCommand.class
     })
 public final class BugsCommand extends Subcommand {
   @Override
   public Integer call() {
-    throw new UsageException("no subcommand given; add one of: list, hunt, worth, published");
+    throw new UsageException(
+        "no subcommand given; add one of: list, hunt, worth, published, mutants");
   }
 
   @Command(name = "list")

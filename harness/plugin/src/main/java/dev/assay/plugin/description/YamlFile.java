@@ -20,7 +20,7 @@ import org.yaml.snakeyaml.reader.ReaderException;
  * Parses a YAML file within limits. Aliases and placeholders can multiply a small file, so the
  * limits apply to the expanded content. Errors are {@link IllegalArgumentException}s.
  */
-final class YamlFile {
+public final class YamlFile {
   private static final int MOST_BYTES = 256 << 10;
   private static final int MOST_ALIASES = 20;
   private static final int MOST_LEVELS = 50;
@@ -41,7 +41,7 @@ final class YamlFile {
     }
   }
 
-  static YamlValue read(Path path) throws IOException {
+  public static YamlValue read(Path path) throws IOException {
     YamlFile file = new YamlFile(path);
     Node top = file.parse();
     if (top != null) {

@@ -21,7 +21,7 @@ import org.yaml.snakeyaml.nodes.Tag;
  * (of the enclosing key if absent). Each accessor checks the type, and throws {@link
  * IllegalArgumentException} with the file and line. No objects are constructed from tags.
  */
-record YamlValue(YamlFile file, String path, int line, @Nullable Node node) {
+public record YamlValue(YamlFile file, String path, int line, @Nullable Node node) {
   private static final String MERGE = "<<";
   private static final int LONGEST_KEY = 1_024;
   private static final List<Tag> SCALARS =
@@ -31,7 +31,7 @@ record YamlValue(YamlFile file, String path, int line, @Nullable Node node) {
     return file.wrong(line, path.isEmpty() ? what : path + ": " + what);
   }
 
-  void require(boolean holds, String otherwise) {
+  public void require(boolean holds, String otherwise) {
     if (!holds) {
       throw wrong(otherwise);
     }
@@ -49,7 +49,7 @@ record YamlValue(YamlFile file, String path, int line, @Nullable Node node) {
     return wrong((node == null ? "missing; expected " : "expected ") + type + found);
   }
 
-  boolean present() {
+  public boolean present() {
     return node != null;
   }
 
@@ -92,7 +92,7 @@ record YamlValue(YamlFile file, String path, int line, @Nullable Node node) {
   }
 
   /** A mapping whose keys the user chooses. */
-  <T> Map<String, T> map(String keyPattern, String keyForm, Function<YamlValue, T> read) {
+  public <T> Map<String, T> map(String keyPattern, String keyForm, Function<YamlValue, T> read) {
     Map<String, T> map = new LinkedHashMap<>();
     entries()
         .forEach((key, value) -> {
@@ -103,7 +103,7 @@ record YamlValue(YamlFile file, String path, int line, @Nullable Node node) {
   }
 
   /** Checks that a mapping has no other keys than these. */
-  YamlValue withKeys(String keys) {
+  public YamlValue withKeys(String keys) {
     List<String> known = List.of(keys.split(" "));
     entries()
         .forEach((key, value) ->
@@ -112,7 +112,7 @@ record YamlValue(YamlFile file, String path, int line, @Nullable Node node) {
     return this;
   }
 
-  YamlValue get(String key) {
+  public YamlValue get(String key) {
     return entries().getOrDefault(key, child(key, line, null));
   }
 
@@ -125,7 +125,7 @@ record YamlValue(YamlFile file, String path, int line, @Nullable Node node) {
   }
 
   /** A list that is not empty; no elements if it is absent. */
-  <T> List<T> list(Function<YamlValue, T> read) {
+  public <T> List<T> list(Function<YamlValue, T> read) {
     if (node instanceof SequenceNode list) {
       require(!list.getValue().isEmpty(), "the list is empty");
       return list.getValue().stream().map(this::element).map(read).toList();
@@ -146,7 +146,7 @@ record YamlValue(YamlFile file, String path, int line, @Nullable Node node) {
   }
 
   /** Text, a number or a boolean, as it is written. */
-  String scalar() {
+  public String scalar() {
     return matching(SCALARS, "[^\\x00]*", "text or a number");
   }
 
@@ -154,22 +154,22 @@ record YamlValue(YamlFile file, String path, int line, @Nullable Node node) {
     return text("[^\\x00]+", "text (quote numbers and booleans)");
   }
 
-  String text(String pattern, String type) {
+  public String text(String pattern, String type) {
     return matching(List.of(Tag.STR), pattern, type);
   }
 
-  String oneOf(String what, Collection<String> known) {
+  public String oneOf(String what, Collection<String> known) {
     String word = text();
     require(known.contains(word), KnownNames.unknown(what, word, known));
     return word;
   }
 
-  boolean bool() {
+  public boolean bool() {
     return Boolean.parseBoolean(
         matching(List.of(Tag.BOOL, Tag.STR), "(?i)true|false", "true or false"));
   }
 
-  int integer(int least, int most) {
+  public int integer(int least, int most) {
     String type = "a whole number from %d to %d".formatted(least, most);
     int number = Integer.parseInt(matching(List.of(Tag.INT, Tag.STR), "0|[1-9]\\d{0,8}", type));
     if (number < least || number > most) {
