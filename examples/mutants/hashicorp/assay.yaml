@@ -1,0 +1,18 @@
+name: hashicorp-raft
+port: 7000
+lists:
+  members: "{{host}}:7001"
+command: exec ./server -data {{data}} -listen {{address}} -self {{host}}:7001 -members {{list.members}}
+client:
+  program: exec python3 ../client.py follow
+  follows: leader
+claims:
+  # A follower detects the loss within 750 ms. An election takes up to 500 ms, and split votes or broken pooled
+  # connections can waste several.
+  failover: 5s
+  # A leader backs off from an unreachable follower for up to 10.24 s, after a request timeout of 2 s.
+  recovery: 20s
+defaults:
+  nodes: 3
+  workloads: [register]
+  rate: 200
