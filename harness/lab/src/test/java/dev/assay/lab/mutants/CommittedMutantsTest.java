@@ -1,0 +1,33 @@
+package dev.assay.lab.mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** The files in {@code examples/mutants} are well-formed. */
+final class CommittedMutantsTest {
+  private static final Path LIBRARIES = Path.of("../../examples/mutants");
+
+  @Test
+  void thereAreEnoughMutants() throws IOException {
+    List<Mutant> mutants =
+        Mutant.readAll(LIBRARIES).stream()
+            .filter(each -> !each.unmodified() && !each.removed())
+            .toList();
+    Map<Mutant.Library, Long> counts =
+        mutants.stream().collect(Collectors.groupingBy(Mutant::library, Collectors.counting()));
+    assertThat(counts.values()).hasSizeGreaterThanOrEqualTo(3).allMatch(count -> count >= 8);
+    assertThat(mutants.size()).isGreaterThanOrEqualTo(30);
+    assertThat(mutants.stream().filter(Mutant::sync).count()).isGreaterThanOrEqualTo(6);
+  }
+
+  @Test
+  void theResultsCanBeRead() {
+    assertThat(new MutantResults(LIBRARIES.resolve("results.tsv")).labels()).doesNotContain("");
+  }
+}
