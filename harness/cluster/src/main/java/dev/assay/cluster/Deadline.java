@@ -6,7 +6,8 @@ import java.util.concurrent.TimeUnit;
 
 /** A point in time at which a wait ends. */
 public final class Deadline {
-  private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long SHORTEST_STEP_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
+  private static final long LONGEST_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private final long nanos;
 
   private Deadline(long nanos) {
@@ -25,16 +26,24 @@ public final class Deadline {
     return nanos - MonotonicClock.nanos() <= 0;
   }
 
+  /** Sleeps until the deadline. */
+  public void sleep() throws InterruptedException {
+    Thread.sleep(left());
+  }
+
   /**
-   * Tests the condition at least once, then every 10 ms, and returns whether it held in time. Meant
-   * for state without change notifications, such as that in {@code /proc}.
+   * Tests the condition at least once, then at intervals that grow from 0.25 to 10 ms, and returns
+   * whether it held in time. Meant for state without change notifications, such as that in {@code
+   * /proc}.
    */
   public boolean poll(Condition condition) throws InterruptedException, IOException {
+    long began = MonotonicClock.nanos();
     while (!condition.holds()) {
       if (passed()) {
         return false;
       }
-      TimeUnit.NANOSECONDS.sleep(STEP_NANOS);
+      long waited = MonotonicClock.nanos() - began;
+      TimeUnit.NANOSECONDS.sleep(Math.clamp(waited / 2, SHORTEST_STEP_NANOS, LONGEST_STEP_NANOS));
     }
     return true;
   }

@@ -18,10 +18,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -290,7 +292,7 @@ public final class NodeFaults implements FaultFamily {
         }
         LOG.warn("retrying the start of {}: {}", node.name(), e.getMessage());
       }
-      var _ = Deadline.in(BETWEEN_STARTS).poll(() -> false);
+      Deadline.in(BETWEEN_STARTS).sleep();
     }
   }
 
@@ -452,12 +454,14 @@ public final class NodeFaults implements FaultFamily {
     boolean proven = !named.isEmpty();
     for (Map.Entry<FaultyNode, Life> entry : lives.entrySet()) {
       Life life = entry.getValue();
+      AtomicReference<ProcessControl.Held> last = new AtomicReference<>();
       boolean so =
           deadline.poll(() -> {
             ProcessControl.Held now = control.look(life);
+            last.set(now);
             return now.held() == (stopped ? now.threads() : 0);
           });
-      ProcessControl.Held held = control.look(life);
+      ProcessControl.Held held = Objects.requireNonNull(last.get());
       proven &= so && (held.threads() > 0 || !stopped);
       String name = entry.getKey().name();
       seen.add(

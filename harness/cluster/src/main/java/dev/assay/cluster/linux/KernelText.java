@@ -1,9 +1,11 @@
 package dev.assay.cluster.linux;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -14,7 +16,16 @@ public final class KernelText {
   private KernelText() {}
 
   public static String read(Path file) throws IOException {
-    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    try (InputStream in = Files.newInputStream(file)) {
+      // The kernel reports no size, so readAllBytes would spend several system calls in vain.
+      byte[] bytes = new byte[1024];
+      int length = in.readNBytes(bytes, 0, bytes.length);
+      while (length == bytes.length) {
+        bytes = Arrays.copyOf(bytes, 4 * length);
+        length += in.readNBytes(bytes, length, bytes.length - length);
+      }
+      return new String(bytes, 0, length, StandardCharsets.UTF_8);
+    }
   }
 
   public static List<String> lines(Path file) throws IOException {

@@ -11,8 +11,9 @@ import java.util.List;
  * @param startTicks the start time in clock ticks since boot; with the pid, unique until a reboot
  */
 public record ProcessState(
-    long pid, char state, long group, long session, long threads, long startTicks) {
+    long pid, char state, long parent, long group, long session, long threads, long startTicks) {
   private static final int STATE = 0;
+  private static final int PARENT = 1;
   private static final int GROUP = 2;
   private static final int SESSION = 3;
   private static final int THREADS = 17;
@@ -25,10 +26,11 @@ public record ProcessState(
       throw new IllegalArgumentException("not a line of /proc/<pid>/stat: " + line);
     }
     long pid = Long.parseLong(line.substring(0, line.indexOf(' ')));
-    List<String> fields = Arrays.asList(line.substring(nameEnd + 2).split(" ", -1));
+    List<String> fields = Arrays.asList(line.substring(nameEnd + 2).split(" ", START + 2));
     return new ProcessState(
         pid,
         fields.get(STATE).charAt(0),
+        Long.parseLong(fields.get(PARENT)),
         Long.parseLong(fields.get(GROUP)),
         Long.parseLong(fields.get(SESSION)),
         Long.parseLong(fields.get(THREADS)),

@@ -1,13 +1,11 @@
 package dev.assay.cluster.linux;
 
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The processes of this machine, as {@code /proc} shows them. */
@@ -74,10 +72,11 @@ public final class ProcessTable {
 
   private static List<ProcessState> numbered(Path folder) {
     List<ProcessState> found = new ArrayList<>();
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, "[0-9]*")) {
-      entries.forEach(entry -> stat(entry).ifPresent(found::add));
-    } catch (IOException | DirectoryIteratorException _) {
-      // The process exited while its threads were listed.
+    // There is no list if the process has exited.
+    for (String name : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
+      if (Character.isDigit(name.charAt(0))) {
+        stat(folder.resolve(name)).ifPresent(found::add);
+      }
     }
     return found;
   }

@@ -8,12 +8,36 @@ import java.util.List;
 
 /** Process signals. Sending one blocks for at most 5 s. */
 public enum Signal {
-  STOP,
-  CONT,
-  TERM,
-  KILL;
+  STOP(19),
+  CONT(18),
+  TERM(15),
+  KILL(9);
 
   private static final Duration LIMIT = Duration.ofSeconds(5);
+
+  /** Without native access Java would print a warning. Other platforms have other numbers. */
+  private static final boolean DIRECT =
+      Signal.class.getModule().isNativeAccessEnabled()
+          && System.getProperty("os.name").equals("Linux")
+          && System.getProperty("os.arch").matches("amd64|aarch64");
+
+  private final int number;
+
+  Signal(int number) {
+    this.number = number;
+  }
+
+  /** Whether a signal is one system call. Otherwise each signal starts a shell. */
+  public static boolean direct() {
+    return DIRECT;
+  }
+
+  /** Links the system call, which would otherwise delay the first signal. */
+  public static void prepare() {
+    if (DIRECT) {
+      Libc.call("kill", ProcessHandle.current().pid(), 0);
+    }
+  }
 
   /** Signals all these process groups at once; returns whether each had a process. */
   public boolean toGroups(Collection<Long> groups) throws IOException, InterruptedException {
@@ -26,15 +50,26 @@ public enum Signal {
   }
 
   private boolean send(List<Long> targets) throws IOException, InterruptedException {
-    // Uses the shell's built-in kill, since small images lack the program.
-    List<String> words =
-        new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "sh", "-s", name(), "--"));
     for (long target : targets) {
-      if (Math.abs(target) <= 1) {
+      if (Math.abs(target) <= 1 || target != (int) target) {
         throw new IllegalArgumentException("refusing to signal pid " + target);
       }
-      words.add(Long.toString(target));
     }
+    if (!DIRECT) {
+      return sendByShell(targets);
+    }
+    boolean all = true;
+    for (long target : targets) {
+      all &= Libc.call("kill", target, number) == 0;
+    }
+    return all;
+  }
+
+  /** Uses the shell's built-in kill, since small images lack the program. */
+  boolean sendByShell(List<Long> targets) throws IOException, InterruptedException {
+    List<String> words =
+        new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "sh", "-s", name(), "--"));
+    targets.forEach(target -> words.add(Long.toString(target)));
     return Program.succeeds(words, LIMIT);
   }
 }

@@ -171,7 +171,7 @@ final class ProbeSockets {
         socket.send(packet);
         if (sent % AT_ONCE == 0) {
           // Lets the queues on the way drain.
-          var _ = Deadline.in(Duration.ofMillis(1)).poll(() -> false);
+          Deadline.in(Duration.ofMillis(10)).sleep();
         }
       }
     }

@@ -18,7 +18,6 @@ import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +29,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +41,8 @@ final class NodeProcess implements FaultyNode {
   private static final Duration LAUNCH_LIMIT = Duration.ofSeconds(30);
   private static final Duration LOOK = Duration.ofMillis(50);
   private static final String LAUNCHER = "setsid";
+  private static final Pattern WRAPPER =
+      Pattern.compile("env|.*(" + LAUNCHER + "|nsenter|unshare|setpriv)");
 
   /** The environment variable that distinguishes the processes of a run's nodes. */
   static final String NODE_VARIABLE = "ASSAY_NODE";
@@ -229,8 +231,10 @@ final class NodeProcess implements FaultyNode {
   }
 
   private static boolean isServer(List<String> command) {
+    // The command line is empty during an exec.
     return !command.isEmpty()
-        && !command.getFirst().matches("env|.*(" + LAUNCHER + "|nsenter|unshare|setpriv)")
+        && !command.getFirst().isEmpty()
+        && !WRAPPER.matcher(command.getFirst()).matches()
         && !TemporaryFolders.isEntering(command)
         && !NodeUser.isEntering(command)
         && !NodeCgroups.entering(command);
@@ -248,11 +252,9 @@ final class NodeProcess implements FaultyNode {
   private void watch(ServerLifetime server) {
     try {
       while (server.running()) {
-        var _ = Deadline.in(LOOK).poll(() -> false);
+        Deadline.in(LOOK).sleep();
       }
       died(server);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

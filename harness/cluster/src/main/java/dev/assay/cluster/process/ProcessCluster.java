@@ -37,6 +37,7 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -198,6 +199,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     for (FaultyNode node : group) {
       var _ = node.start();
     }
+    Signal.prepare();
   }
 
   /** The supported action kinds, and the reasons for the unsupported ones. */
@@ -276,7 +278,22 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
     @Override
     public void signal(Signal signal, Collection<? extends Life> lives)
         throws IOException, InterruptedException {
+      if (Signal.direct() && signal != Signal.TERM) {
+        // Takes effect before the scan of /proc. A kill only stops the server for now, because the
+        // scan finds some processes by their parent.
+        var _ = (signal == Signal.KILL ? Signal.STOP : signal).toGroups(startedGroups(lives));
+      }
       send(signal, () -> lives.stream().flatMap(life -> life.processes().stream()).toList());
+    }
+
+    private static List<Long> startedGroups(Collection<? extends Life> lives) {
+      List<Long> groups = new ArrayList<>();
+      for (Life life : lives) {
+        if (life instanceof ServerLifetime server && server.started().isAlive()) {
+          groups.add(server.started().pid());
+        }
+      }
+      return groups;
     }
 
     /** Signals these processes' groups at once, then any groups created meanwhile. */

@@ -84,7 +84,8 @@ public final class MarkedProcesses {
     Map<Long, ProcessState> found = new TreeMap<>();
     boolean more = move(others, found, p -> isKnown(p) || isMarked(p));
     while (more) {
-      more = move(others, found, p -> sessions.contains(p.session()) || startedBy(found, p));
+      more =
+          move(others, found, p -> sessions.contains(p.session()) || found.containsKey(p.parent()));
     }
     sessions.retainAll(found.values().stream().map(ProcessState::session).toList());
     known.keySet().removeIf(pid -> !found.containsKey(pid) && !sessions.contains(pid));
@@ -107,12 +108,5 @@ public final class MarkedProcesses {
 
   private boolean isMarked(ProcessState process) {
     return ProcessTable.environment(process.pid()).containsAll(marks);
-  }
-
-  private static boolean startedBy(Map<Long, ProcessState> parents, ProcessState process) {
-    return ProcessHandle.of(process.pid())
-        .flatMap(ProcessHandle::parent)
-        .filter(parent -> parents.containsKey(parent.pid()))
-        .isPresent();
   }
 }

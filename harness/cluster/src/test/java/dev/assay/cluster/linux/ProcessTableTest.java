@@ -18,7 +18,7 @@ final class ProcessTableTest {
     ProcessState state =
         ProcessState.parse(
             "4711 (a (b) T) S 12 4711 4700 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 19 0 987654 11 12");
-    assertThat(state).isEqualTo(new ProcessState(4711, 'S', 4711, 4700, 19, 987_654));
+    assertThat(state).isEqualTo(new ProcessState(4711, 'S', 12, 4711, 4700, 19, 987_654));
     assertThat(state.stopped()).isFalse();
     assertThat(state.dead()).isFalse();
   }
