@@ -81,7 +81,7 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
             Optional.of(new ContainerLimiter(engine, nodes)));
     Set<ActionKind> kinds = new TreeSet<>(capabilities().actions());
     kinds.retainAll(LinkFaults.KINDS);
-    families.add(new NetworkFaults(network, clients, kinds));
+    families.add(new NetworkFaults(network, clients, kinds, layout instanceof ContainerLayout));
     dispatcher.add(families);
   }
 

@@ -5,9 +5,11 @@ import dev.assay.cluster.Parallel;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.Traffic;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +52,10 @@ public final class FaultDispatcher implements AutoCloseable {
     Set<ActionKind> kinds = new TreeSet<>();
     families.forEach(family -> kinds.addAll(family.kinds()));
     return kinds;
+  }
+
+  public Optional<Traffic> traffic() {
+    return families.stream().flatMap(family -> family.traffic().stream()).findFirst();
   }
 
   /** Runs the task on its own thread, or runs {@code refused} if this is closed. */

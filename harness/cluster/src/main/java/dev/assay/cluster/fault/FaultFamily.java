@@ -3,7 +3,9 @@ package dev.assay.cluster.fault;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.Traffic;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 
 /** Injects and heals a group of related faults. Calls block for a bounded time. */
@@ -13,6 +15,11 @@ public interface FaultFamily {
   Evidence inject(FaultAction action) throws IOException, InterruptedException;
 
   Evidence heal(FaultAction action) throws IOException, InterruptedException;
+
+  /** Present if this family can observe and hold the links between nodes. */
+  default Optional<Traffic> traffic() {
+    return Optional.empty();
+  }
 
   /** Injects or heals a fault. */
   interface Deed {

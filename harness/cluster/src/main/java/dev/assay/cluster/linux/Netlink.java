@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A netlink socket, and the framing of its messages. For one thread at a time. */
+/** A netlink socket, and the framing of its messages. Only one thread may receive. */
 final class Netlink implements AutoCloseable {
   static final int HEADER = 16;
   static final int ERROR = 2;
@@ -16,11 +16,13 @@ final class Netlink implements AutoCloseable {
   private static final int FAMILY = 16;
   private static final int RAW_CLOSE_ON_EXEC = 3 | 0x80000;
   private static final int SOL_SOCKET = 1;
+  private static final int SO_RCVBUF = 8;
   private static final int SO_RCVBUFFORCE = 33;
   private static final int DONT_WAIT = 0x40;
   private static final short READABLE = 1;
   private static final int READ_BYTES = 64 << 10;
 
+  private final MemorySegment buffer = Arena.ofAuto().allocate(READ_BYTES);
   private int socket;
 
   /** A message or an attribute. The body is in the machine's byte order. */
@@ -35,10 +37,11 @@ final class Netlink implements AutoCloseable {
     return socket >= 0;
   }
 
-  /** If the kernel refuses, the buffer keeps its size. */
+  /** In a user namespace, the kernel caps the size at {@code net.core.rmem_max}. */
   void growReceiveBuffer(int bytes) {
     try (Arena arena = Arena.ofConfined()) {
       long value = arena.allocateFrom(ValueLayout.JAVA_INT, bytes).address();
+      Libc.call("setsockopt", socket, SOL_SOCKET, SO_RCVBUF, value, Integer.BYTES);
       Libc.call("setsockopt", socket, SOL_SOCKET, SO_RCVBUFFORCE, value, Integer.BYTES);
     }
   }
@@ -62,11 +65,8 @@ final class Netlink implements AutoCloseable {
 
   /** Does not wait; the result is empty if nothing has arrived. */
   ByteBuffer receive() {
-    try (Arena arena = Arena.ofConfined()) {
-      MemorySegment buffer = arena.allocate(READ_BYTES);
-      int count = Libc.call("recv", socket, buffer.address(), READ_BYTES, DONT_WAIT);
-      return ByteBuffer.wrap(buffer.asSlice(0, Math.max(0, count)).toArray(ValueLayout.JAVA_BYTE));
-    }
+    int count = Libc.call("recv", socket, buffer.address(), READ_BYTES, DONT_WAIT);
+    return ByteBuffer.wrap(buffer.asSlice(0, Math.max(0, count)).toArray(ValueLayout.JAVA_BYTE));
   }
 
   @Override

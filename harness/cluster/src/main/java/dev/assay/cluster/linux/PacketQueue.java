@@ -10,14 +10,14 @@ import java.util.List;
 /**
  * Packet queues (NFQUEUE) in the network namespace of a process. Rules direct packets to them,
  * where each waits for a verdict. A full queue lets packets pass; closing drops those still
- * waiting. Not thread-safe. Needs root.
+ * waiting. Only one thread may receive. Needs root.
  */
 public final class PacketQueue implements AutoCloseable {
   /** The capacity of each queue, in packets. */
-  private static final int LENGTH = 1_024;
+  private static final int LENGTH = 8_192;
 
   private static final int NETFILTER = 12;
-  private static final int RECEIVE_BUFFER_BYTES = 4 << 20;
+  private static final int RECEIVE_BUFFER_BYTES = 16 << 20;
   private static final int ANSWER_MILLIS = 2_000;
   private static final int READS_AT_ONCE = 256;
 
@@ -97,7 +97,7 @@ public final class PacketQueue implements AutoCloseable {
    * A packet that awaits a verdict: its queue, its id there, its length, and a {@code flow} key
    * shared by all packets of one connection in one direction.
    */
-  public record QueuedPacket(int queue, int id, int bytes, long flow) {}
+  public record QueuedPacket(int queue, int id, int bytes, long flow, IpPacket content) {}
 
   /**
    * NFQUEUE messages ({@code linux/netfilter/nfnetlink_queue.h}): a netlink header in host byte
@@ -105,8 +105,8 @@ public final class PacketQueue implements AutoCloseable {
    * padded to four bytes.
    */
   static final class QueueMessages {
-    /** The bytes copied from each packet: the longest IP header, and the ports. */
-    static final int SHOWN_BYTES = 64;
+    /** The bytes copied from each packet: all of it, at the usual MTU. */
+    static final int SHOWN_BYTES = 1_500;
 
     static final int ACCEPT = 1;
     static final int DROP = 0;
@@ -134,9 +134,6 @@ public final class PacketQueue implements AutoCloseable {
     private static final int PACKET_HEADER = 1;
     private static final int VERDICT_HEADER = 2;
     private static final int PAYLOAD = 10;
-
-    private static final int TCP = 6;
-    private static final int UDP = 17;
 
     private QueueMessages() {}
 
@@ -195,27 +192,16 @@ public final class PacketQueue implements AutoCloseable {
     private static QueuedPacket packet(ByteBuffer message) {
       int queue = Short.toUnsignedInt(message.order(ByteOrder.BIG_ENDIAN).getShort(2));
       int id = 0;
-      int bytes = 0;
-      long flow = 0;
+      IpPacket content = IpPacket.EMPTY;
       for (Netlink.Part attribute : Netlink.attributes(message, 4)) {
         ByteBuffer value = attribute.body().order(ByteOrder.BIG_ENDIAN);
         if (attribute.type() == PACKET_HEADER && value.limit() >= 4) {
           id = value.getInt(0);
         } else if (attribute.type() == PAYLOAD && value.limit() >= 20) {
-          bytes = Short.toUnsignedInt(value.getShort(2));
-          flow = flow(value);
+          content = new IpPacket(value);
         }
       }
-      return new QueuedPacket(queue, id, bytes, flow);
-    }
-
-    /** The protocol and the ports of an IPv4 packet. */
-    private static long flow(ByteBuffer packet) {
-      int header = (packet.get(0) & 0xf) * 4;
-      int protocol = Byte.toUnsignedInt(packet.get(9));
-      boolean hasPorts = (protocol == TCP || protocol == UDP) && packet.limit() >= header + 4;
-      long ports = hasPorts ? Integer.toUnsignedLong(packet.getInt(header)) : 0;
-      return ((long) protocol << 32) | ports;
+      return new QueuedPacket(queue, id, content.length(), content.flow(), content);
     }
   }
 }

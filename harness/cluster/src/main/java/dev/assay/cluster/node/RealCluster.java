@@ -5,9 +5,11 @@ import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.Traffic;
 import dev.assay.core.spi.Cluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -73,5 +75,10 @@ public abstract class RealCluster implements Cluster {
   @Override
   public final void heal(FaultAction action, Consumer<Evidence> done) {
     dispatcher.heal(action, done);
+  }
+
+  @Override
+  public final Optional<Traffic> traffic() {
+    return dispatcher.traffic();
   }
 }

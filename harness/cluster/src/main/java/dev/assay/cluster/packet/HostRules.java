@@ -143,6 +143,7 @@ record HostRules(HostStack.Access access, List<SocketGroup> groups, boolean narr
               "ip protocol != tcp counter drop");
       case LOSE -> List.of("numgen random mod 100 < " + rule.number() + " counter drop");
       case QUEUE -> List.of("meta mark set meta mark & 0xffffff00 | " + QUEUE_MARK);
+      case QUEUE_TESTS, PASS_LOOPBACK -> throw new IllegalArgumentException("hosts have no holds");
     };
   }
 

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 final class LinkRules {
   private final Map<Integer, FaultAction> byFault = new TreeMap<>();
   private final Map<String, String> addresses;
+  private boolean observed;
 
   LinkRules(Map<String, String> addresses) {
     this.addresses = new TreeMap<>(addresses);
@@ -33,6 +34,11 @@ final class LinkRules {
 
   void begin(FaultAction action) {
     byFault.put(action.id(), action);
+  }
+
+  /** Sets whether all packets between nodes are queued. */
+  void observe(boolean on) {
+    observed = on;
   }
 
   void heal(int fault) {
@@ -97,6 +103,10 @@ final class LinkRules {
     List<PacketRule> rules = new ArrayList<>();
     addresses.forEach((from, address) -> {
       Link link = new Link(from, node);
+      boolean gated = observed && !from.equals(node);
+      if (gated) {
+        rules.add(new PacketRule(Kind.QUEUE_TESTS, address, queue(from)));
+      }
       if (has(link, RESET)) {
         rules.add(new PacketRule(Kind.RESET, address, 0));
       }
@@ -107,7 +117,10 @@ final class LinkRules {
       faults(link, LOSS)
           .map(LinkFaults::percent)
           .forEach(percent -> rules.add(new PacketRule(Kind.LOSE, address, percent)));
-      if (has(link, DELAY, BANDWIDTH)) {
+      if (gated) {
+        rules.add(new PacketRule(Kind.PASS_LOOPBACK, address, 0));
+      }
+      if (gated || has(link, DELAY, BANDWIDTH)) {
         rules.add(new PacketRule(Kind.QUEUE, address, queue(from)));
       }
     });

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +16,25 @@ import org.jspecify.annotations.Nullable;
 class LocalStack implements NetworkStack {
   private final ProbeSockets probes = new ProbeSockets();
 
-  /** Exists while a link to the node is delayed or throttled. */
-  private @Nullable TrafficShaper shaper;
+  /** Exists while a link to the node is delayed, throttled or observed. */
+  private volatile @Nullable TrafficShaper shaper;
 
   /** The process whose namespace has the iptables chain. */
   private long chained;
+
+  private String address = "";
+  private Map<Integer, PacketGate> gates = Map.of();
+
+  /** Sets the node's address and its gates by queue, for the next {@link #apply}. */
+  final synchronized void gates(String own, Map<Integer, PacketGate> now) {
+    address = own;
+    gates = Map.copyOf(now);
+  }
+
+  /** Does not wait for an {@link #apply}. */
+  final Optional<TrafficShaper> shaper() {
+    return Optional.ofNullable(shaper);
+  }
 
   @Override
   public final synchronized void apply(long pid, List<PacketRule> rules, Map<Integer, Shape> shapes)
@@ -33,6 +48,7 @@ class LocalStack implements NetworkStack {
     }
     if (shaper != null) {
       shapes.forEach(shaper::shape);
+      shaper.observe(address, gates);
     }
     filter(pid, rules);
     if (!holds) {

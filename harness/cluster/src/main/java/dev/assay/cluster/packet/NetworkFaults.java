@@ -5,6 +5,7 @@ import dev.assay.cluster.Parallel;
 import dev.assay.cluster.fault.EvidenceText;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
+import dev.assay.cluster.fault.LinkHolds;
 import dev.assay.cluster.fault.LinkUse;
 import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.packet.LinkProbe.DatagramLossProbe;
@@ -13,16 +14,19 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.fault.Traffic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Link faults: packet rules in the nodes' network namespaces for links between nodes, and the proxy
@@ -45,14 +49,25 @@ public final class NetworkFaults implements FaultFamily {
   private final LinkQuality quality;
   private final NodeTraffic traffic;
   private final Set<ActionKind> kinds;
+  private final @Nullable PacketHolds holds;
 
-  /** {@code kinds} are the faults that this machine supports. */
-  public NetworkFaults(NodeNetworks network, LinkFaults clients, Set<ActionKind> kinds) {
+  /**
+   * {@code kinds} are the faults that this machine supports. Holds need {@code ownNamespaces}:
+   * local ones that Assay has made.
+   */
+  public NetworkFaults(
+      NodeNetworks network, LinkFaults clients, Set<ActionKind> kinds, boolean ownNamespaces) {
     this.network = network;
     this.clients = clients;
     this.quality = new LinkQuality(network);
     this.traffic = new NodeTraffic(network);
     this.kinds = Set.copyOf(kinds);
+    this.holds = ownNamespaces ? new PacketHolds(network, traffic) : null;
+  }
+
+  @Override
+  public Optional<Traffic> traffic() {
+    return Optional.ofNullable(holds);
   }
 
   @Override
@@ -62,6 +77,9 @@ public final class NetworkFaults implements FaultFamily {
 
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
+    if (holds != null && LinkHolds.knows(action)) {
+      return both(action, holds::inject, clients::inject);
+    }
     Deed between =
         switch (action.kind()) {
           case CUT -> this::cut;
@@ -74,6 +92,9 @@ public final class NetworkFaults implements FaultFamily {
 
   @Override
   public Evidence heal(FaultAction action) throws IOException, InterruptedException {
+    if (holds != null && LinkHolds.knows(action)) {
+      return both(action, holds::heal, clients::heal);
+    }
     traffic.observe();
     return both(
         action, LinkQuality.knows(action.kind()) ? this::better : this::joined, clients::heal);

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,6 +56,29 @@ public final class NodeNetworks implements AutoCloseable {
   synchronized void heal(int fault) throws IOException, InterruptedException {
     rules.heal(fault);
     applyAll();
+  }
+
+  /** Leads all packets between nodes through these gates; with none, ends that. */
+  synchronized void observe(Map<Link, PacketGate> gates) throws IOException, InterruptedException {
+    for (String name : nodes.keySet()) {
+      Map<Integer, PacketGate> own = new TreeMap<>();
+      gates.forEach((link, gate) -> {
+        if (link.to().equals(name)) {
+          own.put(rules.queue(link.from()), gate);
+        }
+      });
+      ((LocalStack) stack(name)).gates(node(name).address(), own);
+    }
+    rules.observe(!gates.isEmpty());
+    applyAll();
+  }
+
+  /** The shaper of a local node's current namespace, once that has its rules. Does not block. */
+  Optional<TrafficShaper> shaper(String name) {
+    long pid = node(name).namespace().orElse(0);
+    return ((LocalStack) stack(name))
+        .shaper()
+        .filter(shaper -> shaper.pid() == pid && Objects.equals(ruled.get(name), pid));
   }
 
   /** Those of the links that are not cut. */

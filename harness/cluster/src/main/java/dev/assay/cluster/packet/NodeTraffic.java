@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Which links the servers themselves have used. A cut of a link that is silent at the moment is
@@ -15,10 +16,13 @@ import java.util.Set;
  */
 final class NodeTraffic {
   private final NodeNetworks network;
-  private final Set<Link> used = new HashSet<>();
+  private final Set<Link> used = ConcurrentHashMap.newKeySet();
 
   /** The processes whose network namespaces probes may have touched. */
   private final Set<Long> probed = new HashSet<>();
+
+  /** Once there are gates, the tests of holds may touch any namespace at any time. */
+  private volatile Map<Link, PacketGate> gates = Map.of();
 
   NodeTraffic(NodeNetworks network) {
     this.network = network;
@@ -33,7 +37,7 @@ final class NodeTraffic {
         .lives()
         .forEach((node, pid) -> {
           try {
-            observe(node, pid, probed.add(pid));
+            observe(node, pid, probed.add(pid) && gates.isEmpty());
           } catch (IOException _) {
             // The node was killed meanwhile; its peers still show their side.
           }
@@ -54,7 +58,18 @@ final class NodeTraffic {
     }
   }
 
-  synchronized Evidence requireUsed(Evidence probes, List<Link> cut) {
+  /** From now on, also counts the packets that these gates see. */
+  void include(Map<Link, PacketGate> all) {
+    observe();
+    gates = all;
+  }
+
+  Evidence requireUsed(Evidence probes, List<Link> cut) {
+    gates.forEach((link, gate) -> {
+      if (gate.used()) {
+        used.add(link);
+      }
+    });
     return LinkUse.requireUsed(probes, cut, used, used::contains);
   }
 }

@@ -1,5 +1,6 @@
 package dev.assay.cluster.packet;
 
+import dev.assay.cluster.linux.IpPacket;
 import dev.assay.cluster.linux.PacketQueue.QueuedPacket;
 import dev.assay.cluster.proxy.LinkDelay;
 import dev.assay.cluster.proxy.TokenBucket;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The packets in flight on one directed link between nodes. They are first delayed, in order, and
  * then queued if the link is throttled. Connections share it by bytes (self-clocked fair queueing,
  * Golestani 1994), so one connection's backlog does not hold up another's small packet. As at a
- * router, a connection's excess packets are dropped. Not thread-safe.
+ * router, a connection's excess packets are dropped. While the traffic is observed, the lag comes
+ * before all this, and a {@link PacketGate} after it. Not thread-safe.
  */
 final class PacketLine {
   /** The most packets that one connection may queue on a throttled link. */
@@ -32,6 +34,9 @@ final class PacketLine {
   private final PriorityQueue<Tagged> waiting =
       new PriorityQueue<>(Comparator.comparingLong(Tagged::tag).thenComparingLong(Tagged::number));
   private final Map<Long, Flow> flows = new HashMap<>();
+  private final Queue<Held> lagging = new ArrayDeque<>();
+  private @Nullable PacketGate gate;
+  private long shaped;
   private @Nullable Held leaving;
   private long virtual;
   private long lastDueNanos;
@@ -77,7 +82,43 @@ final class PacketLine {
     return Math.max(1, bytesPerSecond / BURSTS_PER_SECOND);
   }
 
+  /** Sets or removes the gate. */
+  void gate(@Nullable PacketGate now) {
+    gate = now;
+  }
+
+  /** The number of packets that have met a delay or a rate limit. */
+  long shaped() {
+    return shaped;
+  }
+
+  /** Whether the packet must be dropped, so that the kernel's queue does not fail open. */
+  boolean overflows(QueuedPacket packet) {
+    return gate != null
+        && lagging.size() + late.size() >= 2 * PacketGate.MOST_PACKETS
+        && !PacketRules.isProbe(packet.content());
+  }
+
   void arrive(QueuedPacket packet, long nowNanos) {
+    IpPacket content = packet.content();
+    if (gate != null) {
+      if (PacketRules.testsHold(content)) {
+        gate.offer(packet);
+        return;
+      }
+      gate.enter(packet);
+      if (!content.control()
+          && !PacketRules.isProbe(content)
+          && (gate.lagNanos() > 0 || !lagging.isEmpty())) {
+        lagging.add(new Held(packet, nowNanos + gate.lagNanos()));
+        return;
+      }
+    }
+    delay(packet, nowNanos);
+  }
+
+  private void delay(QueuedPacket packet, long nowNanos) {
+    shaped += delays.isEmpty() && buckets.isEmpty() ? 0 : 1;
     long delay = 0;
     for (Late each : delays.values()) {
       delay += each.delay().draw(each.random());
@@ -88,6 +129,10 @@ final class PacketLine {
 
   /** Releases the packets that are due. */
   void advance(long nowNanos, Fate fate) {
+    boolean lags = gate != null && gate.lagNanos() > 0;
+    while (!lagging.isEmpty() && (!lags || lagging.element().dueNanos() - nowNanos <= 0)) {
+      delay(lagging.remove().packet(), nowNanos);
+    }
     if (delays.isEmpty()) {
       lastDueNanos = nowNanos;
     }
@@ -101,12 +146,24 @@ final class PacketLine {
       if (leaving == null || (!buckets.isEmpty() && leaving.dueNanos() - nowNanos > 0)) {
         return;
       }
-      fate.decide(leaving.packet(), true);
+      leave(leaving.packet(), fate);
       leaving = null;
     }
   }
 
+  private void leave(QueuedPacket packet, Fate fate) {
+    if (gate == null) {
+      fate.decide(packet, true);
+    } else {
+      gate.offer(packet);
+    }
+  }
+
   private void queue(QueuedPacket packet, long nowNanos, Fate fate) {
+    if (buckets.isEmpty() && waiting.isEmpty() && leaving == null) {
+      leave(packet, fate);
+      return;
+    }
     Flow flow = flows.computeIfAbsent(packet.flow(), _ -> new Flow());
     if (!buckets.isEmpty() && flow.packets >= MOST_OF_A_FLOW) {
       fate.decide(packet, false);
@@ -141,6 +198,9 @@ final class PacketLine {
     if (!late.isEmpty()) {
       wait = Math.min(wait, late.element().dueNanos() - nowNanos);
     }
+    if (!lagging.isEmpty()) {
+      wait = Math.min(wait, lagging.element().dueNanos() - nowNanos);
+    }
     return Math.max(0, wait);
   }
 
@@ -151,6 +211,8 @@ final class PacketLine {
     }
     waiting.stream().sorted(waiting.comparator()).map(Tagged::packet).forEach(pass);
     late.stream().map(Held::packet).forEach(pass);
+    lagging.stream().map(Held::packet).forEach(pass);
+    lagging.clear();
     leaving = null;
     waiting.clear();
     late.clear();

@@ -11,6 +11,8 @@ public record PacketRule(Kind kind, String address, int number) {
     DROP_ALL,
     DROP_DATA,
     LOSE,
-    QUEUE
+    QUEUE,
+    QUEUE_TESTS,
+    PASS_LOOPBACK
   }
 }

@@ -1,6 +1,7 @@
 package dev.assay.cluster.packet;
 
 import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.linux.IpPacket;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.packet.NetworkStack.Stopped;
 import dev.assay.cluster.packet.PacketRule.Kind;
@@ -33,7 +34,23 @@ public final class PacketRules {
   static final int LAST_PROBE_PORT = 61_199;
   private static final String PROBES = FIRST_PROBE_PORT + ":" + LAST_PROBE_PORT;
 
+  /** The UDP port from and to which the test datagrams of holds are sent. */
+  static final int HOLD_PORT = LAST_PROBE_PORT + 1;
+
   private PacketRules() {}
+
+  static boolean testsHold(IpPacket packet) {
+    return packet.udp() && packet.destinationPort() == HOLD_PORT;
+  }
+
+  /** Whether the packet belongs to the proof of any fault. */
+  static boolean isProbe(IpPacket packet) {
+    return isProbe(packet.sourcePort()) || isProbe(packet.destinationPort()) || testsHold(packet);
+  }
+
+  private static boolean isProbe(int port) {
+    return port >= FIRST_PROBE_PORT && port <= LAST_PROBE_PORT;
+  }
 
   /**
    * The link faults that this kernel and its tools support. {@code unshare} runs a program in a new
@@ -69,6 +86,7 @@ public final class PacketRules {
   private static List<String> of(PacketRule rule) {
     String from = "-s " + rule.address();
     String tcp = from + " -p tcp ";
+    String queue = " -j NFQUEUE --queue-num " + rule.number() + " --queue-bypass";
     return switch (rule.kind()) {
       case RESET -> List.of(tcp + "! --tcp-flags RST RST -j REJECT --reject-with tcp-reset");
       case DROP_ALL -> List.of(tcp + "--dport " + PROBES + " -j DROP", from + " -j DROP");
@@ -82,7 +100,10 @@ public final class PacketRules {
               from + " ! -p tcp -j DROP");
       case LOSE -> losing(rule.address(), rule.number());
       // The packets pass if no program serves the queue.
-      case QUEUE -> List.of(from + " -j NFQUEUE --queue-num " + rule.number() + " --queue-bypass");
+      case QUEUE -> List.of(from + queue);
+      case QUEUE_TESTS -> List.of(from + " -p udp --dport " + HOLD_PORT + queue);
+      // The packets that a gate has made must not reach it again.
+      case PASS_LOOPBACK -> List.of(from + " -i lo -j RETURN");
     };
   }
 

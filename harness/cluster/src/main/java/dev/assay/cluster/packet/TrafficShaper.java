@@ -1,6 +1,7 @@
 package dev.assay.cluster.packet;
 
 import dev.assay.cluster.MonotonicClock;
+import dev.assay.cluster.linux.NetworkNamespace;
 import dev.assay.cluster.linux.PacketQueue;
 import dev.assay.cluster.linux.PacketQueue.QueuedPacket;
 import dev.assay.cluster.packet.NetworkStack.Shape;
@@ -9,14 +10,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delays and throttles the links to one node. Its thread holds the packets that the node's rules
- * send to its queues, one queue per sender. If it fails, packets pass.
+ * Delays, throttles and observes the links to one node. Its thread holds the packets that the
+ * node's rules send to its queues, one queue per sender. If it fails, packets pass.
  */
 final class TrafficShaper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TrafficShaper.class);
@@ -26,9 +30,11 @@ final class TrafficShaper implements AutoCloseable {
   private final long pid;
   private final PacketQueue queue;
   private final Map<Integer, PacketLine> lines = new TreeMap<>();
-  private final Map<Integer, Long> held = new TreeMap<>();
+
   private final Thread thread;
-  private long dropped;
+  private final AtomicLong dropped = new AtomicLong();
+  private Map<Integer, PacketGate> gates = Map.of();
+  private volatile @Nullable GateSockets sockets;
   private volatile boolean ended;
 
   private TrafficShaper(long pid, PacketQueue queue) {
@@ -59,7 +65,36 @@ final class TrafficShaper implements AutoCloseable {
 
   /** The number of packets that a queue has held so far. */
   synchronized long held(int number) {
-    return held.getOrDefault(number, 0L);
+    return line(number).shaped();
+  }
+
+  /** Ends the lines with these gates, given by queue; with none, stops observing. */
+  synchronized void observe(String address, Map<Integer, PacketGate> now)
+      throws IOException, InterruptedException {
+    if (now.isEmpty()) {
+      removeGates();
+    } else if (gates.isEmpty() && !ended) {
+      GateSockets opened = NetworkNamespace.call(pid, () -> new GateSockets(address));
+      gates = now;
+      gates.forEach((number, gate) -> {
+        gate.attach(new PacketGate.Outlet(this::decide, opened::deliver));
+        line(number).gate(gate);
+      });
+      sockets = opened;
+    }
+  }
+
+  private void removeGates() {
+    lines.values().forEach(line -> line.gate(null));
+    gates.values().forEach(PacketGate::detach);
+    gates = Map.of();
+    sockets().ifPresent(GateSockets::close);
+    sockets = null;
+  }
+
+  /** Present while it observes. */
+  Optional<GateSockets> sockets() {
+    return Optional.ofNullable(sockets);
   }
 
   private PacketLine line(int number) {
@@ -82,33 +117,47 @@ final class TrafficShaper implements AutoCloseable {
 
   private synchronized long waitNanos() {
     long now = MonotonicClock.nanos();
-    return lines.values().stream()
-        .mapToLong(line -> line.waitNanos(now, MOST_WAIT_NANOS))
-        .min()
-        .orElse(MOST_WAIT_NANOS);
+    long wait = MOST_WAIT_NANOS;
+    for (PacketLine line : lines.values()) {
+      wait = line.waitNanos(now, wait);
+    }
+    return wait;
   }
 
   private synchronized void step() {
     for (QueuedPacket packet : queue.packets()) {
-      held.merge(packet.queue(), 1L, Long::sum);
-      line(packet.queue()).arrive(packet, MonotonicClock.nanos());
+      PacketLine line = line(packet.queue());
+      if (line.overflows(packet)) {
+        decide(packet, false);
+      } else {
+        long now = MonotonicClock.nanos();
+        line.arrive(packet, now);
+        line.advance(now, this::decide);
+      }
     }
+    advance();
+  }
+
+  /** Releases the packets that are due, on the calling thread. */
+  synchronized void advance() {
 
     long now = MonotonicClock.nanos();
     lines.values().forEach(line -> line.advance(now, this::decide));
   }
 
   private synchronized void release() {
+    ended = true;
+    removeGates();
     lines.values().forEach(line -> line.release(packet -> decide(packet, true)));
     queue.close();
-    if (dropped > 0) {
+    if (dropped.get() > 0) {
       LOG.debug("{} packets for pid {} were dropped: the queue was full", dropped, pid);
     }
   }
 
   /** Errors are harmless: the kernel needs no verdict for a packet that it has forgotten. */
   private void decide(QueuedPacket packet, boolean passes) {
-    dropped += passes ? 0 : 1;
+    dropped.addAndGet(passes ? 0 : 1);
     try {
       queue.decide(packet, passes);
     } catch (IOException e) {

@@ -174,7 +174,7 @@ final class BridgeWiring implements Wiring {
             new Member(name, node.statusPlan().listenHost(), OptionalLong.of(holder(name)), node)));
     network = new NodeNetworks(members);
     network.applyAll();
-    return new NetworkFaults(network, new LinkFaults(proxy), LinkFaults.KINDS);
+    return new NetworkFaults(network, new LinkFaults(proxy), LinkFaults.KINDS, true);
   }
 
   @Override

@@ -87,7 +87,8 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
         new TreeSet<>(layout.hosts().getFirst().facts.capabilities().actions());
     ofNodes.removeAll(LinkFaults.KINDS);
     this.network = new NodeNetworks(nodes);
-    NetworkFaults links = new NetworkFaults(network, new LinkFaults(proxy()), LinkFaults.KINDS);
+    NetworkFaults links =
+        new NetworkFaults(network, new LinkFaults(proxy()), LinkFaults.KINDS, false);
     dispatcher.add(List.of(new HostFaults(nodes, ofNodes), links));
   }
 

@@ -3,10 +3,10 @@ package dev.assay.cluster.linux;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cluster.linux.PacketQueue.QueueMessages;
-import dev.assay.cluster.linux.PacketQueue.QueuedPacket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ final class QueueMessagesTest {
             "40 00 00 00 02 03 05 00 00 00 00 00 00 00 00 00 "
                 + "00 00 01 02 "
                 + "08 00 01 00 01 00 00 00 "
-                + "09 00 02 00 00 00 00 40 02 00 00 00 "
+                + "09 00 02 00 00 00 05 dc 02 00 00 00 "
                 + "08 00 03 00 00 00 04 00 "
                 + "08 00 04 00 00 00 00 01 "
                 + "08 00 05 00 00 00 00 01");
@@ -60,7 +60,8 @@ final class QueueMessagesTest {
     QueueMessages.Received received = QueueMessages.parse(read());
     assertThat(received.errors()).containsExactly(0);
     assertThat(received.packets())
-        .containsExactly(new QueuedPacket(7, 99, 84, (6L << 32) | 0x12340050));
+        .map(packet -> List.<Number>of(packet.queue(), packet.id(), packet.bytes(), packet.flow()))
+        .containsExactly(List.of(7, 99, 84, (6L << 32) | 0x12340050));
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.assay.cluster.packet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.cluster.linux.IpPacket;
 import dev.assay.cluster.linux.PacketQueue.QueuedPacket;
 import dev.assay.cluster.proxy.LinkDelay;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ final class PacketLineTest {
   private final PacketLine line = new PacketLine(0);
 
   private static QueuedPacket packet(int id, int bytes, long flow) {
-    return new QueuedPacket(1, id, bytes, flow);
+    return new QueuedPacket(1, id, bytes, flow, IpPacket.EMPTY);
   }
 
   private List<Integer> at(long millis) {

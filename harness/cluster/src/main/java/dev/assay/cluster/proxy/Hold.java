@@ -1,0 +1,24 @@
+package dev.assay.cluster.proxy;
+
+/**
+ * A cut that keeps its links' data until it is healed.
+ *
+ * @param token identifies this injection, and its test messages
+ * @param fault the id of the fault, which seeds the choice of datagrams
+ * @param overtake whether new connections and some datagrams pass
+ */
+public record Hold(int token, int fault, boolean overtake) {
+  /** What became of the servers' messages when a hold ended. */
+  public record Outcome(long held, long delivered, long dropped, long shuffled, long duplicated) {
+    public static final Outcome NONE = new Outcome(0, 0, 0, 0, 0);
+
+    public Outcome plus(Outcome other) {
+      return new Outcome(
+          held + other.held,
+          delivered + other.delivered,
+          dropped + other.dropped,
+          shuffled + other.shuffled,
+          duplicated + other.duplicated);
+    }
+  }
+}
