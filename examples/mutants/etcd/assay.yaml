@@ -7,6 +7,7 @@ client:
   program: exec python3 ../client.py
   follows: node
 claims:
+  power-loss: true
   # An election starts after 200 to 400 ms, but rafthttp takes up to 5 s to drop a dead stream and 1 s to dial.
   failover: 8s
   # Snapshots are sent without a timeout, so they can wait for TCP's retransmission after a partition.

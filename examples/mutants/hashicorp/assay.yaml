@@ -7,6 +7,7 @@ client:
   program: exec python3 ../client.py follow
   follows: leader
 claims:
+  power-loss: true
   # A follower detects the loss within 750 ms. An election takes up to 500 ms, and split votes or broken pooled
   # connections can waste several.
   failover: 5s

@@ -11,6 +11,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.system.Claims.PowerLoss;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -82,7 +83,13 @@ public final class FaultKinds {
       for (FaultKind kind : FaultKind.values()) {
         boolean exists = group.isMain() || !kind.needsMainGroup();
         if (exists && (kind.word().equals(name.word()) || kind.groups().contains(name.word()))) {
-          kinds.put(new QualifiedName(group.name, kind.word()).toString(), means.lack(kind, group));
+          boolean disclaimed =
+              kind == FaultKind.POWER_LOSS
+                  && group.means.powerLoss == PowerLoss.DISCLAIMED
+                  && !kind.word().equals(name.word());
+          kinds.put(
+              new QualifiedName(group.name, kind.word()).toString(),
+              disclaimed ? DefaultFaults.DISCLAIMED : means.lack(kind, group));
         }
       }
     }
@@ -109,6 +116,7 @@ public final class FaultKinds {
    * @param leader whether the nodes report which of them leads
    * @param clients whether clients use the links that faults affect
    * @param policy the main group's default policy
+   * @param powerLoss the main group's claim
    * @param name the main group's name; empty if it has none
    * @param others the other groups of nodes, in start order
    */
@@ -119,6 +127,7 @@ public final class FaultKinds {
       boolean leader,
       boolean clients,
       FaultPolicy policy,
+      PowerLoss powerLoss,
       String name,
       List<Group> others) {
     public Means {
@@ -129,12 +138,22 @@ public final class FaultKinds {
 
     public Means(
         Set<ActionKind> actions, Map<ActionKind, String> lacking, boolean peers, boolean leader) {
-      this(actions, lacking, peers, leader, true, FaultPolicy.DEFAULT, "", List.of());
+      this(
+          actions,
+          lacking,
+          peers,
+          leader,
+          true,
+          FaultPolicy.DEFAULT,
+          PowerLoss.UNSTATED,
+          "",
+          List.of());
     }
 
     /** These means as those of the main group of a cluster with more groups. */
     public Means withGroups(String mainName, List<Group> otherGroups) {
-      return new Means(actions, lacking, peers, leader, clients, policy, mainName, otherGroups);
+      return new Means(
+          actions, lacking, peers, leader, clients, policy, powerLoss, mainName, otherGroups);
     }
 
     /** The system's default policy. It keeps its data only if every group does. */
@@ -161,7 +180,7 @@ public final class FaultKinds {
     }
 
     /** The named group, or without a name, the main group and all but side services. */
-    private List<Group> addressed(String qualifier, int nodes) {
+    List<Group> addressed(String qualifier, int nodes) {
       String wanted = nodeGroups(List.of()).canonical(qualifier);
       return Stream.concat(Stream.of(new Group("", nodes, false, this)), others.stream())
           .filter(group -> qualifier.isEmpty() ? !group.side : group.name.equals(wanted))
@@ -176,7 +195,7 @@ public final class FaultKinds {
     }
 
     /** Why a kind is not possible in a group; empty if it is. */
-    private String lack(FaultKind kind, Group group) {
+    String lack(FaultKind kind, Group group) {
       Means own = group.means;
       if (kind.needsMainGroup() && !group.isMain()) {
         return "it exists only for the group that clients use";
@@ -241,11 +260,13 @@ public final class FaultKinds {
   public static SortedMap<String, String> leftOut(
       List<String> words, int nodes, Means means, Collection<String> had, String why) {
     SortedMap<String, String> kinds = new TreeMap<>();
+    Set<String> allowed = new TreeSet<>(had);
+    words.forEach(word -> allowed.addAll(possible(word, nodes, means)));
     for (String word : words) {
       boolean implied = GROUPS.contains(QualifiedName.parse(word).word());
       selected(word, nodes, means)
           .forEach((kind, lack) -> {
-            if (!lack.isEmpty() && !kind.equals(word)) {
+            if (!lack.isEmpty() && !kind.equals(word) && !allowed.contains(kind)) {
               kinds.put(kind, lack);
             } else if (implied && !had.contains(kind) && !why.isEmpty()) {
               kinds.put(kind, why);

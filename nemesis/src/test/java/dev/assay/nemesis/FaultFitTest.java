@@ -13,6 +13,7 @@ import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.run.TimeRange;
+import dev.assay.core.system.Claims.PowerLoss;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ class FaultFitTest {
 
   private static FaultKinds.Means means(FaultPolicy usual) {
     return new FaultKinds.Means(
-        FaultKinds.actions(), Map.of(), true, true, true, usual, "", List.of());
+        FaultKinds.actions(), Map.of(), true, true, true, usual, PowerLoss.UNSTATED, "", List.of());
   }
 
   private static RunSpec fitted(

@@ -66,6 +66,7 @@ public final class FaultSchedule {
           Map.entry(PlanStep.WHEN, "role:[a-z]+|log:[!-~]+"),
           Map.entry(PlanStep.WAIT_MILLIS, "[1-9]\\d{0,4}"),
           Map.entry(PlanStep.WITH_NEXT, "true|false"),
+          Map.entry(PlanStep.SUDDEN, "true|false"),
           Map.entry("restart", "true|false"),
           Map.entry("named", "[\\w.*-]+"),
           Map.entry(Parameters.FLAP_MILLIS, "[1-9]\\d{1,4}"));

@@ -33,6 +33,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Executes one run on any backend, checks its history and writes its files. */
 public final class Run {
@@ -114,13 +116,15 @@ public final class Run {
         RunResult.NO_TIME
             + TimeRange.text(spec.timeLimitMillis())
             + "; another seed selects other fault kinds";
+    Map<String, String> leftOut = new TreeMap<>(test.faults().leftOut());
+    leftOut.putAll(FaultKinds.leftOut(words, spec.nodes(), test.means(), spec.faults(), late));
     return new RunDescription(
         spec,
         words,
         clock.began().toString(),
         Versions.with(spec.system(), version),
         test.faults().plan(),
-        FaultKinds.leftOut(words, spec.nodes(), test.means(), spec.faults(), late));
+        leftOut);
   }
 
   private static void writeDescription(RunDescription run, RunFiles files) throws IOException {

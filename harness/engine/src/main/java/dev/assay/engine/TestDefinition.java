@@ -35,11 +35,18 @@ public record TestDefinition(
    *
    * @param words the faults as the user named them
    * @param fixed whether the plan was recorded or written, so that the run may add no faults
+   * @param leftOut kinds that the user may expect although the words omit them, with the reasons
    */
-  public record Faults(List<String> words, List<PlannedFault> plan, boolean fixed) {
+  public record Faults(
+      List<String> words, List<PlannedFault> plan, boolean fixed, Map<String, String> leftOut) {
     public Faults {
       words = List.copyOf(words);
       plan = List.copyOf(plan);
+      leftOut = Map.copyOf(leftOut);
+    }
+
+    public Faults(List<String> words, List<PlannedFault> plan, boolean fixed) {
+      this(words, plan, fixed, Map.of());
     }
   }
 
@@ -70,6 +77,13 @@ public record TestDefinition(
   public TestDefinition with(ScriptedRun script) {
     Faults scripted = new Faults(script.faultWords(), script.plan(), true);
     return new TestDefinition(script.spec(), system, hosting, workload, scripted, rerun);
+  }
+
+  /** The same test for a user who named no faults: it reports what the defaults leave out. */
+  public TestDefinition withOmissionsReported() {
+    Faults noted =
+        new Faults(faults.words, faults.plan, faults.fixed, hosting.omittedByDefault(this));
+    return new TestDefinition(spec, system, hosting, workload, noted, rerun);
   }
 
   public TestDefinition with(SystemDefinition other) {

@@ -92,7 +92,7 @@ public record RunMarkdown(ReportInput input, Markdown out) {
   private void unavailable() {
     if (!input.unavailable().isEmpty()) {
       out.line("");
-      out.paragraph("Requested faults that were left out:");
+      out.paragraph("Faults that were left out:");
       input.unavailable().forEach((kind, why) -> out.line("- " + Markdown.text(kind + ": " + why)));
     }
   }

@@ -70,7 +70,7 @@ final class RunMarkdownTest {
     assertThat(RunMarkdown.of(lacking))
         .endsWith(
             """
-            Requested faults that were left out:
+            Faults that were left out:
 
             - clock-jump&#58; it needs &#60;b&#62;root
             - cpu&#58; no

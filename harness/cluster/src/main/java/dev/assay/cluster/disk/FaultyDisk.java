@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.cryptomator.jfuse.api.DirFiller;
 import org.cryptomator.jfuse.api.Errno;
 import org.cryptomator.jfuse.api.FileInfo;
@@ -141,9 +140,9 @@ final class FaultyDisk implements FuseOperations {
     return path.equals(PROBE_PATH) || troubles.passes(call, path);
   }
 
-  /** Simulates a power loss; {@code dice} picks the surviving appends. No file may be open. */
-  synchronized FileNames.Loss lose(RandomGenerator dice) throws IOException {
-    return names.lose(dice);
+  /** Simulates a power loss. No file may be open. */
+  synchronized FileNames.Loss lose(Survivors survivors) throws IOException {
+    return names.lose(survivors);
   }
 
   /** Whether the node has ever created a file on this disk. */

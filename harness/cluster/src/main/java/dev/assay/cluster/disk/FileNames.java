@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 
 /**
  * A disk's files by name, with the undo log for a power loss before the next sync. Names are
@@ -161,14 +160,14 @@ final class FileNames {
   /** What a power loss discarded; {@code names} counts the undone name changes. */
   record Loss(long bytes, int files, int names) {}
 
-  /** Undoes unsynced data, then names, newest first; {@code dice} picks surviving appends. */
-  Loss lose(RandomGenerator dice) throws IOException {
+  /** Undoes unsynced data, then names, newest first. */
+  Loss lose(Survivors survivors) throws IOException {
     long bytes = 0;
     int count = 0;
     for (Map.Entry<Path, UnsyncedBlocks> each : dirty().entrySet()) {
       try (FileChannel channel =
           FileChannel.open(each.getKey(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-        long lost = each.getValue().lose(channel, dice);
+        long lost = each.getValue().lose(channel, survivors);
         bytes += lost;
         count += lost > 0 ? 1 : 0;
       }

@@ -118,7 +118,7 @@ public final class NodeDisks implements AutoCloseable {
     /** How long healing waits for a disk to be fast again. */
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
-    /** How long a power loss waits for unsynced writes. */
+    /** How long a power loss waits for unsynced writes by default. */
     private static final Duration UNSYNCED_LIMIT = Duration.ofMillis(300);
 
     /** The time allowed for a reply to reach its client. */
@@ -208,7 +208,8 @@ public final class NodeDisks implements AutoCloseable {
      * A power loss discards nothing if all is synced. So this cuts the power during a sync of every
      * writing node, after a node that does not wait for its sync has had time to acknowledge.
      */
-    private Evidence cutPower(FaultAction action) throws IOException, InterruptedException {
+    private Evidence cutPowerInSync(FaultAction action) throws IOException, InterruptedException {
+      long millis = action.figure(PlanStep.WAIT_MILLIS, UNSYNCED_LIMIT.toMillis());
       List<String> running =
           action.nodes().stream()
               .filter(name -> processes.node(name).running().isPresent())
@@ -216,28 +217,34 @@ public final class NodeDisks implements AutoCloseable {
       running.forEach(name -> disk(name).power().fade());
       try {
         boolean writing =
-            Deadline.in(UNSYNCED_LIMIT)
+            Deadline.in(Duration.ofMillis(millis))
                 .poll(() -> running.stream().allMatch(name -> disk(name).calls().unsynced()));
         if (writing) {
           var _ = Deadline.in(ANSWER).poll(() -> false);
         }
-        return processes.killRunning(
-            action, () -> action.nodes().forEach(name -> disk(name).power().cut()));
+        return cutPower(action);
       } finally {
         running.forEach(name -> disk(name).power().steady());
       }
     }
 
+    private Evidence cutPower(FaultAction action) throws IOException, InterruptedException {
+      return processes.killRunning(
+          action, () -> action.nodes().forEach(name -> disk(name).power().cut()));
+    }
+
     private Evidence powerLoss(FaultAction action) throws IOException, InterruptedException {
-      Evidence killed = cutPower(action);
-      SplittableRandom dice = new SplittableRandom(action.id());
+      boolean sudden = Boolean.TRUE.equals(action.parameters().get(PlanStep.SUDDEN));
+      Evidence killed = sudden ? cutPower(action) : cutPowerInSync(action);
+      Survivors survivors =
+          sudden ? Survivors.NONE : Survivors.random(new SplittableRandom(action.id()));
       List<String> seen = new ArrayList<>();
       Map<String, Object> details = new TreeMap<>(killed.details());
       for (String name : action.nodes()) {
         if (processes.node(name).running().isPresent()) {
           return new Evidence(false, killed.proof() + ", so no unsynced data was dropped", details);
         }
-        FileNames.Loss loss = disk(name).calls().lose(dice);
+        FileNames.Loss loss = disk(name).calls().lose(survivors);
         details.put(name + " bytes lost", loss.bytes());
         seen.add(
             loss.bytes() + loss.names() == 0

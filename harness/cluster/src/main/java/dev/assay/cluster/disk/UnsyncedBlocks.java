@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 
 /**
  * Tracks the durable state of one file by keeping the old contents of blocks changed since the last
@@ -100,17 +99,16 @@ final class UnsyncedBlocks {
   }
 
   /**
-   * Simulates a power loss: restores the synced contents, plus a random number of appended sectors.
+   * Simulates a power loss: restores the synced contents, plus the surviving appended sectors.
    * Returns the number of bytes lost or reverted.
    */
-  long lose(FileChannel file, RandomGenerator dice) throws IOException {
+  long lose(FileChannel file, Survivors survivors) throws IOException {
     if (!dirty) {
       return 0;
     }
     long size = file.size();
     long appended = Math.max(0, size - durable);
-    long sectors = appended / SECTOR;
-    long survives = dice.nextInt(3) == 0 && sectors > 0 ? dice.nextLong(sectors + 1) * SECTOR : 0;
+    long survives = survivors.sectors(appended / SECTOR) * SECTOR;
     long lost = appended - survives + kept();
     file.truncate(durable + survives);
     for (Map.Entry<Long, byte[]> block : blocks.entrySet()) {

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,9 +25,6 @@ class PowerLossTest {
   private static final int WORLDS = 300;
   private static final int STEPS = 60;
   private static final List<String> NAMES = List.of("a", "b", "c", "d");
-
-  /** It never lets anything survive that was not synced. */
-  private static final RandomGenerator HARSH = () -> 1L << 33;
 
   @TempDir Path folder;
 
@@ -132,7 +128,7 @@ class PowerLossTest {
       for (int step = 0; step < STEPS; step++) {
         step(dice);
         if (dice.nextInt(20) == 0) {
-          names.lose(HARSH);
+          names.lose(Survivors.NONE);
           now.clear();
           durable.values().forEach(file -> file.content = file.durable);
           now.putAll(durable);
@@ -161,7 +157,7 @@ class PowerLossTest {
         assertThat(open.file().settled()).isEqualTo(1_000);
         open.write(ByteBuffer.wrap(new byte[5_000]), 5_000, 6_000);
       }
-      FileNames.Loss loss = names.lose(new SplittableRandom(world));
+      FileNames.Loss loss = names.lose(Survivors.random(new SplittableRandom(world)));
       long size = Files.size(root.resolve("a"));
       assertThat(loss.bytes()).isEqualTo(11_000 - size);
       assertThat((size - 6_000) % UnsyncedBlocks.SECTOR).isZero();

@@ -184,7 +184,7 @@ public final class UnmountedDisk implements DiskAccess {
 
   /** What had not been synced is gone, as by a loss of power after all faults. */
   public void lose(long seed) throws IOException {
-    var _ = disk.calls().lose(new SplittableRandom(seed));
+    var _ = disk.calls().lose(Survivors.random(new SplittableRandom(seed)));
   }
 
   /** Whether anything is wrong with it. */

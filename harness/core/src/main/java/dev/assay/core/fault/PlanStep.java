@@ -45,6 +45,9 @@ public record PlanStep(PlannedFault fault, boolean begins, long atNanos) {
   /** The timeout for each of these waits. */
   public static final String WAIT_MILLIS = "waitMillis";
 
+  /** If true, a power loss waits for nothing, and discards all unsynced data. */
+  public static final String SUDDEN = "sudden";
+
   /** Whether a plan has faults, and this parameter is true for all of them. */
   public static boolean all(List<PlannedFault> plan, String parameter) {
     return !plan.isEmpty() && plan.stream().allMatch(fault -> fault.has(parameter));

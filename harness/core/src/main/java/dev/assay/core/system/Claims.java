@@ -9,13 +9,35 @@ package dev.assay.core.system;
  * @param transactions their consistency model; empty if there are none
  * @param pacesFaults whether faults outlast the failover time by default; built-in systems keep the
  *     usual fault times whatever their settings, so that seeds keep their meaning
+ * @param powerLoss whether the guarantees hold when nodes lose their unsynced data
  */
 public record Claims(
     long recoveryMillis,
     long failoverMillis,
     boolean keepsData,
     String transactions,
-    boolean pacesFaults) {
+    boolean pacesFaults,
+    PowerLoss powerLoss) {
+  /** Decides which runs inject a power loss that the user did not name. */
+  public enum PowerLoss {
+    /** The default run does, and so do the groups of faults that include it. */
+    CLAIMED,
+    /** Only the groups of faults that include it do. */
+    UNSTATED,
+    /** No run does. */
+    DISCLAIMED
+  }
+
+  /** A server that makes no statement on power loss. */
+  public Claims(
+      long recoveryMillis,
+      long failoverMillis,
+      boolean keepsData,
+      String transactions,
+      boolean pacesFaults) {
+    this(recoveryMillis, failoverMillis, keepsData, transactions, pacesFaults, PowerLoss.UNSTATED);
+  }
+
   /** A durable server without transactions, under the usual fault times. */
   public Claims(long recoveryMillis, long failoverMillis) {
     this(recoveryMillis, failoverMillis, true, "", false);

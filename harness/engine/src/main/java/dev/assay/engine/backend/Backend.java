@@ -133,6 +133,11 @@ public interface Backend {
         spec.faultPolicy());
   }
 
+  /** The kinds whose absence a test with default faults reports, each with the reason. */
+  default Map<String, String> omittedByDefault(TestDefinition test) {
+    return Map.of();
+  }
+
   /** The faults available for a system here. */
   default FaultKinds.Means means(
       SystemDefinition tested, Map<String, String> settings, RunSpec.Own own) {
@@ -165,6 +170,7 @@ public interface Backend {
         tested.server().probe().reportsLeader(),
         !tested.clients().followsLeader(),
         usual,
+        claims.powerLoss(),
         "",
         List.of());
   }

@@ -18,6 +18,7 @@ import dev.assay.engine.Interruption;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UserSystem;
+import dev.assay.nemesis.DefaultFaults;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -156,6 +157,11 @@ abstract class RealBackend implements Backend {
     String first = version(server, nodes.first(planned));
     String last = version(server, nodes.present());
     return first.equals(last) ? last : first + ", upgraded to " + last;
+  }
+
+  @Override
+  public final Map<String, String> omittedByDefault(TestDefinition test) {
+    return DefaultFaults.leftOut(test.spec(), test.means());
   }
 
   /** Whether the nodes can get fault-injecting disks. */

@@ -21,6 +21,7 @@ import dev.assay.engine.backend.ComposeBackend;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.system.SystemExtension;
 import dev.assay.engine.system.Systems;
+import dev.assay.nemesis.DefaultFaults;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.plugin.OwnServer;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * exposes a seeded bug, or the defaults.
  */
 final class RequestResolver {
-  private static final List<String> DEFAULT_FAULTS = List.of("mixed");
+
   private static final int MOST_NODES = 9;
   private static final int MOST_CLIENTS = 500;
 
@@ -50,7 +51,11 @@ final class RequestResolver {
   private final Optional<Description> file;
 
   /** A run whose system and nodes are resolved. */
-  private record Placed(RunSpec spec, TestSetup setup) {}
+  private record Placed(RunSpec spec, TestSetup setup) {
+    List<String> defaultFaults() {
+      return DefaultFaults.words(spec.nodes(), setup.means(spec));
+    }
+  }
 
   RequestResolver(RunRequest request) {
     this.request = request;
@@ -60,8 +65,7 @@ final class RequestResolver {
   List<TestDefinition> tests() throws IOException {
     long seed = request.seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : request.seed;
     RunSpec base = defaults().withSeed(seed);
-    List<String> words =
-        or(file.map(each -> each.defaults().faults()).orElse(List.of()), DEFAULT_FAULTS);
+    List<String> words = file.map(each -> each.defaults().faults()).orElse(List.of());
     List<String> workloads = Descriptions.workloads(request.workloads, request.own);
     List<PlannedFault> plan = null;
     if (request.from != null) {
@@ -74,15 +78,18 @@ final class RequestResolver {
       base = exposing(request.bug, seed);
       words = base.faults();
     }
-    List<String> named = or(request.faults, words);
+    List<String> listed = or(request.faults, words);
+    boolean byDefault = request.faults.isEmpty() && request.from == null && request.bug == null;
     List<TestDefinition> all = new ArrayList<>();
     for (String workload : or(workloads, List.of(base.workload()))) {
       Placed placed = placed(base);
       TestSetup setup = placed.setup();
+      List<String> named = byDefault && listed.isEmpty() ? placed.defaultFaults() : listed;
       words = Sharding.of(setup.system()).map(shards -> shards.faultWords(named)).orElse(named);
       RunSpec spec = completed(placed, workload, sameCluster() ? base.faults() : words);
       setup.requireReady(spec);
-      all.add(setup.test(spec, words, spec.equals(base) ? plan : null));
+      TestDefinition test = setup.test(spec, words, spec.equals(base) ? plan : null);
+      all.add(byDefault ? test.withOmissionsReported() : test);
     }
     return all;
   }

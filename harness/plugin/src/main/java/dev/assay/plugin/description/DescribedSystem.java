@@ -67,6 +67,11 @@ public record DescribedSystem(
         builtIn == null ? Consistency.STRICT_SERIALIZABLE.word() : builtIn.claims().transactions();
     String model = usual.isEmpty() ? "" : own.transactions().orElse(usual);
     return new Claims(
-        own.recovery().toMillis(), own.failover().toMillis(), own.keepsData(), model, true);
+        own.recovery().toMillis(),
+        own.failover().toMillis(),
+        own.keepsData(),
+        model,
+        true,
+        own.powerLoss());
   }
 }

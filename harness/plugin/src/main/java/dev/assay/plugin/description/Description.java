@@ -4,6 +4,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Claims.PowerLoss;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
@@ -58,6 +59,7 @@ public final class Description {
       Duration failover,
       Duration recovery,
       boolean keepsData,
+      PowerLoss powerLoss,
       String checkedFiles) {}
 
   /** Defaults for a run's options; empty where the file gives none. */
@@ -164,15 +166,27 @@ public final class Description {
   }
 
   private static Claims claims(YamlValue claims) {
-    var _ = claims.withKeys("registers transactions failover recovery keeps-data checked-files");
+    var _ =
+        claims.withKeys(
+            "registers transactions failover recovery keeps-data power-loss checked-files");
+    boolean keepsData = claims.get("keeps-data").optional(YamlValue::bool).orElse(true);
     return new Claims(
         word(claims.get("registers"), "model", List.of("linearizable", "sequential", "none"))
             .orElse("linearizable"),
         word(claims.get("transactions"), "model", Consistency.names()),
         claims.get("failover").optional(Description::failover).orElse(Duration.ofSeconds(10)),
         claims.get("recovery").optional(YamlValue::time).orElse(Duration.ofSeconds(30)),
-        claims.get("keeps-data").optional(YamlValue::bool).orElse(true),
+        keepsData,
+        claims
+            .get("power-loss")
+            .optional(value -> powerLoss(value, keepsData))
+            .orElse(PowerLoss.UNSTATED),
         claims.get("checked-files").optional(Description::glob).orElse(""));
+  }
+
+  private static PowerLoss powerLoss(YamlValue value, boolean keepsData) {
+    value.require(keepsData || !value.bool(), "cannot be true with keeps-data: false");
+    return value.bool() ? PowerLoss.CLAIMED : PowerLoss.DISCLAIMED;
   }
 
   private static Duration failover(YamlValue value) {

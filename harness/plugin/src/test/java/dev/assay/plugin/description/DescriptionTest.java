@@ -3,11 +3,13 @@ package dev.assay.plugin.description;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.assay.core.system.Claims.PowerLoss;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -51,7 +53,7 @@ final class DescriptionTest {
       hooks: {init: {run: r, timeout: 1s}, ready: s, leader: t, leave: u, join: v, members: w}
       client: {program: x, follows: leader}
       claims: {registers: none, transactions: serializable, failover: 1s, recovery: 1s,
-               keeps-data: false, checked-files: z}
+               keeps-data: false, power-loss: false, checked-files: z}
       defaults: {workloads: [set], faults: [kill], nodes: 1, concurrency: 1, rate: 1,
                  time-limit: 1s}
       """;
@@ -158,6 +160,17 @@ final class DescriptionTest {
     String merged = "files: &f {A: 1, B: 1}\nenvironment: {<<: [*f, {B: 2, C: 2}], A: 3}";
     assertThat(read(LEAST + merged).environment)
         .isEqualTo(Map.of("A", new Template("3"), "B", new Template("1"), "C", new Template("2")));
+  }
+
+  @Test
+  void aServerThatKeepsNoDataCannotClaimToSurviveAPowerLoss() throws IOException {
+    assertThat(read(LEAST).claims.powerLoss()).isEqualTo(PowerLoss.UNSTATED);
+    assertThat(read(LEAST + "claims: {power-loss: true}").claims.powerLoss())
+        .isEqualTo(PowerLoss.CLAIMED);
+    assertThat(read(LEAST + "claims: {power-loss: false, keeps-data: false}").claims.powerLoss())
+        .isEqualTo(PowerLoss.DISCLAIMED);
+    assertThatThrownBy(() -> read(LEAST + "claims: {power-loss: true, keeps-data: false}"))
+        .hasMessageContaining("cannot be true with keeps-data: false");
   }
 
   @Test

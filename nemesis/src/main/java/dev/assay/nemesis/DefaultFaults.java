@@ -1,0 +1,61 @@
+package dev.assay.nemesis;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.QualifiedName;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.system.Claims.PowerLoss;
+import dev.assay.nemesis.FaultKinds.Group;
+import dev.assay.nemesis.FaultKinds.Means;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The faults of a run for which neither the user nor a description lists any. */
+public final class DefaultFaults {
+
+  static final String DISCLAIMED = "the description claims power-loss: false";
+
+  private DefaultFaults() {}
+
+  /**
+   * {@code mixed}, and a power loss wherever it is claimed and possible, except in side services.
+   */
+  public static List<String> words(int nodes, Means means) {
+    List<String> kinds =
+        means.addressed("", nodes).stream()
+            .filter(group -> group.means().powerLoss() == PowerLoss.CLAIMED)
+            .filter(group -> means.lack(FaultKind.POWER_LOSS, group).isEmpty())
+            .map(DefaultFaults::powerLoss)
+            .toList();
+    return Stream.concat(Stream.of("mixed"), means.naming(kinds).stream()).toList();
+  }
+
+  /** The power losses that a run lacks, each with the reason. */
+  public static SortedMap<String, String> leftOut(RunSpec spec, Means means) {
+    SortedMap<String, String> kinds = new TreeMap<>();
+    for (Group group : means.addressed("", spec.nodes())) {
+      String lack = means.lack(FaultKind.POWER_LOSS, group);
+      if (!spec.faults().contains(powerLoss(group))) {
+        kinds.put(powerLoss(group), lack.isEmpty() ? reason(spec, group.means()) : lack);
+      }
+    }
+    return kinds;
+  }
+
+  private static String reason(RunSpec spec, Means means) {
+    boolean canClaim = !spec.own().file().isEmpty() && means.policy().keepsData();
+    return switch (means.powerLoss()) {
+      case CLAIMED -> "claimed, but not listed in defaults.faults";
+      case DISCLAIMED -> DISCLAIMED;
+      case UNSTATED ->
+          canClaim
+              ? "not claimed; add power-loss: true to the claims, or name it in --faults"
+              : "not a default fault of this system; use --faults mixed,power-loss";
+    };
+  }
+
+  private static String powerLoss(Group group) {
+    return new QualifiedName(group.name(), FaultKind.POWER_LOSS.word()).toString();
+  }
+}

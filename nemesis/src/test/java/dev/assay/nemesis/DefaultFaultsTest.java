@@ -1,0 +1,87 @@
+package dev.assay.nemesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.system.Claims.PowerLoss;
+import dev.assay.nemesis.FaultKinds.Group;
+import dev.assay.nemesis.FaultKinds.Means;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class DefaultFaultsTest {
+  private static final String LOSS = "power-loss";
+
+  private static Means means(PowerLoss claim, Set<ActionKind> actions) {
+    return new Means(
+        actions,
+        Map.of(ActionKind.POWER_LOSS, "no FUSE"),
+        true,
+        true,
+        true,
+        FaultPolicy.DEFAULT,
+        claim,
+        "",
+        List.of());
+  }
+
+  private static Means means(PowerLoss claim) {
+    return means(claim, FaultKinds.actions());
+  }
+
+  private static RunSpec run(String kind) {
+    return new RunSpec("x", "process", 3, "set", List.of(kind), 3, 0, 1_000, 1, "", Map.of());
+  }
+
+  @Test
+  void onlyAClaimAddsPowerLossToTheDefaultFaults() {
+    assertThat(DefaultFaults.words(3, means(PowerLoss.CLAIMED))).containsExactly("mixed", LOSS);
+    assertThat(DefaultFaults.words(3, means(PowerLoss.UNSTATED))).containsExactly("mixed");
+    assertThat(DefaultFaults.words(3, means(PowerLoss.DISCLAIMED))).containsExactly("mixed");
+    assertThat(FaultKinds.expand(List.of("mixed"), 3, means(PowerLoss.CLAIMED)))
+        .doesNotContain(LOSS);
+  }
+
+  @Test
+  void aRunWithoutPowerLossReportsTheReason() {
+    Means bare = means(PowerLoss.CLAIMED, Set.of(ActionKind.KILL));
+    assertThat(DefaultFaults.words(3, bare)).containsExactly("mixed");
+    assertThat(DefaultFaults.leftOut(run("kill"), bare)).isEqualTo(Map.of(LOSS, "no FUSE"));
+    assertThat(DefaultFaults.leftOut(run("kill"), means(PowerLoss.CLAIMED)).get(LOSS))
+        .contains("defaults.faults");
+    assertThat(DefaultFaults.leftOut(run(LOSS), means(PowerLoss.CLAIMED))).isEmpty();
+  }
+
+  @Test
+  void aDisclaimedPowerLossIsInjectedOnlyIfItIsNamed() {
+    Means means = means(PowerLoss.DISCLAIMED);
+    for (String group : List.of("all", "disk")) {
+      assertThat(FaultKinds.expand(List.of(group), 3, means(PowerLoss.UNSTATED))).contains(LOSS);
+      assertThat(FaultKinds.expand(List.of(group), 3, means)).doesNotContain(LOSS);
+      assertThat(FaultKinds.leftOut(List.of(group), 3, means)).containsKey(LOSS);
+      assertThat(FaultKinds.expand(List.of(group, LOSS), 3, means)).contains(LOSS);
+      assertThat(FaultKinds.leftOut(List.of(group, LOSS), 3, means)).doesNotContainKey(LOSS);
+    }
+  }
+
+  @Test
+  void eachGroupOfNodesHasItsOwnClaim() {
+    Means claimed = means(PowerLoss.CLAIMED);
+    Means means =
+        claimed.withGroups(
+            "db",
+            List.of(
+                new Group("log", 3, false, claimed),
+                new Group("cache", 3, false, means(PowerLoss.DISCLAIMED)),
+                new Group("side", 1, true, claimed)));
+    for (List<String> words : List.of(DefaultFaults.words(3, means), List.of("all"))) {
+      assertThat(FaultKinds.expand(words, 3, means))
+          .filteredOn(kind -> kind.endsWith(LOSS))
+          .containsExactly("log:power-loss", LOSS);
+    }
+  }
+}
