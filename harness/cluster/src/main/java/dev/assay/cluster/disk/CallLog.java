@@ -29,6 +29,7 @@ public final class CallLog {
 
   private final Path file;
   private final Map<String, Long> logged = new HashMap<>();
+  private final Map<String, String> patterns = new HashMap<>();
   private String previous = "";
   private long bytes;
 
@@ -43,13 +44,16 @@ public final class CallLog {
   }
 
   void add(String call, String name) {
-    String line = call + ":" + pattern(name);
+    if (patterns.size() >= MOST_PAIRS) {
+      patterns.clear();
+    }
+    String line = call + ":" + patterns.computeIfAbsent(name, CallLog::pattern);
     long now = MonotonicClock.wallMillis();
     String pair = previous + " " + line;
     boolean repeated = line.equals(previous) || now - logged.getOrDefault(pair, 0L) < QUIET_MILLIS;
     previous = line;
-    // libfuse gives such a name to a file that is deleted while it is open.
-    if (repeated || bytes > MOST_BYTES || name.startsWith(".fuse_hidden")) {
+
+    if (repeated || bytes > MOST_BYTES || FileNames.isHidden(name)) {
       return;
     }
     if (logged.size() >= MOST_PAIRS) {

@@ -1,5 +1,6 @@
 package dev.assay.cluster.disk;
 
+import dev.assay.cluster.MonotonicClock;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,17 +19,16 @@ final class DiskTroubles {
   static final int ENOSPC = 28;
   static final int EROFS = 30;
 
-  /**
-   * The duration of a healthy sync, as on a spinning disk. If syncs were instant, a power loss
-   * would never catch one in progress.
-   */
-  private static final long USUAL_NANOS = 8_000_000;
-
   private final Map<Integer, Integer> refusing = new ConcurrentHashMap<>();
   private final Map<Integer, Long> slow = new ConcurrentHashMap<>();
   private final Map<Integer, Call> failing = new ConcurrentHashMap<>();
   private final AtomicLong refusals = new AtomicLong();
   private final NamedCalls named = new NamedCalls();
+  private final SyncLatency latency = new SyncLatency(MonotonicClock::nanos);
+
+  SyncLatency latency() {
+    return latency;
+  }
 
   /** The faults that wait for a call on a named file. */
   NamedCalls named() {
@@ -67,8 +67,9 @@ final class DiskTroubles {
     named.end(fault);
   }
 
-  long syncNanos() {
-    return slow.values().stream().mapToLong(Long::longValue).max().orElse(0) + USUAL_NANOS;
+  /** The time that faults add to a sync. */
+  long slowNanos() {
+    return slow.isEmpty() ? 0 : slow.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
   boolean slow() {
@@ -100,12 +101,15 @@ final class DiskTroubles {
 
   /** Each pending fault fails a separate call. */
   private boolean fails(Call call) {
-    return failing.entrySet().stream()
-        .anyMatch(each -> each.getValue() == call && failing.remove(each.getKey(), call));
+    return !failing.isEmpty()
+        && failing.entrySet().stream()
+            .anyMatch(each -> each.getValue() == call && failing.remove(each.getKey(), call));
   }
 
   /** The errno for the harness's own calls, which only lasting faults affect. */
   int refusing(Call call) {
-    return call == Call.SYNC ? 0 : refusing.values().stream().findFirst().orElse(0);
+    return call == Call.SYNC || refusing.isEmpty()
+        ? 0
+        : refusing.values().stream().findFirst().orElse(0);
   }
 }

@@ -47,6 +47,10 @@ final class FaultyDisk implements FuseOperations {
   private final DiskTroubles troubles;
   private final DiskPower power;
   private final Map<Long, OpenFile> handles = new HashMap<>();
+
+  /** The hidden paths of open files, by their former paths, until those are looked up again. */
+  private final Map<String, String> justHidden = new HashMap<>();
+
   private long lastHandle;
   private boolean used;
 
@@ -177,6 +181,7 @@ final class FaultyDisk implements FuseOperations {
   public int getattr(String path, Stat stat, @Nullable FileInfo info) {
     return attempt(
         done(() -> {
+          justHidden.remove(path);
           FileAttributes.read(file(path), stat);
           stat.setSize(names.shownSize(name(path), stat.getSize()));
         }));
@@ -194,6 +199,9 @@ final class FaultyDisk implements FuseOperations {
 
   @Override
   public int unlink(String path) {
+    synchronized (this) {
+      justHidden.values().remove(path);
+    }
     return change(NamedCalls.DELETE, path, done(() -> names.remove(name(path))));
   }
 
@@ -202,11 +210,33 @@ final class FaultyDisk implements FuseOperations {
     return change(path, done(() -> names.removeFolder(name(path))));
   }
 
+  /**
+   * To replace an open file, libfuse first renames it to a hidden name. That step is undone here
+   * and repeated with the second, so that a rename that fails or is held leaves the old file in
+   * place.
+   */
   @Override
   public int rename(String from, String to, int flags) {
+    String hidden;
+    synchronized (this) {
+      hidden = justHidden.remove(to);
+      if (hidden != null && attempt(done(() -> names.rename(name(hidden), name(to)))) != 0) {
+        return -errno.eio();
+      }
+    }
     return flags == 0
-        ? change(NamedCalls.RENAME, from, done(() -> names.rename(name(from), name(to))))
+        ? change(NamedCalls.RENAME, from, done(() -> replace(from, to, hidden)))
         : change(from, () -> -errno.einval());
+  }
+
+  private void replace(String from, String to, @Nullable String hidden) throws IOException {
+    if (hidden != null) {
+      names.rename(name(to), name(hidden));
+    }
+    names.rename(name(from), name(to));
+    if (FileNames.isHidden(to)) {
+      justHidden.put(from, to);
+    }
   }
 
   @Override
@@ -238,7 +268,7 @@ final class FaultyDisk implements FuseOperations {
         path,
         done(() -> {
           try (FileChannel channel = open(path)) {
-            new OpenFile(channel, names.file(name(path)), false, false).resize(size);
+            new OpenFile(channel, names.file(name(path)), false).resize(size);
           }
         }));
   }
@@ -282,8 +312,8 @@ final class FaultyDisk implements FuseOperations {
   }
 
   private OpenFile handle(FileChannel channel, UnsyncedBlocks file, String path, FileInfo info) {
-    boolean syncs = (info.getFlags() & SYNCED_WRITES) != 0;
-    OpenFile handle = new OpenFile(channel, file, syncs, path.equals(PROBE_PATH));
+
+    OpenFile handle = new OpenFile(channel, file, path.equals(PROBE_PATH));
     lastHandle++;
     handles.put(lastHandle, handle);
     info.setFh(lastHandle);
@@ -305,16 +335,23 @@ final class FaultyDisk implements FuseOperations {
 
   @Override
   public int write(String path, ByteBuffer from, long size, long offset, FileInfo info) {
-    return change(
-        NamedCalls.WRITE,
-        path,
-        () -> {
-          OpenFile handle = handle(info);
-          if (!handle.write(from, size, offset)) {
-            return -DiskTroubles.ENOSPC;
-          }
-          return handle.syncs() && sync(handle) != 0 ? -errno.eio() : (int) size;
-        });
+    int written =
+        change(
+            NamedCalls.WRITE,
+            path,
+            () -> handle(info).write(from, size, offset) ? (int) size : -DiskTroubles.ENOSPC);
+    // These flags include the call's own RWF_DSYNC. No fsync follows an asynchronous direct write.
+    if (written < 0 || (info.getFlags() & SYNCED_WRITES) == 0) {
+      return written;
+    }
+    boolean synced =
+        power.staysOn(troubles.latency().next()) && attempt(() -> sync(handle(info))) == 0;
+    return synced ? written : -DiskTroubles.EIO;
+  }
+
+  /** Waits for the duration of a sync; returns false if the power fails meanwhile. */
+  private boolean awaitSync(boolean probe) {
+    return power.staysOn(troubles.slowNanos() + (probe ? 0 : troubles.latency().next()));
   }
 
   private int sync(OpenFile handle) throws IOException {
@@ -332,13 +369,13 @@ final class FaultyDisk implements FuseOperations {
   /** Does not sync the backing disk, since only this simulated disk loses power. */
   @Override
   public int fsync(String path, int dataOnly, FileInfo info) {
-    boolean goesOn = passes(NamedCalls.SYNC, path) && power.staysOn(troubles.syncNanos());
+    boolean goesOn = passes(NamedCalls.SYNC, path) && awaitSync(path.equals(PROBE_PATH));
     return goesOn ? attempt(() -> sync(handle(info))) : -DiskTroubles.EIO;
   }
 
   @Override
   public int fsyncdir(@Nullable String path, int dataOnly, FileInfo info) {
-    int refused = power.staysOn(troubles.syncNanos()) ? troubles.ask(Call.SYNC) : DiskTroubles.EIO;
+    int refused = awaitSync(false) ? troubles.ask(Call.SYNC) : DiskTroubles.EIO;
     return refused != 0 ? -refused : attempt(done(names::synced));
   }
 
@@ -389,8 +426,8 @@ final class FaultyDisk implements FuseOperations {
     });
   }
 
-  /** An open file. With {@code syncs} each write is durable; a {@code probe} is the harness's. */
-  record OpenFile(FileChannel channel, UnsyncedBlocks file, boolean syncs, boolean probe) {
+  /** An open file. A {@code probe} is the harness's. */
+  record OpenFile(FileChannel channel, UnsyncedBlocks file, boolean probe) {
     /** Bounds the copies of old blocks that unsynced writes require. */
     private static final long MOST_KEPT = 512L << 20;
 
@@ -455,13 +492,17 @@ final class FaultyDisk implements FuseOperations {
     /** Without setuid and setgid, since the backing files may be root's. */
     private static final int PERMISSIONS = 01777;
 
+    /** Not {@code unix:*}, which also looks up the names of the owner and the group. */
+    private static final String NAMES =
+        "unix:mode,uid,gid,nlink,size,lastAccessTime,lastModifiedTime,ctime";
+
     private static final long BLOCK = 4096;
     private static final int NAME_MAX = 255;
 
     private FileAttributes() {}
 
     static void read(Path file, Stat stat) throws IOException {
-      Map<String, Object> found = Files.readAttributes(file, "unix:*", LinkOption.NOFOLLOW_LINKS);
+      Map<String, Object> found = Files.readAttributes(file, NAMES, LinkOption.NOFOLLOW_LINKS);
       stat.setMode(number(found, "mode"));
       stat.setUid(number(found, "uid"));
       stat.setGid(number(found, "gid"));

@@ -41,6 +41,11 @@ final class FileNames {
     this.removed = removed;
   }
 
+  /** Whether libfuse has given this name to a file that was deleted or replaced while open. */
+  static boolean isHidden(String name) {
+    return name.startsWith(".fuse_hidden", name.lastIndexOf('/') + 1);
+  }
+
   Path path(String name) {
     return root.resolve(name);
   }
@@ -177,6 +182,11 @@ final class FileNames {
       undos.pop().run();
     }
     held.clear();
+    // A real file system frees deleted files that were still open.
+    for (String name : files.keySet().stream().filter(FileNames::isHidden).toList()) {
+      files.remove(name);
+      Files.deleteIfExists(path(name));
+    }
     return new Loss(bytes, count, changes);
   }
 }

@@ -121,6 +121,9 @@ public final class NodeDisks implements AutoCloseable {
     /** How long a power loss waits for unsynced writes by default. */
     private static final Duration UNSYNCED_LIMIT = Duration.ofMillis(300);
 
+    /** How long all syncs of busy disks are delayed before a power loss blocks them. */
+    private static final Duration LEAD_IN = Duration.ofMillis(30);
+
     /** The time allowed for a reply to reach its client. */
     private static final Duration ANSWER = Duration.ofMillis(50);
 
@@ -214,6 +217,7 @@ public final class NodeDisks implements AutoCloseable {
           action.nodes().stream()
               .filter(name -> processes.node(name).running().isPresent())
               .toList();
+      delaySyncs(running.stream().map(name -> disk(name).troubles()).toList());
       running.forEach(name -> disk(name).power().fade());
       try {
         boolean writing =
@@ -225,6 +229,20 @@ public final class NodeDisks implements AutoCloseable {
         return cutPower(action);
       } finally {
         running.forEach(name -> disk(name).power().steady());
+      }
+    }
+
+    /**
+     * Lets a node that does not wait for its syncs get ahead of its disk. Once they are blocked, a
+     * leader that does wait for its own sends nothing more. A held call already marks the moment.
+     */
+    private static void delaySyncs(List<DiskTroubles> targets)
+        throws IOException, InterruptedException {
+      if (targets.stream().anyMatch(disk -> disk.latency().busy())
+          && targets.stream().noneMatch(disk -> disk.named().holds())) {
+        // With a margin, since the wait may end late.
+        targets.forEach(disk -> disk.latency().delayAll(LEAD_IN.multipliedBy(3)));
+        var _ = Deadline.in(LEAD_IN).poll(() -> false);
       }
     }
 

@@ -22,6 +22,7 @@ final class UnsyncedBlocks {
   private final FileDamages damages = new FileDamages();
   private long durable;
   private long settled;
+  private long kept;
   private boolean dirty;
 
   UnsyncedBlocks(long durable) {
@@ -52,7 +53,7 @@ final class UnsyncedBlocks {
 
   /** The number of bytes in the kept blocks. */
   long kept() {
-    return blocks.values().stream().mapToLong(block -> block.length).sum();
+    return kept;
   }
 
   /** Must be called before each write. */
@@ -74,6 +75,7 @@ final class UnsyncedBlocks {
         ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(BLOCK, durable - start));
         fill(file, bytes, start);
         blocks.put(block, bytes.array());
+        kept += bytes.capacity();
       }
     }
   }
@@ -89,6 +91,7 @@ final class UnsyncedBlocks {
   /** Marks the whole file as durable. */
   void synced(long size) {
     blocks.clear();
+    kept = 0;
     if (size > durable) {
       settled = durable;
     }
@@ -118,6 +121,7 @@ final class UnsyncedBlocks {
       }
     }
     blocks.clear();
+    kept = 0;
     durable = file.size();
     dirty = false;
     damages.lost();

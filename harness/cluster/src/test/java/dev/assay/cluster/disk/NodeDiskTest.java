@@ -1,6 +1,7 @@
 package dev.assay.cluster.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.assay.cluster.fault.Pause;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class NodeDiskTest {
   private static final long SLOW_NANOS = 300_000_000;
+  private static final String HIDDEN = ".fuse_hidden01";
 
   @Test
   void eitherNameOfTheLibraryWillDo(@TempDir Path none, @TempDir Path later, @TempDir Path earlier)
@@ -36,5 +38,50 @@ final class NodeDiskTest {
       disk.power().cut();
       assertThat(took.get()).isGreaterThanOrEqualTo(SLOW_NANOS);
     }
+  }
+
+  @Test
+  void aWriteWithItsOwnSyncFlagSurvivesAPowerLoss(@TempDir Path folder) throws IOException {
+    UnmountedDisk disk = UnmountedDisk.in(folder);
+    disk.create("log");
+    disk.writeDurably("log", new byte[] {7});
+    disk.lose(1);
+    assertThat(disk.read("log")).containsExactly(7);
+  }
+
+  /** A disk on which libfuse has just hidden the open file {@code log}. */
+  private static UnmountedDisk withHiddenLog(Path folder) throws IOException {
+    UnmountedDisk disk = UnmountedDisk.in(folder);
+    disk.create("log");
+    disk.create("tmp");
+    disk.rename("log", HIDDEN);
+    return disk;
+  }
+
+  @Test
+  void aFailedRenameLeavesItsOpenTargetInPlace(@TempDir Path folder) throws IOException {
+    UnmountedDisk disk = withHiddenLog(folder);
+    disk.disk().troubles().named().await(1, List.of("rename:tmp"), false);
+    assertThatIOException().isThrownBy(() -> disk.rename("tmp", "log"));
+    assertThat(disk.files()).containsExactly("log", "tmp");
+  }
+
+  @Test
+  void aFailedRenameDoesNotRestoreATargetThatWasDeleted(@TempDir Path folder) throws IOException {
+    UnmountedDisk disk = withHiddenLog(folder);
+    assertThatIOException().isThrownBy(() -> disk.size("log"));
+    disk.disk().troubles().named().await(1, List.of("rename:tmp"), false);
+    assertThatIOException().isThrownBy(() -> disk.rename("tmp", "log"));
+    assertThat(disk.files()).containsExactly(HIDDEN, "tmp");
+  }
+
+  @Test
+  void aReplacedOpenFileStaysHiddenUntilAPowerLoss(@TempDir Path folder) throws IOException {
+    UnmountedDisk disk = withHiddenLog(folder);
+    disk.rename("tmp", "log");
+    disk.sync("log");
+    assertThat(disk.files()).containsExactly(HIDDEN, "log");
+    disk.lose(1);
+    assertThat(disk.files()).containsExactly("log");
   }
 }

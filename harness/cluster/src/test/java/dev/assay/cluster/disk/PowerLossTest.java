@@ -69,7 +69,7 @@ class PowerLossTest {
       return;
     }
     try (FileChannel channel = channel(name)) {
-      OpenFile open = new OpenFile(channel, names.file(name), false, false);
+      OpenFile open = new OpenFile(channel, names.file(name), false);
       switch (dice.nextInt(8)) {
         case 0 -> {
           names.remove(name);
@@ -147,7 +147,7 @@ class PowerLossTest {
     for (int world = 0; world < 50; world++) {
       open(world);
       try (FileChannel channel = channel("a", StandardOpenOption.CREATE_NEW)) {
-        OpenFile open = new OpenFile(channel, names.created("a"), false, false);
+        OpenFile open = new OpenFile(channel, names.created("a"), false);
         open.write(ByteBuffer.wrap(new byte[1_000]), 1_000, 0);
         open.file().synced(1_000);
         names.synced();

@@ -28,6 +28,7 @@ import org.cryptomator.jfuse.api.TimeSpec;
  */
 public final class UnmountedDisk implements DiskAccess {
   private static final int TRUNCATE = 0x200;
+  private static final int DSYNC = 0x1000;
   private final NodeDisk disk;
   private final FaultyDisk calls;
 
@@ -153,6 +154,21 @@ public final class UnmountedDisk implements DiskAccess {
               String path = "/" + name;
               answer(calls.write(path, ByteBuffer.wrap(bytes), bytes.length, offset, file));
               return sync ? calls.fsync(path, 0, file) : 0;
+            });
+  }
+
+  /**
+   * Writes as AIO with {@code RWF_DSYNC} does: only the write has the flag, and no sync follows.
+   */
+  void writeDurably(String name, byte[] bytes) throws IOException {
+    var _ =
+        use(
+            name,
+            0,
+            file -> {
+              Opened call = new Opened(DSYNC);
+              call.setFh(file.getFh());
+              return calls.write("/" + name, ByteBuffer.wrap(bytes), bytes.length, 0, call);
             });
   }
 
