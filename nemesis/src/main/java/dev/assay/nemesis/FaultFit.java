@@ -1,6 +1,8 @@
 package dev.assay.nemesis;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Parameters;
+import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
@@ -78,6 +80,30 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     return spec.withFaultPolicy(new FaultPolicy(TimeRange.NONE, TimeRange.NONE, usual.keepsData()));
   }
 
+  /** The run with stretches of the {@code possible} kinds, if it is suited to them. */
+  public RunSpec withStretches(RunSpec spec, List<String> possible) {
+    boolean suited =
+        !asked.paced()
+            && spec.timeLimitMillis() >= Stretches.LEAST_RUN_MILLIS
+            && possible.stream()
+                .allMatch(kind ->
+                    QualifiedName.isUnqualified(kind)
+                        && !FaultKind.named(kind).has(FaultKind.Trait.NAMED_ONLY));
+    return suited
+        ? spec.withFaultPolicy(
+            spec.faultPolicy()
+                .withSwarm(
+                    Stretches.kinds(
+                        spec,
+                        possible.stream()
+                            // Only a run that plans a power loss has the file system for it.
+                            .filter(kind ->
+                                !kind.equals(FaultKind.POWER_LOSS.word())
+                                    || spec.faults().contains(kind))
+                            .toList())))
+        : spec;
+  }
+
   /** Notes on a run's faults to print before it starts, one line each. */
   public static List<String> notes(RunDescription run, FaultPolicy usual) {
     RunSpec spec = run.spec();
@@ -85,6 +111,9 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     List<String> notes = new ArrayList<>();
     // A schedule sets its own times and targets.
     boolean drawn = !spec.faults().isEmpty() && !PlanStep.isStepwise(run.plan());
+    if (!policy.swarm().isEmpty()) {
+      return notes;
+    }
     if (policy.paced()) {
       notes.add(
           "each fault lasts %s, with %s between faults; the run lasts %s"

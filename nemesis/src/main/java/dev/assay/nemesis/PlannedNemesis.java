@@ -10,6 +10,7 @@ import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Nemesis;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A fault waits until the previous one on its track has ended, however long healing takes, so
  * the nodes that are down at any time belong to a single fault. Only the faults of a {@linkplain
- * PlanStep stepwise} plan overlap as written.
+ * PlanStep stepwise} plan or a {@link Stretch} overlap as written.
  */
 public final class PlannedNemesis implements Nemesis {
   private static final long ATTEMPT_PAUSE_NANOS = 500_000_000;
@@ -109,7 +110,11 @@ public final class PlannedNemesis implements Nemesis {
     FaultKind kind = FaultKind.named(fault.kind());
     Active begun = new Active(fault, kind, done, driver.now());
     active.put(fault.id(), begun);
-    if (fault.has(PlanStep.STEPWISE)) {
+    if (Stretch.includes(fault)) {
+      // The runner has chosen the moment and the nodes, and a retry would miss that moment.
+      begun.attempts = kind.mostAttempts();
+      inject(begun, fault.texts(Parameters.ORDER).getFirst());
+    } else if (fault.has(PlanStep.STEPWISE)) {
       roles.awaitStart(fault, obstacle -> step(begun, obstacle));
     } else {
       queue(kind).acquire(fault.id(), () -> find(begun));
@@ -268,7 +273,9 @@ public final class PlannedNemesis implements Nemesis {
       return;
     }
     List<String> back =
-        begun.kind.has(Trait.BRIEF) ? action.nodes() : Targets.early(begun.cast, action);
+        begun.kind.has(Trait.BRIEF) && !Stretch.includes(begun.fault)
+            ? action.nodes()
+            : Targets.early(begun.cast, action);
     if (begun.ending || back.isEmpty()) {
       begun.answer(report(begun.fault, "begin", action, evidence));
       flap(begun, action);

@@ -5,6 +5,7 @@ import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class ReplayPlan {
     for (PlannedFault fault : plan) {
       FaultStrike strike = byFault.get((long) fault.id());
       replayed.add(
-          strike == null
+          strike == null || Stretch.includes(fault)
               ? fault
               : ReplayedMoment.of(strike).in(fault, Math.max(0, strike.nanos())));
     }

@@ -7,6 +7,7 @@ import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
 import dev.assay.nemesis.ReplayPlan.ReplayedMoment;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +27,7 @@ final class Targets {
               List.of(Parameters.INBOUND),
               Trigger.NAMES,
               ReplayedMoment.NAMES,
+              Stretch.NAMES,
               Roles.NAMES)
           .flatMap(List::stream)
           .toList();
@@ -54,8 +56,10 @@ final class Targets {
           case EACH -> fault.parameters().containsKey(Parameters.SIZE) ? chosen : order;
         };
     Links network = new Links(hit, order, groups.all(), groups.main(), peers, fault.parameters());
+    List<String> only = fault.texts(Stretch.PEERS);
     List<Link> links =
         kind.target().links().apply(network).stream()
+            .filter(ends -> only.isEmpty() || !Collections.disjoint(ends, only))
             .map(ends -> new Link(ends.getFirst(), ends.getLast()))
             .toList();
     Map<String, Object> figures = new TreeMap<>(fault.parameters());

@@ -6,6 +6,7 @@ import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.Seed;
+import dev.assay.core.runner.Steerable;
 import dev.assay.core.runner.WorkloadTracker;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Coordination;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * overrides {@link #checkers}.
  */
 public abstract class BuiltInWorkload
-    implements Clients.TreeWorkload, WorkloadTracker.Source, Cloneable {
+    implements Clients.TreeWorkload, WorkloadTracker.Source, Steerable, Cloneable {
   /** The expected version of an unconditional change. */
   static final int ANY_VERSION = -1;
 
@@ -93,6 +94,16 @@ public abstract class BuiltInWorkload
   @Override
   public WorkloadTracker tracker() {
     return WorkloadTracker.NONE;
+  }
+
+  @Override
+  public boolean suitsStretches() {
+    return calls == Calls.TRANSACTIONS || (calls == Calls.DATA && operations.contains("read"));
+  }
+
+  @Override
+  public boolean readsKeys() {
+    return calls == Calls.DATA && operations.contains("read") && independentKeys;
   }
 
   public Calls calls() {

@@ -1,5 +1,6 @@
 package dev.assay.engine;
 
+import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
@@ -21,11 +22,14 @@ public final class RepeatCommand {
       command.option(
           "--nodes", spec.nodes(), described || !spec.own().hosts().isEmpty() ? "" : "3");
     }
+    // Explicit times would turn the stretches off; a run that has them uses the default times.
+    FaultPolicy times =
+        spec.faultPolicy().swarm().isEmpty() ? spec.faultPolicy() : FaultPolicy.DEFAULT;
     return command
         .option("--workload", spec.workload())
         .option("--faults", faultWords.isEmpty() ? "none" : String.join(",", faultWords))
-        .option("--fault-duration", spec.faultPolicy().duration())
-        .option("--fault-interval", spec.faultPolicy().interval())
+        .option("--fault-duration", times.duration())
+        .option("--fault-interval", times.interval())
         .option("--concurrency", spec.concurrency(), described ? "" : "10")
         .option("--rate", spec.rate() == 0 && !described ? null : spec.rate())
         .option("--time-limit", TimeRange.text(spec.timeLimitMillis()))

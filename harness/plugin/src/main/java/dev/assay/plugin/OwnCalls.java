@@ -1,6 +1,7 @@
 package dev.assay.plugin;
 
 import dev.assay.checker.history.Events;
+import dev.assay.core.runner.Steerable;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * than refusals are reported after a pause, or a node that is down would get thousands of
  * operations a second, each with an unknown outcome.
  */
-final class OwnCalls implements Client {
+final class OwnCalls implements Client, Steerable.PausingClient {
   private static final Logger LOG = LoggerFactory.getLogger(OwnCalls.class);
 
   private static final long PAUSE_MILLIS = 200;
@@ -59,7 +60,21 @@ final class OwnCalls implements Client {
   }
 
   @Override
-  public synchronized void invoke(Operation operation, Consumer<Outcome> completion) {
+  public void invoke(Operation operation, Consumer<Outcome> completion) {
+    invokePromptly(
+        operation,
+        outcome -> {
+          if (nothingCameOf(outcome)) {
+            CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
+                .execute(() -> completion.accept(outcome));
+          } else {
+            completion.accept(outcome);
+          }
+        });
+  }
+
+  @Override
+  public synchronized void invokePromptly(Operation operation, Consumer<Outcome> completion) {
     answeredBy = "";
     calling = Thread.ofVirtual().name("own-client").start(() -> call(operation, completion));
   }
@@ -79,13 +94,7 @@ final class OwnCalls implements Client {
       LOG.debug("{}", operation, e);
       outcome = new Outcome.Info(error(e));
     }
-    Outcome told = outcome;
-    if (nothingCameOf(told)) {
-      CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
-          .execute(() -> completion.accept(told));
-    } else {
-      completion.accept(told);
-    }
+    completion.accept(outcome);
   }
 
   /** The errors of a client program name no Java class. */

@@ -122,10 +122,11 @@ final class RecordedFault {
 
   /**
    * The guaranteed effect. A flapping cut, or a fault whose nodes return early, only weakens. It is
-   * unknown how the main group depends on others, so a fault there may impair any node.
+   * unknown how the main group depends on others, so a fault there may impair any node. In a
+   * stretch, clients are held back, so their silence proves nothing.
    */
   Effect effect() {
-    if (proven == null || !Collections.disjoint(nodes, otherNodes)) {
+    if (proven == null || stretch() > 0 || !Collections.disjoint(nodes, otherNodes)) {
       return Effect.UNSETTLES;
     }
     Effect effect = FaultKind.of(kind).map(FaultKind::effect).orElse(Effect.UNSETTLES);
@@ -133,6 +134,11 @@ final class RecordedFault {
     boolean unsteady =
         fields.containsKey(Parameters.FLAP_MILLIS) || fields.containsKey(Parameters.EARLY);
     return unsteady && effect != Effect.UNSETTLES ? Effect.WEAKENS : effect;
+  }
+
+  /** The number of the fault's stretch, or 0. */
+  long stretch() {
+    return Events.fields(asked).get(Parameters.STRETCH) instanceof Long number ? number : 0;
   }
 
   /** The planned fault's id, or -1. */

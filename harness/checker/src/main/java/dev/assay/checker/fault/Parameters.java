@@ -31,6 +31,9 @@ public final class Parameters {
   /** Whether the leader, if there is one, is hit first. */
   public static final String LEADER = "leader";
 
+  /** The number of the fault's stretch, if events decide when it begins and ends. */
+  public static final String STRETCH = "stretch";
+
   /** The drawn parameters that a schedule replaces with its roles, or leaves out. */
   public static final List<String> OF_TARGETS = List.of(ORDER, SIZE, EARLY, LEADER, FLAP_MILLIS);
 

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class Generators {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
+  private static final String NEW_KEYS = "new-keys";
+
   private Generators() {}
 
   /** Emits random operations forever. {@code draw} must be stateless. */
@@ -108,8 +110,14 @@ public final class Generators {
     Arguments.refuse(activeKeys <= 0, "a generator needs at least 1 active key, not " + activeKeys);
     LongFunction<PerKey.Keyed> keys =
         number -> new PerKey.Keyed(prefix + number, ofKey.apply(number));
-    return new PerKey(
-        new Dice(seed), keys, LongStream.range(0, activeKeys).mapToObj(keys).toList(), activeKeys);
+    return new PerKey(new Dice(seed), keys, List.of(), 0, activeKeys).renewed(activeKeys);
+  }
+
+  /**
+   * The event on which {@link #perKey} moves to this many new keys, or with 0 to its usual number.
+   */
+  public static Entry newKeys(long count) {
+    return Entry.line(0, EntryType.EVENT, new Actor.Nemesis(), NEW_KEYS, count);
   }
 
   /** Emits random operations for random free processes, forever. */
@@ -417,12 +425,18 @@ public final class Generators {
    * nextKey}, replaces an exhausted one. The choice is skewed: the first of three keys gets more
    * than half of the operations. Completions for retired keys are ignored.
    */
-  record PerKey(Dice dice, LongFunction<Keyed> keys, List<Keyed> active, long nextKey)
+  record PerKey(Dice dice, LongFunction<Keyed> keys, List<Keyed> active, long nextKey, int usual)
       implements Generator {
     record Keyed(String key, Generator generator) {}
 
     PerKey {
       active = List.copyOf(active);
+    }
+
+    private PerKey renewed(long count) {
+      long end = nextKey + count;
+      return new PerKey(
+          dice, keys, LongStream.range(nextKey, end).mapToObj(keys).toList(), end, usual);
     }
 
     @Override
@@ -455,22 +469,27 @@ public final class Generators {
                 new Operation(plain.f(), keyed.key(), plain.value()),
                 emit.process(),
                 emit.atNanos(),
-                new PerKey(dice.next(), keys, current, next));
+                new PerKey(dice.next(), keys, current, next, usual));
           }
         }
       }
-      return new Next.Pending(retryAt, new PerKey(dice.next(), keys, current, next));
+      return new Next.Pending(retryAt, new PerKey(dice.next(), keys, current, next, usual));
     }
 
     @Override
     public Generator update(Context context, Entry entry) {
+      if (entry.actor() instanceof Actor.Nemesis
+          && entry.f().equals(NEW_KEYS)
+          && entry.value() instanceof Long count) {
+        return renewed(count == 0 ? usual : count);
+      }
       for (int i = 0; i < active.size(); i++) {
         Keyed keyed = active.get(i);
         if (keyed.key().equals(entry.key())) {
           Generator after = keyed.generator().update(context, entry);
           List<Keyed> updated = new ArrayList<>(active);
           updated.set(i, new Keyed(keyed.key(), after));
-          return new PerKey(dice, keys, updated, nextKey);
+          return new PerKey(dice, keys, updated, nextKey, usual);
         }
       }
       return this;

@@ -1,5 +1,7 @@
 package dev.assay.core.run;
 
+import java.util.List;
+
 /**
  * How a run's faults are fitted to its system.
  *
@@ -7,10 +9,26 @@ package dev.assay.core.run;
  * @param interval the time from the end of one fault to the beginning of the next
  * @param keepsData if false, no fault restarts more than a minority, and each fault waits until the
  *     nodes have caught up
+ * @param swarm the kinds of fault from which stretches are drawn; empty for a run without them
  */
-public record FaultPolicy(TimeRange duration, TimeRange interval, boolean keepsData) {
+public record FaultPolicy(
+    TimeRange duration, TimeRange interval, boolean keepsData, List<String> swarm) {
   /** Short faults that may overlap; their timing is derived from the time limit. */
   public static final FaultPolicy DEFAULT = new FaultPolicy(TimeRange.NONE, TimeRange.NONE, true);
+
+  public FaultPolicy {
+    swarm = List.copyOf(swarm);
+  }
+
+  /** A policy without stretches. */
+  public FaultPolicy(TimeRange duration, TimeRange interval, boolean keepsData) {
+    this(duration, interval, keepsData, List.of());
+  }
+
+  /** This policy with stretches of these kinds. */
+  public FaultPolicy withSwarm(List<String> kinds) {
+    return new FaultPolicy(duration, interval, keepsData, kinds);
+  }
 
   /** Whether a duration or interval is given. Faults then run one at a time. */
   public boolean paced() {

@@ -60,6 +60,7 @@ public final class RunSpecJson {
       @Omissible List<Long> faultDurationMillis,
       @Omissible List<Long> faultIntervalMillis,
       @Omissible boolean keepsNoData,
+      @Omissible List<String> stretchFaults,
       int concurrency,
       double rate,
       long timeLimitMillis,
@@ -98,6 +99,7 @@ public final class RunSpecJson {
           ends(spec.faultPolicy().duration()),
           ends(spec.faultPolicy().interval()),
           !spec.faultPolicy().keepsData(),
+          spec.faultPolicy().swarm(),
           spec.concurrency(),
           spec.rate(),
           spec.timeLimitMillis(),
@@ -151,7 +153,10 @@ public final class RunSpecJson {
               settings,
               own,
               new FaultPolicy(
-                  range(faultDurationMillis), range(faultIntervalMillis), !keepsNoData));
+                  range(faultDurationMillis),
+                  range(faultIntervalMillis),
+                  !keepsNoData,
+                  stretchFaults));
       Map<String, String> unavailable = new TreeMap<>();
       faultsUnavailable.forEach(each -> unavailable.put(each.fault(), each.why()));
       plan.forEach(fault -> requirePlain(List.copyOf(fault.parameters().values())));

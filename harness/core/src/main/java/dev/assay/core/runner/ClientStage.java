@@ -31,6 +31,7 @@ final class ClientStage {
   private final Map<String, String> unserved = new TreeMap<>();
   private boolean emitted;
   private boolean over;
+  private boolean steered;
 
   /**
    * Creates a stage that records in {@code journal}. It runs {@code begun} right after the first
@@ -80,6 +81,21 @@ final class ClientStage {
 
   void start() {
     pump();
+  }
+
+  /** Polls the generator again. While it {@code steers}, clients hardly pause after errors. */
+  void steer(boolean steers) {
+    steered = steers;
+    scheduler.steered(steers);
+    pump();
+  }
+
+  /** Records an open operation as unknown, and replaces its client. */
+  void giveUp(long op) {
+    if (!over) {
+      scheduler.completed(turns.now(), op, new Outcome.Info("timeout"));
+      pump();
+    }
   }
 
   /** Starts no more operations; the stage is done when the open ones complete or time out. */
@@ -162,7 +178,11 @@ final class ClientStage {
       return;
     }
     try {
-      client.invoke(open.operation(), outcome -> complete(open, outcome));
+      if (steered && client instanceof Steerable.PausingClient pausing) {
+        pausing.invokePromptly(open.operation(), outcome -> complete(open, outcome));
+      } else {
+        client.invoke(open.operation(), outcome -> complete(open, outcome));
+      }
     } catch (RuntimeException | Error e) {
       // The client may be a plugin, and may have sent the operation before it threw.
       complete(open, new Outcome.Info("the client threw " + e));

@@ -66,6 +66,11 @@ final class FailoverSteering {
     this.nextId = plan.stream().mapToInt(PlannedFault::id).max().orElse(-1) + 1;
   }
 
+  /** An id above those of the plan and of all faults that may be added to it. */
+  static int firstUnusedId(List<PlannedFault> plan, int nodes) {
+    return plan.stream().mapToInt(PlannedFault::id).max().orElse(-1) + 1 + nodes + SPARE_ATTEMPTS;
+  }
+
   static boolean isAdded(PlannedFault fault) {
     return fault.has(FailoverFaults.ADDED);
   }

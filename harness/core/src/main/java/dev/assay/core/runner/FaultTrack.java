@@ -6,6 +6,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
 import dev.assay.core.spi.Nemesis;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -68,6 +69,7 @@ final class FaultTrack {
     private final PlannedFault fault;
     private final long invokedNanos;
     private State state = State.BEGINNING;
+    private Map<String, Object> answer = Map.of();
 
     private Running(PlannedFault fault, long invokedNanos) {
       this.fault = fault;
@@ -182,6 +184,19 @@ final class FaultTrack {
     begin(fault, this::endInTime);
   }
 
+  /** Begins a fault that lasts until {@link #heal}, and passes on the nemesis' answer. */
+  void inject(PlannedFault fault, Consumer<Map<String, Object>> answered) {
+    begin(fault, started -> answered.accept(started.answer));
+  }
+
+  /** Ends a fault, unless it is already being healed. */
+  void heal(int id, Runnable answered) {
+    running.stream()
+        .filter(each -> each.fault.id() == id && each.state != State.ENDING)
+        .findFirst()
+        .ifPresent(fault -> end(fault, answered));
+  }
+
   /** Begins no more faults of the plan. */
   void dropPlan() {
     planDropped = true;
@@ -231,6 +246,7 @@ final class FaultTrack {
         nemesis::begin,
         value -> {
           begun.accept(fault.kind(), value);
+          started.answer = value;
           if (started.state == State.BEGINNING) {
             started.state = State.ACTIVE;
           }
@@ -293,7 +309,9 @@ final class FaultTrack {
       Consumer<Map<String, Object>> after) {
     long op = journal.nextOperation();
     Map<String, Object> asked = fault.fields(phase);
-    asked.put("durationMillis", fault.durationNanos() / 1_000_000);
+    if (!Stretch.includes(fault)) {
+      asked.put("durationMillis", fault.durationNanos() / 1_000_000);
+    }
     asked.putAll(fault.parameters());
     journal.nemesis(EntryType.INVOKE, fault.kind(), op, asked, "");
     openCalls.add(op);
@@ -374,10 +392,7 @@ final class FaultTrack {
       if (step.begins()) {
         begin(step.fault(), _ -> answered());
       } else {
-        running.stream()
-            .filter(each -> each.fault.id() == step.fault().id())
-            .findFirst()
-            .ifPresent(fault -> end(fault, this::answered));
+        heal(step.fault().id(), this::answered);
       }
       if (step.withNext()) {
         next();

@@ -10,10 +10,10 @@ import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
@@ -45,11 +45,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class Runner {
-  /** How often an extended main phase checks whether it has the required coverage. */
   private static final long LOOK_NANOS = 50_000_000;
-
-  /** This much time spent on injecting and healing does not count against the grace period. */
-  private static final long MOST_SLOW_FAULTS_NANOS = 180_000_000_000L;
 
   /** The limit for the recovery, and for the final reads, once they can no longer succeed. */
   private static final long UNHEALED_WAIT_NANOS = 3_000_000_000L;
@@ -59,7 +55,7 @@ public final class Runner {
 
   private final RunParts parts;
   private final RunnerSettings settings;
-  private final Seed seed;
+  private final MainPhase main;
   private final RunnerTasks turns;
   private final Journal journal;
   private final StatusWatch watch;
@@ -83,7 +79,7 @@ public final class Runner {
   private Stage stage = Stage.WAITING;
   private @Nullable ClientStage clients;
   private int firstProcess;
-  private long slowFaultsNanos;
+
   private long mostWaitNanos = Long.MAX_VALUE;
 
   private enum Stage {
@@ -106,22 +102,16 @@ public final class Runner {
   public Runner(RunParts parts, RunnerSettings settings, @Nullable FailoverFaults removals) {
     this.parts = parts;
     this.settings = settings;
-    this.seed = new Seed(parts.spec().seed());
+
     this.turns = new RunnerTasks(parts.driver(), this::crashed);
-    FailoverSteering steering =
-        removals != null
-                && settings.failoverMillis() > 0
-                && parts.cluster().ours()
-                && parts.spec().concurrency() > 1
-            ? new FailoverSteering(
-                turns, settings, removals, parts.plan(), parts.cluster().nodes().size())
-            : null;
+    FailoverSteering steering = steering(removals);
     this.failover = steering;
     this.planned =
         parts.plan().stream()
             .filter(fault -> steering == null || !FailoverSteering.isAdded(fault))
+            .filter(fault -> !Stretch.includes(fault))
             .toList();
-    this.scripted = PlanStep.isStepwise(planned);
+    this.scripted = PlanStep.isStepwise(parts.plan());
     this.duringStart = PlanStep.all(planned, PlanStep.DURING_START);
     this.journal = new Journal(parts.driver(), this::record);
     this.watch = new StatusWatch(turns, parts.cluster(), journal);
@@ -131,7 +121,7 @@ public final class Runner {
         parts.workload() instanceof WorkloadTracker.Source source
             ? source.tracker()
             : WorkloadTracker.NONE;
-    this.exercise = new TimeLimitExtension(parts.workload().operations(), tracker, planned);
+    this.exercise = new TimeLimitExtension(parts.workload().operations(), tracker);
     this.faults =
         new FaultTrack(
             turns,
@@ -141,6 +131,28 @@ public final class Runner {
             exercise::begun,
             this::healFailed,
             gate);
+    this.main =
+        new MainPhase(
+            parts,
+            new Swarm.Parts(turns, settings, faults, watch, planned),
+            journal,
+            exercise,
+            failover);
+  }
+
+  private @Nullable FailoverSteering steering(@Nullable FailoverFaults removals) {
+    return removals != null
+            && settings.failoverMillis() > 0
+            && parts.cluster().ours()
+            && parts.spec().concurrency() > 1
+        ? new FailoverSteering(
+            turns, settings, removals, parts.plan(), parts.cluster().nodes().size())
+        : null;
+  }
+
+  /** Begins the main phase with stretches, if the cluster supports them. Call before the start. */
+  public void drawFrom(Stretch.Source stretches) {
+    main.drawFrom(stretches);
   }
 
   private void record(Entry entry) {
@@ -163,20 +175,14 @@ public final class Runner {
     }
   }
 
-  /** The faults that were added to the plan to test failover. Call after the run has ended. */
-  public List<PlannedFault> addedFaults() {
-    return failover == null ? List.of() : failover.added();
+  /** The plan with the faults that the run drew or added. Call after the run has ended. */
+  public List<PlannedFault> plan() {
+    return main.plan();
   }
 
   /** The longest that the main phase may last after its time limit. */
   public long mostOvertimeNanos() {
-    long steps = scripted ? 2L * planned.size() * settings.nemesisNanos() : 0;
-    long slow = waitsForSlowFaults() ? MOST_SLOW_FAULTS_NANOS : 0;
-    return settings.graceNanos() + steps + slow + (failover == null ? 0 : failover.mostNanos());
-  }
-
-  private boolean waitsForSlowFaults() {
-    return settings.graceNanos() > 0 && !scripted;
+    return main.mostOvertimeNanos();
   }
 
   /**
@@ -261,6 +267,9 @@ public final class Runner {
       disconnected = true;
       interrupt();
     }
+    if (event.kind().equals(Events.DIED) && !event.provoked()) {
+      main.crashed(event.node());
+    }
     if (scripted && event.kind().equals(Events.DIED)) {
       if (!event.provoked()) {
         stopMain();
@@ -324,73 +333,16 @@ public final class Runner {
   private void enterMain() {
     stage = Stage.MAIN;
     journal.event("phase", "main");
-    int concurrency = parts.spec().concurrency();
-    Generator work = parts.workload().main(seed.fork("workload"), concurrency);
-    if (parts.spec().rate() > 0) {
-      work = Generators.rate(seed.fork("rate"), parts.spec().rate(), work);
-    }
-    ClientStage main =
-        recorded(
-            new Scheduler.Settings(concurrency, 0, nodes(), settings.operationNanos()),
-            Generators.timeLimit(settings.timeLimitNanos() + mostOvertimeNanos(), work),
-            this::mainBegun,
-            this::enterHealing);
-    clients = main;
-    main.start();
+    clients = main.open(this::enterHealing);
+    clients.start();
     // The limit counts from the first operation; end the phase even if there never is one.
     turns.after(
         settings.timeLimitNanos() + mostOvertimeNanos() + settings.operationNanos(),
         this::stopMain);
   }
 
-  private void mainBegun() {
-    if (failover != null) {
-      failover.mainBegun();
-      faults.holdWhile(failover::holds);
-    }
-    if (waitsForSlowFaults()) {
-      faults.yieldToSlowFaults();
-      slowFaultsNanos = MOST_SLOW_FAULTS_NANOS;
-    }
-    faults.start(duringStart ? List.of() : planned, settings.timeLimitNanos());
-    if (mostOvertimeNanos() > 0) {
-      long latest = turns.now() + settings.timeLimitNanos() + settings.graceNanos();
-      turns.after(settings.timeLimitNanos(), () -> stopWhenExercised(latest));
-    }
-  }
-
-  private void stopWhenExercised(long latestNanos) {
-    if (stage != Stage.MAIN) {
-      return;
-    }
-    if (scripted && faults.unfinished()) {
-      // Each step has a deadline of its own, and the grace period counts from the last one.
-      turns.after(LOOK_NANOS, () -> stopWhenExercised(turns.now() + settings.graceNanos()));
-    } else if (exercise.awaitsFaults() && faults.isCalling() && slowFaultsNanos > 0) {
-      long since = turns.now();
-      turns.after(
-          LOOK_NANOS,
-          () -> {
-            slowFaultsNanos -= turns.now() - since;
-            stopWhenExercised(latestNanos + turns.now() - since);
-          });
-    } else if ((!exercise.complete() || faults.unfinished()) && turns.now() < latestNanos) {
-      turns.after(LOOK_NANOS, () -> stopWhenExercised(latestNanos));
-    } else if (failover == null) {
-      stopMain();
-    } else {
-      failover.finish(faults, this::stopMain);
-    }
-  }
-
   private void stopMain() {
-    @Nullable ClientStage main = clients;
-    if (stage == Stage.MAIN && main != null) {
-      if (failover != null) {
-        failover.cancel();
-      }
-      main.stop();
-    }
+    main.stop();
   }
 
   /** The verdict can no longer be valid, so finish soon and report what is still broken. */
@@ -401,6 +353,7 @@ public final class Runner {
 
   private void enterHealing() {
     stage = Stage.HEALING;
+    main.cancel();
     faults.healAll(this::enterRecovery);
   }
 
@@ -513,6 +466,7 @@ public final class Runner {
       return;
     }
     stage = Stage.INTERRUPTED;
+    main.cancel();
     watch.stop();
     if (clients != null) {
       clients.abandon("interrupted");

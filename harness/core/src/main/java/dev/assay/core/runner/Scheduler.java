@@ -34,6 +34,9 @@ final class Scheduler {
   private static final long FIRST_PAUSE_NANOS = 1_000_000;
   private static final int MOST_DOUBLINGS = 8;
 
+  /** The longest pause of a steered client, which gets requests only when they may succeed. */
+  private static final long STEERED_PAUSE_NANOS = 16_000_000;
+
   /** The minimum interval for polling a pending generator. */
   private static final long LEAST_RETRY_NANOS = 1_000_000;
 
@@ -44,6 +47,7 @@ final class Scheduler {
   private final Queue<SchedulerStep> ready = new ArrayDeque<>();
   private Generator generator;
   private boolean exhausted;
+  private boolean steered;
 
   /**
    * The scheduler's parameters.
@@ -109,6 +113,11 @@ final class Scheduler {
   /** Passes a client's notice to the generator. */
   void noticed(long now, Entry event) {
     generator = generator.update(context(now), event);
+  }
+
+  /** Sets whether {@link ClientSteering} chooses the operations. */
+  void steered(boolean now) {
+    steered = now;
   }
 
   /** Stops polling the generator; open operations may still complete. */
@@ -205,10 +214,12 @@ final class Scheduler {
     Slot slot = slots.get(operation.slot());
     slot.busy = false;
     slot.failures = outcome instanceof Outcome.Ok ? 0 : slot.failures + 1;
-    slot.restsUntil = now + pauseNanos(slot.failures);
+    slot.restsUntil =
+        now + Math.min(pauseNanos(slot.failures), steered ? STEERED_PAUSE_NANOS : Long.MAX_VALUE);
     Entry entry = recorder.completed(operation, outcome);
     generator = generator.update(context(now), entry);
-    boolean worn = slot.failures > 0 && slot.failures % FAILURES_BEFORE_REPLACEMENT == 0;
+    boolean worn =
+        slot.failures > 0 && slot.failures % ((steered ? 3 : 1) * FAILURES_BEFORE_REPLACEMENT) == 0;
     if (outcome instanceof Outcome.Info || worn) {
       slot.process = Math.addExact(slot.process, settings.slots());
       ready.add(new SchedulerStep.Replace(operation.slot()));

@@ -164,16 +164,21 @@ final class StatusWatch {
     Asked complete = new Asked(question.atNanos(), status);
     asked.put(node, complete);
     answers.put(node, complete);
+    note(node, status);
+    @Nullable Watching watching = keen;
+    if (watching != null && healthy(asked, watching.sinceNanos())) {
+      keen = null;
+      watching.healthy().run();
+    }
+  }
+
+  /** Records a new leader, if this status shows one. */
+  void note(String node, NodeStatus status) {
     if (status.leads() && cluster.nodes().contains(node)) {
       noteLeader(new Leader(node, status.epoch()));
     } else {
       // Without epochs, only this distinguishes a node's second term from its first.
       leaders.remove(new Leader(node, -1));
-    }
-    @Nullable Watching watching = keen;
-    if (watching != null && healthy(asked, watching.sinceNanos())) {
-      keen = null;
-      watching.healthy().run();
     }
   }
 

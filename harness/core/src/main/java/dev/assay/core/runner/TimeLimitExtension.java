@@ -23,9 +23,13 @@ final class TimeLimitExtension {
   /** The number of faults yet to begin, for each kind that has not taken effect. */
   private final Map<String, Integer> faults = new TreeMap<>();
 
-  TimeLimitExtension(List<String> kinds, WorkloadTracker tracker, List<PlannedFault> plan) {
+  TimeLimitExtension(List<String> kinds, WorkloadTracker tracker) {
     this.kinds = new TreeSet<>(kinds);
     this.tracker = tracker;
+  }
+
+  /** Awaits one fault of each kind in this plan. */
+  void expect(List<PlannedFault> plan) {
     plan.forEach(fault -> faults.merge(fault.kind(), 1, Integer::sum));
   }
 

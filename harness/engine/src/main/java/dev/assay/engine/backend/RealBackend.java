@@ -79,7 +79,11 @@ abstract class RealBackend implements Backend {
 
   @Override
   public final boolean supports(Feature feature) {
-    return feature != Feature.EXPLORATION || !outlivesRuns();
+    return switch (feature) {
+      case SCHEDULES, EARLY_STOP -> true;
+      case EXPLORATION -> !outlivesRuns();
+      case STRETCHES -> !outlivesRuns() && !(this instanceof HostsBackend);
+    };
   }
 
   @Override

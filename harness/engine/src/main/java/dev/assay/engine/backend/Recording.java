@@ -17,7 +17,6 @@ import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UserSystem;
 import dev.assay.nemesis.FaultFit;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -35,8 +34,8 @@ public record Recording(
     RunSpec spec = UserSystem.claimed(run.spec(), test.system());
     try (HistoryWriter writer = HistoryWriter.create(files.history());
         Stage stage = opener.open()) {
-      List<PlannedFault> all = new ArrayList<>(run.plan());
-      if (all.addAll(Run.drive(stage, spec, run.plan(), test.faults().fixed(), writer))) {
+      List<PlannedFault> all = Run.drive(stage, spec, run.plan(), test.faults().fixed(), writer);
+      if (!all.equals(run.plan())) {
         RunSpecJson.write(files.run(), run.withPlan(all));
       }
     }

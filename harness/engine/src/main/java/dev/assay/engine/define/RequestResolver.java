@@ -202,9 +202,12 @@ final class RequestResolver {
     if (sameCluster() && sameTimes && limit == null) {
       // A repeated run keeps its fault timing even if shrinking has left no room for it.
       return spec.withFaultPolicy(
-          new FaultPolicy(earlier.duration(), earlier.interval(), means.usual().keepsData()));
+          new FaultPolicy(
+              earlier.duration(), earlier.interval(), means.usual().keepsData(), earlier.swarm()));
     }
-    FaultFit fit = new FaultFit(request.faultTimes.over(earlier), limit != null || sameTimes);
+    FaultPolicy asked =
+        earlier.swarm().isEmpty() ? request.faultTimes.over(earlier) : request.faultTimes;
+    FaultFit fit = new FaultFit(asked, limit != null || sameTimes);
     return unlessGiven(() -> placed.setup().hosting().fitted(fit, spec, words, means.usual()));
   }
 

@@ -42,6 +42,9 @@ public final class Events {
   /** The runner stalled, so the nodes may have too; value: {@code millis}, ending now. */
   public static final String LATE = "late";
 
+  /** Ends a run's stretches, with their number and the measured election and restart times. */
+  public static final String PACE = "pace";
+
   /**
    * A field of the nemesis' completion of a fault start: the milliseconds it waited before acting,
    * for another fault to end or for the right moment.

@@ -3,6 +3,7 @@ package dev.assay.plugin.description;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.StatusProbe;
+import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.ProgramClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeProbes implements StatusProbe {
   private static final int CONNECT_MILLIS = 500;
   private static final Duration WAIT = Duration.ofMillis(800);
-  private static final Duration RESTART_PAUSE = Duration.ofSeconds(1);
+  private static final Duration RESTART_PAUSE = Duration.ofMillis(100);
 
   /** Longer than the pause between two probes. */
   private static final Executor WHEN_IDLE = CompletableFuture.delayedExecutor(8, TimeUnit.SECONDS);
@@ -33,6 +34,9 @@ final class NodeProbes implements StatusProbe {
 
   /** The programs that answer {@code leads}, by node. */
   private final Map<String, Idle> idle = new ConcurrentHashMap<>();
+
+  /** The number of failed queries in a row, by node. */
+  private final Map<String, Integer> failures = new ConcurrentHashMap<>();
 
   private record Idle(ProgramClient client, long since) {}
 
@@ -102,8 +106,12 @@ final class NodeProbes implements StatusProbe {
     try {
       return leads(node) ? open("leader", "leads: true") : open("follower", "leads: false");
     } catch (IOException e) {
-      // Starting a program for every query would starve the machine.
-      MonotonicClock.pause(RESTART_PAUSE);
+      // A restart breaks the connection once. Starting a program for every query would starve the
+      // machine.
+      int failed = failures.merge(node.name(), 1, Integer::sum);
+      if (failed > 1) {
+        MonotonicClock.pause(RESTART_PAUSE.multipliedBy(Math.min(failed, 10)));
+      }
       return open("looking", "leads: " + e.getMessage());
     }
   }
@@ -119,17 +127,27 @@ final class NodeProbes implements StatusProbe {
       if (!(client.call("leads", "", null) instanceof Boolean leads)) {
         throw new IOException("the client program's answer to 'leads' is not a boolean");
       }
-      Idle again = new Idle(client, MonotonicClock.nanos());
-      idle.put(node.name(), again);
-      WHEN_IDLE.execute(() -> {
-        if (idle.remove(node.name(), again)) {
-          client.close();
-        }
-      });
+      failures.remove(node.name());
+      keep(node, client);
       return leads;
     } catch (IOException | InterruptedException e) {
-      client.close();
+      // A program that reports a failure may reconnect by itself, but need not.
+      if (e instanceof NotDoneException && failures.getOrDefault(node.name(), 0) < 1) {
+        keep(node, client);
+      } else {
+        client.close();
+      }
       throw e;
     }
+  }
+
+  private void keep(NodePlan node, ProgramClient client) {
+    Idle again = new Idle(client, MonotonicClock.nanos());
+    idle.put(node.name(), again);
+    WHEN_IDLE.execute(() -> {
+      if (idle.remove(node.name(), again)) {
+        client.close();
+      }
+    });
   }
 }

@@ -1,0 +1,338 @@
+package dev.assay.core.runner;
+
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.core.fault.Cue;
+import dev.assay.core.generator.Generators;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Seed;
+import dev.assay.core.spi.Context;
+import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Generator.Next;
+import dev.assay.core.spi.Operation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the clients' operations during stretches. A request to a node that cannot serve blocks
+ * its client for seconds, so clients wait while there is no leader, and are free when one is
+ * elected. The first client of each node only reads: the keys that were written near a fault and,
+ * while the node is cut off or paused, the key that the others have just written.
+ *
+ * <p>Unlike other generators it has state. That is safe because it emits only operations that are
+ * due, which the scheduler never discards. Confined to the driver.
+ */
+final class ClientSteering implements Generator {
+  private static final String READ = "read";
+  private static final long MILLI = 1_000_000;
+
+  /** The rate holds on average: its unused share of this period may be spent at once. */
+  private static final long SAVED_NANOS = 5_000 * MILLI;
+
+  /** Reads are dropped from the workload's mix at most this often in a row. */
+  private static final int MOST_SKIPPED = 20;
+
+  final Pace latency = new Pace(5 * MILLI);
+
+  private final LeaderWatch leaders;
+  private final Reachability reach;
+  private final UnreadKeys unread;
+  private final List<Slot> slots = new ArrayList<>();
+  private final RandomGenerator random;
+  private final boolean keyed;
+  private final boolean following;
+  private final long gapNanos;
+  private Generator work;
+  private Cue.Kind mix = Cue.Kind.USUAL;
+  private boolean released;
+
+  /** Whether clients try even though no leader is known. */
+  private boolean blind = true;
+
+  /** Whether followers were seen to redirect reads, so that only leaders are worth reading. */
+  private boolean redirects;
+
+  private int keys = 1;
+  private boolean newKeys;
+  private int tail;
+  private long writes;
+  private long leaderReads;
+  private @Nullable String lastWritten;
+  private long paidNanos;
+  private long dueNanos;
+
+  private static final class Slot {
+    private final String node;
+    private final boolean reader;
+    private @Nullable Entry open;
+
+    /** Whether its process has had an answer, and so has finished starting. */
+    private boolean started;
+
+    /** Whether it may have a connection to a dead node, which would spoil its next write. */
+    private boolean connected;
+
+    private boolean checking;
+    private long seenWrites;
+
+    private Slot(String node, boolean reader) {
+      this.node = node;
+      this.reader = reader;
+    }
+  }
+
+  ClientSteering(Runner.RunParts parts, Generator work, LeaderWatch leaders, Reachability reach) {
+    RunSpec spec = parts.spec();
+    List<String> nodes = parts.cluster().nodes();
+    this.work = work;
+    this.leaders = leaders;
+    this.reach = reach;
+    this.unread = new UnreadKeys(nodes);
+    this.random = new Seed(spec.seed()).fork("steering").random();
+    this.keyed = parts.workload() instanceof Steerable steerable && steerable.readsKeys();
+    this.following = parts.cluster().clientsFollowLeader();
+    this.gapNanos = spec.rate() > 0 ? Math.round(1e9 / spec.rate()) : 0;
+    for (int slot = 0; slot < spec.concurrency(); slot++) {
+      boolean reader = keyed && slot < nodes.size() && slot + nodes.size() < spec.concurrency();
+      slots.add(new Slot(nodes.get(slot % nodes.size()), reader));
+    }
+  }
+
+  /** Hands the clients back to the workload, as {@code paced} wraps it. */
+  void release(UnaryOperator<Generator> paced) {
+    released = true;
+    work = paced.apply(work);
+    keys = 0;
+    newKeys = true;
+  }
+
+  void mix(Cue.Kind other) {
+    mix = other;
+  }
+
+  Cue.Kind mix() {
+    return mix;
+  }
+
+  void blind(boolean tries) {
+    blind = tries;
+  }
+
+  /** See {@link Cue.Kind#KEYS}. */
+  void keys(int count) {
+    keys = count;
+    newKeys = true;
+  }
+
+  /** See {@link Cue.Kind#TAIL}. */
+  void tail(int count) {
+    tail = count;
+  }
+
+  /** Moves to new keys, since further writes would hide that an earlier one was lost. */
+  void elected() {
+    newKeys |= keys > 0;
+    unread.changed();
+  }
+
+  /** Makes every node read the latest keys again. */
+  void check() {
+    unread.changed();
+  }
+
+  /** Whether every node that is worth reading has answered its reads. */
+  boolean checked() {
+    return slots.stream()
+        .filter(slot -> isReadable(slot.node))
+        .noneMatch(slot -> slot.checking || unread.any(slot.node));
+  }
+
+  /** The number of acknowledged writes. */
+  long writes() {
+    return writes;
+  }
+
+  /** The number of reads that leaders have answered. */
+  long leaderReads() {
+    return leaderReads;
+  }
+
+  boolean canRead() {
+    return lastWritten != null;
+  }
+
+  /** The operations, begun before this time, that still block clients of a node that can serve. */
+  List<Long> blocked(long beforeNanos) {
+    List<Long> blocked = new ArrayList<>();
+    for (Slot slot : slots) {
+      Entry open = slot.open;
+      if (open != null
+          && open.time() < beforeNanos
+          && slot.started
+          && leaders.isLed()
+          && serves(slot.node)) {
+        blocked.add(open.op());
+      }
+    }
+    return blocked;
+  }
+
+  private boolean serves(String node) {
+    return leaders.isLed()
+        ? reach.connects(node, leaders.leader())
+            || (leaders.claims(node) && reach.reachesQuorum(node))
+        : (blind || !leaders.reportsRoles()) && reach.reachesQuorum(node);
+  }
+
+  private boolean isReadable(String node) {
+    return serves(node) && (!redirects || leaders.claims(node));
+  }
+
+  @Override
+  public Next next(Context context) {
+    if (newKeys && keyed) {
+      work = work.update(context, Generators.newKeys(released ? 0 : Math.max(1, keys)));
+    }
+    newKeys = false;
+    if (released) {
+      return work.next(context);
+    }
+    long now = context.nowNanos();
+    List<Integer> free = new ArrayList<>(now < paidNanos ? List.of() : context.free());
+    Collections.rotate(free, random.nextInt(slots.size()));
+    for (int process : free) {
+      Context own = new Context(now, List.of(process), context.slots(), context.nodes());
+      Operation operation = choose(slots.get(process % slots.size()), own);
+      if (operation != null) {
+        paidNanos = Math.max(paidNanos, now - SAVED_NANOS) + gapNanos;
+        return new Next.Emit(operation, process, now, this);
+      }
+    }
+    long retry = Math.max(paidNanos, dueNanos);
+    return new Next.Pending(retry > now ? retry : Long.MAX_VALUE, this);
+  }
+
+  private @Nullable Operation choose(Slot slot, Context context) {
+    if (reach.isDead(slot.node)) {
+      return slot.connected && canRead() ? new Operation(READ, lastWritten, null) : null;
+    }
+    if (tail > 0 && !slot.reader && slot.node.equals(leaders.leader())) {
+      tail--;
+      return fromWorkload(context, true);
+    }
+    if (!serves(slot.node)) {
+      boolean behind =
+          slot.reader && slot.seenWrites < writes && (!redirects || leaders.claims(slot.node));
+      slot.seenWrites = writes;
+      return behind && canRead() && leaders.isLed() ? new Operation(READ, lastWritten, null) : null;
+    }
+    slot.seenWrites = writes;
+    if (!leaders.isLed()) {
+      // Only a write can show that there is a leader.
+      return slot.reader ? null : fromWorkload(context, true);
+    }
+    if (mix == Cue.Kind.IDLE) {
+      return null;
+    }
+    return slot.reader || mix == Cue.Kind.READONLY ? read(slot, context) : usual(slot, context);
+  }
+
+  private @Nullable Operation read(Slot slot, Context context) {
+    if (!canRead() || !isReadable(slot.node)) {
+      return null;
+    }
+    slot.checking = unread.any(slot.node);
+    if (slot.checking) {
+      return new Operation(READ, unread.take(slot.node), null);
+    }
+    List<String> recent = unread.recent();
+    return mix == Cue.Kind.READONLY && !slot.reader && takeTurn(context)
+        ? new Operation(READ, recent.get(random.nextInt(recent.size())), null)
+        : null;
+  }
+
+  /**
+   * A client that follows the leader stays with its own node if it is used only while that leads.
+   */
+  private @Nullable Operation usual(Slot slot, Context context) {
+    boolean pinned = following && !blind && slots.size() >= context.nodes().size();
+    if (pinned && !leaders.claims(slot.node)) {
+      return null;
+    }
+    return mix == Cue.Kind.BURST || takeTurn(context)
+        ? fromWorkload(context, mix == Cue.Kind.BURST)
+        : null;
+  }
+
+  private boolean takeTurn(Context context) {
+    if (context.nowNanos() < dueNanos) {
+      return false;
+    }
+    dueNanos = context.nowNanos() + random.nextLong(gapNanos + 1);
+    return true;
+  }
+
+  private @Nullable Operation fromWorkload(Context context, boolean write) {
+    for (int skipped = 0; ; skipped++) {
+      Next next = work.next(context);
+      if (!(next instanceof Next.Emit emit) || emit.atNanos() > context.nowNanos()) {
+        work = next instanceof Next.Pending pending ? pending.after() : work;
+        return null;
+      }
+      work = emit.after();
+      if (!write || !keyed || !emit.operation().f().equals(READ) || skipped == MOST_SKIPPED) {
+        return emit.operation();
+      }
+    }
+  }
+
+  @Override
+  public Generator update(Context context, Entry entry) {
+    work = work.update(context, entry);
+    if (entry.actor() instanceof Actor.Client(int process) && entry.type() != EntryType.EVENT) {
+      Slot slot = slots.get(process % slots.size());
+      Entry invoked = slot.open;
+      slot.open = entry.type() == EntryType.INVOKE ? entry : null;
+      if (keyed
+          && entry.key() != null
+          && !entry.f().equals(READ)
+          && (slot.open != null || entry.type() == EntryType.OK)) {
+        unread.written(entry.key());
+      }
+      if (invoked != null) {
+        completed(slot, invoked, entry);
+      }
+    }
+    return this;
+  }
+
+  private void completed(Slot slot, Entry invoked, Entry entry) {
+    boolean ok = entry.type() == EntryType.OK;
+    if (slot.checking && !ok && entry.key() != null) {
+      unread.add(slot.node, entry.key());
+    }
+    if (ok && slot.started) {
+      latency.add(entry.time() - invoked.time());
+    }
+    slot.checking = false;
+    slot.started = ok || (slot.started && entry.type() == EntryType.FAIL);
+    slot.connected = entry.type() != EntryType.INFO && !reach.isDead(slot.node);
+    if (ok && entry.f().equals(READ)) {
+      leaderReads += slot.node.equals(leaders.leader()) ? 1 : 0;
+      String answeredBy = Objects.requireNonNullElse(entry.answeredBy(), "");
+      if (following && !answeredBy.isEmpty() && !leaders.claims(slot.node)) {
+        redirects |= !answeredBy.equals(slot.node) && reach.runs(slot.node);
+      }
+    } else if (ok) {
+      writes++;
+      lastWritten = keyed ? entry.key() : null;
+      leaders.written(invoked.time(), entry.answeredBy());
+    }
+  }
+}

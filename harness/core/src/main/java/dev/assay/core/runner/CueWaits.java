@@ -1,0 +1,150 @@
+package dev.assay.core.runner;
+
+import dev.assay.core.fault.Cue;
+import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.fault.Traffic;
+import dev.assay.core.spi.Cluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/** Carries out {@linkplain Cue cues}. Every wait is bounded by the server's own pace. */
+final class CueWaits {
+  private static final long MILLI = 1_000_000;
+
+  /** Long enough to ask a node for its status and cut its links while a message travels. */
+  private static final long LAG_NANOS = 10 * MILLI;
+
+  /** An election may need several rounds. */
+  private static final int MOST_ELECTIONS = 5;
+
+  private static final int LEADER_READS = 3;
+
+  /** A burst ends after this long, however few writes the server has acknowledged. */
+  private static final long MOST_WRITING_NANOS = 2_500 * MILLI;
+
+  private final RunnerTasks turns;
+  private final Traffic traffic;
+  private final LeaderWatch leaders;
+  private final Reachability reach;
+  private final ClientSteering clients;
+  private final List<Link> links = new ArrayList<>();
+  private long firstElectionNanos;
+
+  CueWaits(
+      RunnerTasks turns,
+      Cluster cluster,
+      LeaderWatch leaders,
+      Reachability reach,
+      ClientSteering clients) {
+    this.turns = turns;
+    this.traffic = cluster.traffic().orElseThrow();
+    this.leaders = leaders;
+    this.reach = reach;
+    this.clients = clients;
+    for (String from : cluster.voters()) {
+      cluster.voters().stream()
+          .filter(to -> !to.equals(from))
+          .forEach(to -> links.add(new Link(from, to)));
+    }
+  }
+
+  /** How long a serving cluster may plausibly take to answer. */
+  long patienceNanos() {
+    return Math.max(100 * MILLI, Math.max(leaders.election.nanos(), 4 * clients.latency.nanos()));
+  }
+
+  /** Starts a cue, and returns the test of whether it is over. */
+  BooleanSupplier start(Cue cue, long mostElectionNanos) {
+    BooleanSupplier over = () -> true;
+    switch (cue.kind()) {
+      case LEADER -> over = leader(mostElectionNanos);
+      case MESSAGES -> over = counted(new Hops(), cue.number(), leaders.isLed() ? 1 : 2);
+      case TIME -> over = within(leaders.election.nanos() * cue.number() / 100, () -> false);
+      case WRITES -> {
+        clients.mix(clients.mix() == Cue.Kind.BURST ? Cue.Kind.BURST : Cue.Kind.USUAL);
+        over =
+            within(MOST_WRITING_NANOS + patienceNanos(), counted(clients::writes, cue.number(), 2));
+      }
+      case TAIL -> {
+        clients.tail(cue.number());
+        over =
+            within(
+                LAG_NANOS + Math.min(clients.latency.nanos(), 3 * LAG_NANOS),
+                () -> reach.isDead(leaders.leader()));
+      }
+      case READS -> {
+        clients.mix(Cue.Kind.READONLY);
+        over = counted(clients::leaderReads, clients.canRead() ? LEADER_READS : 0, 1);
+      }
+      case CHECK -> {
+        clients.mix(Cue.Kind.READONLY);
+        clients.check();
+        over = within(2 * patienceNanos(), clients::checked);
+      }
+      case IDLE, READONLY, USUAL -> clients.mix(cue.kind());
+      case BURST -> {
+        clients.mix(cue.kind());
+        traffic.lag(0);
+      }
+      case KEYS -> clients.keys(cue.number());
+      case LAG -> traffic.lag(LAG_NANOS);
+    }
+    return over;
+  }
+
+  /** The first election follows a cut if possible, which takes longer to detect than a crash. */
+  private BooleanSupplier leader(long mostNanos) {
+    Pace election = leaders.election;
+    if (firstElectionNanos == 0 && election.measured()) {
+      firstElectionNanos = election.nanos();
+    }
+    long usual = MOST_ELECTIONS * Math.max(firstElectionNanos, patienceNanos());
+    return within(
+        election.measured() ? Math.min(usual, 2 * mostNanos) : mostNanos,
+        () -> leaders.isLed() || !reach.hasQuorum());
+  }
+
+  BooleanSupplier within(long nanos, BooleanSupplier condition) {
+    long deadline = turns.now() + nanos;
+    return () -> condition.getAsBoolean() || turns.now() >= deadline;
+  }
+
+  /** Over when a counter has grown by {@code count}, or has stood still for too long. */
+  private BooleanSupplier counted(LongSupplier counter, int count, int patience) {
+    long first = counter.getAsLong();
+    return new BooleanSupplier() {
+      private long last = first;
+      private long sinceNanos = turns.now();
+
+      @Override
+      public boolean getAsBoolean() {
+        long now = counter.getAsLong();
+        sinceNanos = now == last ? sinceNanos : turns.now();
+        last = now;
+        return now - first >= count || turns.now() - sinceNanos >= patience * patienceNanos();
+      }
+    };
+  }
+
+  /** Counts deliveries. A message may take several packets, so a run on one link counts once. */
+  private final class Hops implements LongSupplier {
+    private final long[] delivered = links.stream().mapToLong(traffic::delivered).toArray();
+    private int lastLink = -1;
+    private long count;
+
+    @Override
+    public long getAsLong() {
+      for (int at = 0; at < delivered.length; at++) {
+        long now = traffic.delivered(links.get(at));
+        if (now > delivered[at] && at != lastLink) {
+          lastLink = at;
+          count++;
+        }
+        delivered[at] = now;
+      }
+      return count;
+    }
+  }
+}

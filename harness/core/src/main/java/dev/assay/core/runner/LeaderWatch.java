@@ -1,0 +1,199 @@
+package dev.assay.core.runner;
+
+import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.fault.Traffic;
+import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Cluster.NodeStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notices an election within milliseconds. While there is no leader, a node is asked for its status
+ * whenever it has sent or received a message. If nodes report no roles, the first acknowledged
+ * write marks the election, and the node that has sent the most messages is taken for the leader. A
+ * wrong guess only makes a fault less useful. Confined to the driver.
+ */
+final class LeaderWatch {
+  private static final long MILLI = 1_000_000;
+
+  /** The time between queries: with a leader, without one, and right after a message. */
+  private static final long CALM_NANOS = 100 * MILLI;
+
+  private static final long KEEN_NANOS = 40 * MILLI;
+  private static final long ACTIVE_NANOS = 6 * MILLI;
+
+  final Pace election = new Pace(300 * MILLI);
+
+  private final RunnerTasks turns;
+  private final Cluster cluster;
+  private final Traffic traffic;
+  private final Reachability reach;
+  private final BiConsumer<String, NodeStatus> seen;
+
+  /** The node that was elected last comes first. */
+  private final List<Node> nodes = new ArrayList<>();
+
+  private Runnable elected = () -> {};
+  private boolean reportsRoles = true;
+  private boolean led;
+  private int elections;
+
+  /** Since when a quorum has been without a leader; -1 if there is a leader or no quorum. */
+  private long lostNanos = -1;
+
+  private static final class Node {
+    private final String name;
+    private boolean claims;
+    private boolean asking;
+    private long epoch = -1;
+    private long askedNanos;
+    private long activeNanos;
+    private long messages;
+    private long sentBefore;
+
+    private Node(String name) {
+      this.name = name;
+    }
+  }
+
+  /** Passes every status to {@code seen}. */
+  LeaderWatch(
+      RunnerTasks turns,
+      Cluster cluster,
+      Traffic traffic,
+      Reachability reach,
+      BiConsumer<String, NodeStatus> seen) {
+    this.turns = turns;
+    this.cluster = cluster;
+    this.traffic = traffic;
+    this.reach = reach;
+    this.seen = seen;
+    cluster.voters().forEach(name -> nodes.add(new Node(name)));
+  }
+
+  void onElection(Runnable listener) {
+    elected = listener;
+  }
+
+  /** The latest leader, which may have been removed since. */
+  String leader() {
+    return nodes.getFirst().name;
+  }
+
+  /** Whether the latest leader still leads, and can reach a quorum. */
+  boolean isLed() {
+    return led;
+  }
+
+  boolean reportsRoles() {
+    return reportsRoles;
+  }
+
+  /** Whether the node believed that it leads when it was last asked. */
+  boolean claims(String name) {
+    return nodes.stream().anyMatch(node -> node.claims && node.name.equals(name));
+  }
+
+  /** The number of elections since the first leader was found. */
+  int elections() {
+    return Math.max(0, elections - 1);
+  }
+
+  /** The node with a role, such as {@code leader} or {@code f2}; a name stands for itself. */
+  String resolve(String role) {
+    int rank = role.equals("leader") ? 0 : role.matches("f[1-9]") ? role.charAt(1) - '0' : -1;
+    return rank < 0 ? role : nodes.get(Math.min(rank, nodes.size() - 1)).name;
+  }
+
+  /** Call after a fault has begun or ended. */
+  void update() {
+    nodes.forEach(node -> node.claims &= !reach.isDead(node.name));
+    led = nodes.getFirst().claims && reach.reachesQuorum(leader());
+    if (led || !reach.hasQuorum()) {
+      lostNanos = -1;
+    } else if (lostNanos < 0) {
+      lostNanos = turns.now();
+      nodes.forEach(node -> node.sentBefore = sent(node));
+    }
+  }
+
+  /** Sends the queries that are due. */
+  void poll() {
+    long now = turns.now();
+    for (Node node : nodes) {
+      boolean candidate = !led && reach.reachesQuorum(node.name);
+      long messages = candidate ? sent(node) + received(node) : node.messages;
+      node.activeNanos = messages == node.messages ? node.activeNanos : now;
+      node.messages = messages;
+      boolean due =
+          now - node.askedNanos >= (candidate ? KEEN_NANOS : CALM_NANOS)
+              || (candidate && node.askedNanos < node.activeNanos + ACTIVE_NANOS);
+      if (due && reportsRoles && !node.asking && reach.runs(node.name)) {
+        node.asking = true;
+        node.askedNanos = now;
+        cluster.status(node.name, status -> turns.soon(() -> answered(node, status)));
+      }
+    }
+  }
+
+  private long sent(Node node) {
+    return others(node).mapToLong(other -> traffic.sent(new Link(node.name, other))).sum();
+  }
+
+  private long received(Node node) {
+    return others(node).mapToLong(other -> traffic.delivered(new Link(other, node.name))).sum();
+  }
+
+  private Stream<String> others(Node node) {
+    return nodes.stream().map(other -> other.name).filter(name -> !name.equals(node.name));
+  }
+
+  private void answered(Node node, NodeStatus status) {
+    node.asking = false;
+    reportsRoles &= !status.servesUnled();
+    if (!reportsRoles || !reach.runs(node.name) || !status.reachable()) {
+      return;
+    }
+    seen.accept(node.name, status);
+    // A deposed leader that returns claims to lead for a moment; a lasting claim counts.
+    boolean lasting =
+        lostNanos >= 0
+            && turns.now() - lostNanos > election.nanos()
+            && reach.reachesQuorum(node.name);
+    boolean fresh = status.leads() && (!node.claims || status.epoch() > node.epoch || lasting);
+    node.claims = status.leads();
+    node.epoch = status.epoch();
+    if (fresh) {
+      elect(node);
+    } else {
+      update();
+    }
+  }
+
+  /** Notes an acknowledged write; {@code answeredBy} is its node, if the client named one. */
+  void written(long invokedNanos, @Nullable String answeredBy) {
+    if (!reportsRoles && lostNanos >= 0 && invokedNanos >= lostNanos) {
+      nodes.stream()
+          .filter(node -> reach.reachesQuorum(node.name))
+          .max(
+              Comparator.comparingLong(node ->
+                  node.name.equals(answeredBy) ? Long.MAX_VALUE : sent(node) - node.sentBefore))
+          .ifPresent(this::elect);
+    }
+  }
+
+  private void elect(Node node) {
+    if (elections++ > 0 && lostNanos >= 0) {
+      election.add(turns.now() - lostNanos);
+    }
+    node.claims = true;
+    nodes.remove(node);
+    nodes.addFirst(node);
+    update();
+    elected.run();
+  }
+}

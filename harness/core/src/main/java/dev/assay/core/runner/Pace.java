@@ -1,0 +1,34 @@
+package dev.assay.core.runner;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** The latest measurements of a duration, such as that of an election. */
+final class Pace {
+  private static final int MOST = 15;
+
+  private final Deque<Long> samples = new ArrayDeque<>();
+  private long median;
+
+  /** {@code assumedNanos} applies until the first measurement. */
+  Pace(long assumedNanos) {
+    this.median = assumedNanos;
+  }
+
+  void add(long nanos) {
+    samples.add(nanos);
+    if (samples.size() > MOST) {
+      samples.remove();
+    }
+    median = samples.stream().sorted().toList().get(samples.size() / 2);
+  }
+
+  boolean measured() {
+    return !samples.isEmpty();
+  }
+
+  /** The median. */
+  long nanos() {
+    return median;
+  }
+}

@@ -1,0 +1,362 @@
+package dev.assay.core.runner;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.Parameters;
+import dev.assay.checker.history.Events;
+import dev.assay.core.fault.Cue;
+import dev.assay.core.fault.PlanStep;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
+import dev.assay.core.fault.Traffic;
+import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Generator;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes {@linkplain Stretch stretches} one after another on the running cluster, and then hands
+ * over to the timed plan. Stretches are drawn until only the {@link CalmStretch} fits into the run;
+ * those of a given plan run once, or are repeated until the time limit if the plan has nothing
+ * else. Confined to the driver.
+ */
+final class Swarm {
+  private static final long MILLI = 1_000_000;
+  private static final long LOOK_NANOS = 2 * MILLI;
+
+  /** Bounds run.json and the report; a longer run continues with its timed plan. */
+  private static final int MOST_FAULTS = 5_000;
+
+  /** A run that has no time for this many elections follows its timed plan instead. */
+  private static final int LEAST_ELECTIONS = 8;
+
+  private final RunnerTasks turns;
+  private final RunnerSettings settings;
+  private final List<String> nodes;
+  private final Traffic traffic;
+  private final FaultTrack faults;
+  private final Reachability reach;
+  private final LeaderWatch leaders;
+  private final ClientSteering clients;
+  private final CueWaits cues;
+  private final CalmStretch calm;
+  private final List<Stretch> given;
+  private final Stretch.@Nullable Source source;
+  private final Pace restart = new Pace(0);
+  private final Set<String> proven = new TreeSet<>();
+
+  /** The faults that were injected, with their actual times, by id. */
+  private final Map<Integer, PlannedFault> taken = new TreeMap<>();
+
+  /** The active faults, by their ids in the stretch. */
+  private final Map<Integer, PlannedFault> active = new TreeMap<>();
+
+  /** Each task starts something, and returns the test of whether that is over. */
+  private final Deque<Supplier<BooleanSupplier>> tasks = new ArrayDeque<>();
+
+  private BooleanSupplier current = () -> true;
+  private @Nullable ClientStage stage;
+  private Consumer<List<PlannedFault>> done = _ -> {};
+  private int nextId;
+  private int stretches;
+  private long beganNanos;
+  private long lastStepNanos;
+  private long changedNanos;
+  private long endNanos = Long.MAX_VALUE;
+  private boolean calling;
+  private boolean over;
+  private boolean stuck;
+
+  /** Why the stretches ended before their time; else empty. */
+  private String obstacle = "";
+
+  /** The runner's components that stretches use. {@code timed} is the plan without them. */
+  record Parts(
+      RunnerTasks turns,
+      RunnerSettings settings,
+      FaultTrack faults,
+      StatusWatch watch,
+      List<PlannedFault> timed) {}
+
+  /** Executes the stretches of the run's plan or, if it has none, those of {@code source}. */
+  Swarm(Runner.RunParts run, Parts parts, Generator work, Stretch.@Nullable Source source) {
+    Cluster cluster = run.cluster();
+    this.turns = parts.turns();
+    this.settings = parts.settings();
+    this.faults = parts.faults();
+    this.nodes = cluster.nodes();
+    this.traffic = cluster.traffic().orElseThrow();
+    this.reach = new Reachability(cluster.voters());
+    this.leaders = new LeaderWatch(turns, cluster, traffic, reach, parts.watch()::note);
+    this.clients = new ClientSteering(run, work, leaders, reach);
+    this.cues = new CueWaits(turns, cluster, leaders, reach, clients);
+    this.calm = new CalmStretch(parts.timed(), run.spec().faultPolicy(), settings.timeLimitNanos());
+    this.given = Stretch.of(run.plan());
+    this.source = given.isEmpty() ? source : null;
+    this.nextId = FailoverSteering.firstUnusedId(run.plan(), nodes.size());
+    leaders.onElection(() -> {
+      changedNanos = turns.now();
+      clients.elected();
+      turns.soon(this::advance);
+    });
+  }
+
+  ClientSteering clients() {
+    return clients;
+  }
+
+  /** Passes the timed faults that remain to {@code then}, unless it is cancelled before. */
+  void start(ClientStage main, Consumer<List<PlannedFault>> then) {
+    stage = main;
+    done = then;
+    beganNanos = turns.now();
+    leaders.update();
+    tasks.add(() ->
+        call(answered ->
+            traffic.start(error ->
+                turns.soon(() -> {
+                  obstacle = error;
+                  answered.run();
+                }))));
+    settle();
+    turns.soon(this::tick);
+  }
+
+  /** Takes no further step; the runner heals the active faults. */
+  void cancel() {
+    over = true;
+    traffic.lag(0);
+  }
+
+  /** Ends the current stretch early, and starts no other. */
+  void giveUp(String why) {
+    obstacle = obstacle.isEmpty() ? why : obstacle;
+  }
+
+  boolean isOver() {
+    return over;
+  }
+
+  /** Whether the cluster did not serve within its recovery time after a stretch. */
+  boolean isStuck() {
+    return stuck;
+  }
+
+  /** The faults that were injected, in a form that repeats them. */
+  List<PlannedFault> taken() {
+    return List.copyOf(taken.values());
+  }
+
+  /** The value of the {@link Events#PACE} event. */
+  Map<String, Object> summary() {
+    Map<String, Object> value = new LinkedHashMap<>();
+    value.put("stretches", (long) stretches);
+    value.put("millis", (turns.now() - beganNanos) / MILLI);
+    value.put("elections", (long) leaders.elections());
+    value.put(
+        "electionMillis", leaders.election.measured() ? leaders.election.nanos() / MILLI : -1);
+    value.put("restartMillis", restart.measured() ? restart.nanos() / MILLI : -1);
+    value.put("obstacle", obstacle);
+    return value;
+  }
+
+  private void tick() {
+    if (over) {
+      return;
+    }
+    leaders.poll();
+    long patient = turns.now() - cues.patienceNanos();
+    if (stage != null && changedNanos < patient) {
+      clients.blocked(patient).forEach(stage::giveUp);
+    }
+    advance();
+    turns.after(LOOK_NANOS, this::tick);
+  }
+
+  private void advance() {
+    while (!over && current.getAsBoolean()) {
+      clients.tail(0);
+      if (tasks.isEmpty()) {
+        nextStretch();
+      }
+      current = tasks.remove().get();
+    }
+    if (stage != null) {
+      stage.steer(!over);
+    }
+  }
+
+  private void nextStretch() {
+    long elapsed = turns.now() - beganNanos;
+    if (source != null) {
+      if (stretches > 0 && !leaders.election.measured()) {
+        giveUp("no leader was elected within " + mostElectionNanos() / MILLI + " ms");
+      }
+      // The first stretches prove most kinds, which then need no time in the calm stretch.
+      endNanos =
+          beganNanos
+              + Math.max(
+                  settings.timeLimitNanos() / 4, calm.startNanos(proven, leaders.election.nanos()));
+    }
+    boolean more =
+        source != null
+            ? turns.now() + leaders.election.nanos() < endNanos
+            : stretches < given.size()
+                || (calm.plan().isEmpty() && elapsed < settings.timeLimitNanos());
+    if (!more || !obstacle.isEmpty() || taken.size() >= MOST_FAULTS) {
+      tasks.add(() -> call(answered -> traffic.stop(() -> turns.soon(answered))));
+      tasks.add(this::finish);
+      return;
+    }
+    Stretch stretch =
+        source == null
+            ? given.get(stretches % given.size())
+            : source.draw(stretches + 1L, restart.nanos() > leaders.election.nanos());
+    stretches++;
+    for (PlanStep step : PlanStep.of(stretch.faults())) {
+      Stretch.cues(step).forEach(cue -> tasks.add(() -> await(cue)));
+      tasks.add(() -> call(answered -> take(step, answered)));
+    }
+    settle();
+  }
+
+  private long mostElectionNanos() {
+    long claimed =
+        settings.failoverMillis() > 0
+            ? settings.failoverMillis() * MILLI
+            : settings.recoveryNanos();
+    return source == null
+        ? claimed
+        : Math.min(claimed, settings.timeLimitNanos() / LEAST_ELECTIONS);
+  }
+
+  private boolean mustEnd() {
+    return !obstacle.isEmpty() || turns.now() >= endNanos;
+  }
+
+  private BooleanSupplier await(Cue cue) {
+    BooleanSupplier reached = cues.start(cue, mostElectionNanos());
+    return () -> mustEnd() || reached.getAsBoolean();
+  }
+
+  /** Waits until the healed cluster acknowledges a write, and reads from all nodes. */
+  private void settle() {
+    tasks.add(() -> {
+      traffic.lag(0);
+      return await(new Cue(Cue.Kind.LEADER, 0));
+    });
+    tasks.add(() -> await(new Cue(Cue.Kind.READS, 0)));
+    tasks.add(() -> {
+      long before = clients.writes();
+      long since = turns.now();
+      clients.keys(1);
+      clients.mix(Cue.Kind.USUAL);
+      return () -> {
+        boolean written = clients.writes() > before;
+        clients.blind(!written && turns.now() - since > 2 * cues.patienceNanos());
+        stuck = !written && turns.now() - since > settings.recoveryNanos();
+        if (stuck) {
+          giveUp("the cluster acknowledged no write after all faults were healed");
+        }
+        return written || !obstacle.isEmpty();
+      };
+    });
+    tasks.add(() -> await(new Cue(Cue.Kind.CHECK, 0)));
+  }
+
+  private BooleanSupplier call(Consumer<Runnable> call) {
+    calling = true;
+    call.accept(() -> {
+      calling = false;
+      changedNanos = turns.now();
+      leaders.update();
+      turns.soon(this::advance);
+    });
+    return () -> !calling;
+  }
+
+  private void take(PlanStep step, Runnable answered) {
+    // A schedule orders steps by whole milliseconds.
+    lastStepNanos = Math.max(lastStepNanos + MILLI, (turns.now() - beganNanos) / MILLI * MILLI);
+    PlannedFault begun = active.remove(step.fault().id());
+    if (begun != null) {
+      heal(begun, answered);
+    } else if (step.begins() && !mustEnd()) {
+      inject(step.fault(), answered);
+    } else {
+      answered.run();
+    }
+  }
+
+  private void inject(PlannedFault planned, Runnable answered) {
+    boolean ofProcess = FaultKind.named(planned.kind()).track() == FaultKind.Track.PROCESS;
+    List<String> hit =
+        resolved(planned, PlanStep.ROLES).stream()
+            .filter(node -> !ofProcess || reach.runs(node))
+            .toList();
+    if (hit.isEmpty()) {
+      answered.run();
+      return;
+    }
+    PlannedFault fault = planned.at(nextId++, lastStepNanos);
+    active.put(planned.id(), fault);
+    taken.put(fault.id(), fault);
+    PlannedFault cast =
+        fault
+            .with(Parameters.ORDER, Stream.concat(hit.stream(), nodes.stream()).distinct().toList())
+            .with(Parameters.SIZE, (long) hit.size());
+    List<String> peers = resolved(planned, Stretch.PEERS);
+    faults.inject(
+        peers.isEmpty() ? cast : cast.with(Stretch.PEERS, peers),
+        answer -> {
+          reach.begun(fault, answer);
+          if (Boolean.TRUE.equals(answer.get("proven"))) {
+            proven.add(fault.kind());
+          } else if (answer.containsKey(Events.BYPASS)) {
+            giveUp("the nodes bypass the links that Assay can cut");
+          }
+          answered.run();
+        });
+  }
+
+  private List<String> resolved(PlannedFault fault, String parameter) {
+    return fault.texts(parameter).stream().map(leaders::resolve).distinct().toList();
+  }
+
+  private void heal(PlannedFault fault, Runnable answered) {
+    long since = turns.now();
+    long lasted = lastStepNanos - fault.atNanos();
+    taken.put(
+        fault.id(),
+        new PlannedFault(fault.id(), fault.kind(), fault.atNanos(), lasted, fault.parameters()));
+    faults.heal(
+        fault.id(),
+        () -> {
+          reach.healed(fault);
+          if (FaultKind.named(fault.kind()).has(FaultKind.Trait.RESTARTS) && reach.hasQuorum()) {
+            restart.add(turns.now() - since);
+          }
+          answered.run();
+        });
+  }
+
+  private BooleanSupplier finish() {
+    over = true;
+    long elapsed = turns.now() - beganNanos;
+    done.accept(
+        source != null && leaders.election.measured()
+            ? calm.from(elapsed, proven, leaders.election.nanos())
+            : calm.movedTo(elapsed));
+    return () -> false;
+  }
+}

@@ -1,0 +1,325 @@
+package dev.assay.nemesis;
+
+import static dev.assay.nemesis.StretchBuilder.LEADER;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.Parameters;
+import dev.assay.core.fault.PlanStep;
+import dev.assay.core.fault.Stretch;
+import dev.assay.core.fault.Traffic;
+import dev.assay.nemesis.StretchBuilder.Way;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The chains of faults that put a leader-based quorum protocol into its difficult situations. Each
+ * instance writes one stretch, with its own random subset of faults and moments (swarm testing).
+ *
+ * <p>Most chains keep the former leader out until the next one is removed. The remaining node, the
+ * <em>voter</em>, is then all that two successive quorums have in common. In a larger cluster,
+ * enough nodes are cut off throughout to leave such bare quorums.
+ */
+final class Chains {
+  private final StretchBuilder steps;
+  private final RandomGenerator random;
+  private final List<Way> ways;
+  private final List<String> all = new ArrayList<>(List.of(LEADER));
+  private final List<String> voters;
+
+  /** The faults that keep the former leader out. */
+  private List<Integer> out = List.of();
+
+  Chains(StretchBuilder steps, int nodes, boolean slowRestarts, RandomGenerator random) {
+    this.steps = steps;
+    this.random = random;
+    IntStream.range(1, nodes).forEach(rank -> all.add("f" + rank));
+    int needed = Math.min(nodes, nodes / 2 + 2);
+    this.voters = List.copyOf(all.subList(Math.min(2, needed), needed));
+    this.ways =
+        subset(
+            slowRestarts
+                ? List.of(Way.CUT, Way.CUT, Way.PAUSE)
+                : List.of(Way.CUT, Way.CUT, Way.CUT, Way.PAUSE, Way.KILL, Way.POWER));
+    steps.cue("keys:" + any(0, 2, 3, 3, 4) + " writes:" + any(2, 4, 8) + " lag");
+    steps.remove(prefer(Way.CUT), List.copyOf(all.subList(needed, nodes)));
+  }
+
+  /** The chains for which the run allows the faults. */
+  List<Runnable> possible() {
+    List<Runnable> chains =
+        new ArrayList<>(
+            List.of(
+                this::deposedLeader,
+                this::laggingFollower,
+                this::competingTails,
+                this::staleCandidate,
+                this::randomRounds,
+                this::longAbsence));
+    if (steps.can(Way.KILL) || steps.can(Way.POWER)) {
+      chains.addAll(List.of(this::restartAfterVote, this::restartAfterWrite, this::outage));
+    }
+    if (steps.can(FaultKind.PARTITION_ONEWAY)) {
+      chains.addAll(List.of(this::lateReplies, this::lateVotes, this::oldConnection));
+    }
+    if (steps.can(FaultKind.PARTITION_BRIDGE)) {
+      chains.add(this::bridge);
+    }
+    return chains;
+  }
+
+  void firstElection() {
+    replace(prefer(Way.CUT), "tail:1");
+    steps.cue("reads writes:3");
+  }
+
+  /** A leader wakes up to requests, and has not heard that it was replaced. */
+  private void deposedLeader() {
+    steps.cue("writes:1 idle");
+    List<Integer> cut = steps.remove(Way.CUT, LEADER);
+    steps.cue(any("", "tail:1"));
+    List<Integer> paused = steps.remove(cut.isEmpty() ? prefer(Way.PAUSE) : Way.PAUSE, LEADER);
+    steps.cue("readonly leader reads writes:3");
+    steps.heal(paused);
+    steps.cue("writes:2");
+  }
+
+  /** The leader is lost after it has sent to only some followers. */
+  private void laggingFollower() {
+    String follower = any("f1", "f2");
+    List<Integer> behind = steps.hold(follower, true);
+    behind = behind.isEmpty() ? steps.remove(way(), follower) : behind;
+    steps.cue(any("writes:1", "writes:5", "burst writes:40 lag writes:1") + " readonly");
+    out = steps.remove(prefer(Way.CUT), LEADER);
+    steps.heal(behind);
+    steps.cue("leader reads writes:2");
+  }
+
+  /** Leaders append entries that they cannot commit, and are elected again later. */
+  private void competingTails() {
+    steps.cue("idle");
+    replace(prefer(Way.CUT), "tail:" + any(1, 3));
+    replace(prefer(Way.CUT), "tail:" + any(1, 3));
+    steps.cue(any("reads", "reads", "readonly " + messages()) + " idle");
+    replace(prefer(Way.CUT), "readonly");
+    steps.cue("reads writes:1");
+  }
+
+  /** A former leader, with a longer or shorter log, competes with a node that has newer entries. */
+  private void staleCandidate() {
+    for (int round = 0; round < 3; round++) {
+      steps.cue("idle");
+      replace(round == 0 ? prefer(Way.CUT) : way(), "tail:" + any(1, 9, 9));
+      steps.cue(any("", "reads") + " writes:1");
+    }
+  }
+
+  /** The voter restarts right after its vote, and meets a candidate that missed the election. */
+  private void restartAfterVote() {
+    steps.cue("idle time:10");
+    replace(prefer(Way.KILL, Way.POWER), "");
+    List<Integer> cut = steps.remove(prefer(Way.CUT), LEADER);
+    List<Integer> down = steps.remove(crash(), voters);
+    steps.cue("tail:2");
+    steps.heal(out);
+    steps.cue("time:" + any(30, 50));
+    steps.heal(down);
+    steps.cue("leader writes:3");
+    steps.heal(cut);
+    handOver("f2");
+  }
+
+  /**
+   * The voter restarts right after it has acknowledged writes, and meets a node that lacks them.
+   */
+  private void restartAfterWrite() {
+    replace(way(), any("", "tail:2"));
+    steps.cue("writes:" + any(1, 3));
+    List<Integer> down = crashWhileWriting(voters);
+    steps.cue("readonly");
+    steps.remove(prefer(Way.CUT), LEADER);
+    steps.heal(down);
+    steps.heal(out);
+    steps.cue("leader reads writes:2");
+  }
+
+  /** All nodes crash, and a bare quorum returns first. */
+  private void outage() {
+    steps.cue("burst writes:" + any(5, 20));
+    List<Integer> down =
+        crash() == Way.KILL ? steps.inject(FaultKind.KILL_ALL, all, Map.of()) : List.of();
+    down = down.isEmpty() ? crashWhileWriting(all) : down;
+    steps.cue("readonly lag");
+    steps.remove(Way.CUT, any(LEADER, LEADER, "f1"));
+    steps.heal(down);
+    steps.cue("leader reads writes:1");
+  }
+
+  /** The replies to a leader arrive after it was replaced. */
+  private void lateReplies() {
+    steps.cue("idle");
+    List<Integer> replies = steps.hold(LEADER, true);
+    steps.cue("tail:1 time:" + any(5, 30));
+    steps.hold(LEADER, false);
+    steps.cue("tail:1");
+    List<Integer> paused = random.nextBoolean() ? steps.remove(Way.PAUSE, LEADER) : List.of();
+    steps.cue("readonly leader reads writes:3");
+    steps.heal(paused);
+    steps.cue("time:3");
+    steps.heal(replies);
+    steps.cue("writes:2");
+  }
+
+  /** A candidate's votes arrive after others have elected a leader and committed writes. */
+  private void lateVotes() {
+    steps.cue("idle time:10");
+    List<Integer> votes = steps.hold("f1", true, "f2");
+    out = steps.remove(prefer(Way.CUT), LEADER);
+    steps.hold("f1", true, LEADER);
+    steps.cue("time:" + any(130, 200));
+    steps.hold("f1", false);
+    steps.heal(out);
+    steps.cue("time:10 leader writes:3 time:" + any(0, 100) + " readonly");
+    steps.heal(votes);
+    steps.cue("time:20");
+  }
+
+  /** The bytes of a connection arrive after those of its successor; datagrams also arrive twice. */
+  private void oldConnection() {
+    boolean inbound = random.nextBoolean();
+    List<Integer> old =
+        steps.inject(
+            FaultKind.PARTITION_ONEWAY,
+            List.of(LEADER),
+            Map.of(
+                Parameters.INBOUND, inbound, Stretch.PEERS, List.of("f1"), Traffic.OVERTAKE, true));
+    steps.cue("writes:3");
+    if (random.nextBoolean()) {
+      steps.heal(steps.remove(Way.KILL, inbound ? "f1" : LEADER));
+    } else {
+      steps.cue("time:150");
+    }
+    steps.cue("leader writes:3");
+    out = steps.remove(Way.CUT, "f2");
+    steps.cue("writes:2 idle");
+    steps.heal(old);
+    steps.cue("time:" + any(1, 10) + " readonly");
+    replace(way(), "");
+    steps.cue("reads");
+  }
+
+  /** The leader and a follower cannot reach each other, and compete for the third node. */
+  private void bridge() {
+    steps.inject(FaultKind.PARTITION_BRIDGE, List.of("f2", LEADER), Map.of());
+    steps.cue("idle time:150 leader writes:4 time:50");
+  }
+
+  /** A follower misses enough writes to need a snapshot, and may crash while it catches up. */
+  private void longAbsence() {
+    List<Integer> absent = steps.remove(prefer(any(Way.KILL, Way.CUT)), "f1");
+    steps.cue("burst writes:" + any(300, 600) + " keys:3 usual");
+    steps.heal(absent);
+    steps.cue(messages());
+    handOver("f2");
+    steps.heal(steps.remove(crash(), all));
+  }
+
+  /** Makes the node that is neither the leader nor {@code other} catch up, and then lead. */
+  private void handOver(String other) {
+    steps.cue("leader");
+    out = steps.remove(prefer(Way.CUT), other);
+    steps.cue("writes:2 readonly");
+    replace(prefer(Way.CUT), "");
+    steps.cue("check");
+    steps.heal(out);
+  }
+
+  /** Removes each leader at a random moment, and may disturb the next election. */
+  private void randomRounds() {
+    List<String> moments =
+        subset(
+            List.of(
+                "",
+                "messages:1",
+                "messages:2",
+                messages(),
+                "reads",
+                "writes:1",
+                "tail:1",
+                "writes:5"));
+    boolean restarts = random.nextInt(3) == 0;
+    steps.cue(any("idle", "readonly", "usual"));
+    for (int round = 3 + random.nextInt(3); round > 0; round--) {
+      if (random.nextInt(4) == 0) {
+        steps.heal(out);
+      }
+      steps.cue(moments.get(random.nextInt(moments.size())) + any(" idle", " readonly", ""));
+      List<Integer> former = out;
+      out = steps.remove(way(), LEADER);
+      steps.cue(any("", "tail:1", "tail:3"));
+      steps.heal(former);
+      if (restarts && random.nextBoolean()) {
+        steps.cue(messages());
+        steps.heal(steps.remove(crash(), any("f1", "f2")));
+      }
+      steps.cue("leader");
+    }
+    steps.cue("reads writes:1");
+  }
+
+  /** Removes the leader, lets the former one return after these cues, and awaits an election. */
+  private void replace(Way way, String cues) {
+    List<Integer> former = out;
+    out = steps.remove(way, LEADER);
+    steps.cue(cues);
+    steps.heal(former);
+    steps.cue("leader");
+  }
+
+  /** If possible, cuts the power during a sync, which catches an acknowledgement sent before it. */
+  private List<Integer> crashWhileWriting(List<String> roles) {
+    return steps.can(Way.POWER)
+        ? steps.inject(FaultKind.POWER_LOSS, roles, Map.of(PlanStep.WAIT_MILLIS, 100L))
+        : steps.remove(Way.KILL, roles);
+  }
+
+  private String messages() {
+    return "messages:" + (1 + random.nextInt(6));
+  }
+
+  /** A power loss finds all that a kill does, and missing syncs too. */
+  private Way crash() {
+    return steps.can(Way.POWER) && (!steps.can(Way.KILL) || random.nextInt(4) > 0)
+        ? Way.POWER
+        : Way.KILL;
+  }
+
+  private Way way() {
+    return prefer(ways.get(random.nextInt(ways.size())));
+  }
+
+  /** The first of these ways that is allowed, or else any. */
+  private Way prefer(Way... wanted) {
+    return Stream.concat(Stream.of(wanted), Stream.of(Way.values()))
+        .filter(steps::can)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** At least one of the choices. */
+  private <T> List<T> subset(List<T> choices) {
+    List<T> shuffled = new ArrayList<>(choices);
+    Collections.shuffle(shuffled, Random.from(random));
+    return shuffled.subList(0, 1 + random.nextInt(choices.size()));
+  }
+
+  @SafeVarargs
+  private <T> T any(T... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+}

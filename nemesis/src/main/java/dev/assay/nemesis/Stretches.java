@@ -1,0 +1,52 @@
+package dev.assay.nemesis;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.fault.Stretch;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Seed;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Draws a run's stretches from its seed. The first measures an election. The others take the {@link
+ * Chains} in a shuffled order, so that each is tried before any is repeated.
+ */
+public record Stretches(List<String> kinds, int voters, Seed seed) implements Stretch.Source {
+  /** A shorter run needs all its time for the calm stretch. */
+  public static final long LEAST_RUN_MILLIS = 20_000;
+
+  /** Those of the allowed kinds that stretches use; none if the run cannot have stretches. */
+  public static List<String> kinds(RunSpec spec, List<String> allowed) {
+    List<FaultKind> used = new ArrayList<>();
+    Stream.of(StretchBuilder.Way.values()).forEach(way -> used.addAll(way.kinds));
+    if (spec.nodes() < 3
+        || spec.concurrency() < spec.nodes()
+        || !spec.faultPolicy().keepsData()
+        || Collections.disjoint(allowed, FaultKind.words(used))) {
+      return List.of();
+    }
+    used.addAll(
+        List.of(FaultKind.PARTITION_ONEWAY, FaultKind.PARTITION_BRIDGE, FaultKind.KILL_ALL));
+    return allowed.stream().filter(FaultKind.words(used)::contains).toList();
+  }
+
+  @Override
+  public Stretch draw(long number, boolean slowRestarts) {
+    RandomGenerator random = seed.fork("stretch").fork(number).random();
+    StretchBuilder steps = new StretchBuilder(number, kinds, random);
+    Chains chains = new Chains(steps, voters, slowRestarts, random);
+    if (number == 1) {
+      chains.firstElection();
+    } else {
+      List<Runnable> all = chains.possible();
+      Collections.shuffle(
+          all, Random.from(seed.fork("chains").fork((number - 2) / all.size()).random()));
+      all.get((int) ((number - 2) % all.size())).run();
+    }
+    return steps.build();
+  }
+}
