@@ -41,7 +41,7 @@ def complete(op: dict) -> dict:
     for address in [OWN] if op["f"] == "leads" else dict.fromkeys([leader, *OTHERS]):
         answer = ask(address, request)
         if answer not in ("fail follower", "fail unreachable"):
-            leader = address
+            leader = OWN if answer.startswith("info") else address
             break
     kind, _, rest = answer.partition(" ")
     node = {"answeredBy": address} if OTHERS else {}

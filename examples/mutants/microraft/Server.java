@@ -31,7 +31,9 @@ public final class Server {
   static RaftNode node;
 
   record Member(String host) implements RaftEndpoint, Serializable {
-    public Object getId() { return host; }
+    public Object getId() {
+      return host;
+    }
   }
 
   public static void main(String[] args) throws Exception {
@@ -41,23 +43,39 @@ public final class Server {
     });
     System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
     ObjectInputFilter.Config.setSerialFilter(
-        ObjectInputFilter.Config.createFilter("io.microraft.**;java.lang.*;java.util.*;Server$Member;!*"));
+        ObjectInputFilter.Config.createFilter(
+            "io.microraft.**;java.lang.*;java.util.*;Server$Member;!*"));
     var self = new Member(args[1]);
     int peerPort = Integer.parseInt(args[3]);
     var members = new ArrayList<RaftEndpoint>();
     var links = new HashMap<RaftEndpoint, Link>();
     for (String host : args[4].split(",")) {
       members.add(new Member(host));
-      if (!host.equals(self.host)) links.put(new Member(host), new Link(new InetSocketAddress(host, peerPort)));
+      if (!host.equals(self.host))
+        links.put(new Member(host), new Link(new InetSocketAddress(host, peerPort)));
     }
     // Heartbeats are configured in whole seconds, so these are the shortest stable values.
-    var config = RaftConfig.newBuilder().setLeaderHeartbeatPeriodSecs(1).setLeaderHeartbeatTimeoutSecs(2)
-        .setLeaderElectionTimeoutMillis(200).setCommitCountToTakeSnapshot(500).build();
+    var config =
+        RaftConfig.newBuilder()
+            .setLeaderHeartbeatPeriodSecs(1)
+            .setLeaderHeartbeatTimeoutSecs(2)
+            .setLeaderElectionTimeoutMillis(200)
+            .setCommitCountToTakeSnapshot(500)
+            .build();
     var store = openStore(Path.of(args[0]).toAbsolutePath(), members);
-    var builder = RaftNode.newBuilder().setGroupId("kv").setConfig(config).setStore(store)
-        .setTransport(new Network(links)).setStateMachine(new Values()).setRaftNodeReportListener(Server::report);
-    store.getRestoredRaftState(true).ifPresentOrElse(
-        builder::setRestoredState, () -> builder.setLocalEndpoint(self).setInitialGroupMembers(members));
+    var builder =
+        RaftNode.newBuilder()
+            .setGroupId("kv")
+            .setConfig(config)
+            .setStore(store)
+            .setTransport(new Network(links))
+            .setStateMachine(new Values())
+            .setRaftNodeReportListener(Server::report);
+    store
+        .getRestoredRaftState(true)
+        .ifPresentOrElse(
+            builder::setRestoredState,
+            () -> builder.setLocalEndpoint(self).setInitialGroupMembers(members));
     node = builder.build();
     listen(self.host, peerPort, Server::servePeer);
     node.start().join();
@@ -74,13 +92,20 @@ public final class Server {
 
     Files.createDirectories(data);
     sync(data.getParent());
-    for (File file : data.toFile().listFiles()) sync(file.toPath()); // a kill may have interrupted a commit
+    for (File file : data.toFile().listFiles())
+      sync(file.toPath()); // a kill may have interrupted a commit
     var models = new DefaultRaftModelFactory();
     var store = RaftSqliteStore.create(data.resolve("raft.db").toFile(), models, new Serializers());
     sync(data);
-    // The node stores its endpoint before the members, but the store rejects an endpoint without members.
-    store.persistAndFlushInitialGroupMembers(models.createRaftGroupMembersViewBuilder()
-        .setLogIndex(0).setMembers(members).setVotingMembers(members).build());
+    // The node stores its endpoint before the members, but the store rejects an endpoint without
+    // members.
+    store.persistAndFlushInitialGroupMembers(
+        models
+            .createRaftGroupMembersViewBuilder()
+            .setLogIndex(0)
+            .setMembers(members)
+            .setVotingMembers(members)
+            .build());
     return store;
   }
 
@@ -92,8 +117,16 @@ public final class Server {
 
   static void report(RaftNodeReport report) {
     if (report.getReason() == RaftNodeReport.RaftNodeReportReason.PERIODIC) return;
-    System.err.println(Instant.now() + " " + report.getReason() + ": " + report.getRole() + " in term "
-        + report.getTerm().getTerm() + ", commit index " + report.getLog().getCommitIndex());
+    System.err.println(
+        Instant.now()
+            + " "
+            + report.getReason()
+            + ": "
+            + report.getRole()
+            + " in term "
+            + report.getTerm().getTerm()
+            + ", commit index "
+            + report.getLog().getCommitIndex());
     if (report.getStatus() == RaftNodeStatus.TERMINATED) Runtime.getRuntime().halt(1);
   }
 
@@ -105,12 +138,14 @@ public final class Server {
   }
 
   static String answer(String request) throws InterruptedException {
-    if (request.startsWith("leads")) return "ok " + node.getLocalEndpoint().equals(node.getTerm().getLeaderEndpoint());
+    if (request.startsWith("leads"))
+      return "ok " + node.getLocalEndpoint().equals(node.getTerm().getLeaderEndpoint());
     boolean query = QUERY.matcher(request).matches();
     if (!query && !CHANGE.matcher(request).matches()) return "fail malformed";
-    Future<Ordered<String>> result = query
-        ? node.query(request, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty())
-        : node.replicate(request);
+    Future<Ordered<String>> result =
+        query
+            ? node.query(request, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty())
+            : node.replicate(request);
     try {
       return result.get(1, TimeUnit.SECONDS).getResult();
     } catch (TimeoutException e) {
@@ -140,15 +175,31 @@ public final class Server {
       return "ok";
     }
 
-    public void takeSnapshot(long index, Consumer<Object> chunks) { chunks.accept(codec.serialize(values)); }
-    public void installSnapshot(long index, List<Object> chunks) { values = codec.deserialize((byte[]) chunks.get(0)); }
-    public Object getNewTermOperation() { return "no-op"; }
+    public void takeSnapshot(long index, Consumer<Object> chunks) {
+      chunks.accept(codec.serialize(values));
+    }
+
+    public void installSnapshot(long index, List<Object> chunks) {
+      values = codec.deserialize((byte[]) chunks.get(0));
+    }
+
+    public Object getNewTermOperation() {
+      return "no-op";
+    }
   }
 
-  /** MicroRaft leaves the transport to its user. This one has a TCP connection per peer and direction. */
+  /**
+   * MicroRaft leaves the transport to its user. This one has a TCP connection per peer and
+   * direction.
+   */
   record Network(Map<RaftEndpoint, Link> links) implements Transport {
-    public void send(RaftEndpoint target, RaftMessage message) { links.get(target).queue.offer(message); }
-    public boolean isReachable(RaftEndpoint target) { return links.get(target).connected; }
+    public void send(RaftEndpoint target, RaftMessage message) {
+      links.get(target).queue.offer(message);
+    }
+
+    public boolean isReachable(RaftEndpoint target) {
+      return links.get(target).connected;
+    }
   }
 
   static final class Link {
@@ -189,12 +240,14 @@ public final class Server {
   }
 
   static void servePeer(Socket socket) throws Exception {
-    serve(socket, same -> {
-      while (true) {
-        same.getOutputStream().write(0);
-        Thread.sleep(500);
-      }
-    });
+    serve(
+        socket,
+        same -> {
+          while (true) {
+            same.getOutputStream().write(0);
+            Thread.sleep(500);
+          }
+        });
     var in = new ObjectInputStream(new BufferedInputStream(socket.getInputStream()));
     while (true) node.handle((RaftMessage) in.readObject());
   }
@@ -212,34 +265,55 @@ public final class Server {
 
   /** Runs the handler in a new thread, and then closes the socket. */
   static void serve(Socket socket, Handler handler) {
-    new Thread(() -> {
-      try (socket) {
-        handler.handle(socket);
-      } catch (EOFException | SocketException | SocketTimeoutException e) {
-        // The connection has ended.
-      } catch (Exception e) {
-        System.err.println(Instant.now() + " closed " + socket + ": " + e);
-      }
-    }).start();
+    new Thread(
+            () -> {
+              try (socket) {
+                handler.handle(socket);
+              } catch (EOFException | SocketException | SocketTimeoutException e) {
+                // The connection has ended.
+              } catch (Exception e) {
+                System.err.println(Instant.now() + " closed " + socket + ": " + e);
+              }
+            })
+        .start();
   }
 
   static void spawn(Callable<Void> task) {
-    new Thread(() -> {
-      try {
-        task.call();
-      } catch (Exception e) {
-        throw new IllegalStateException(e);
-      }
-    }).start();
+    new Thread(
+            () -> {
+              try {
+                task.call();
+              } catch (Exception e) {
+                throw new IllegalStateException(e);
+              }
+            })
+        .start();
   }
 
   static final class Serializers implements RaftStoreSerializer {
-    public Serializer<RaftGroupMembersView> raftGroupMembersViewSerializer() { return new Codec<>(); }
-    public Serializer<RaftEndpoint> raftEndpointSerializer() { return new Codec<>(); }
-    public Serializer<LogEntry> logEntrySerializer() { return new Codec<>(); }
-    public Serializer<SnapshotChunk> snapshotChunkSerializer() { return new Codec<>(); }
-    public Serializer<RaftEndpointPersistentState> raftEndpointPersistentStateSerializer() { return new Codec<>(); }
-    public Serializer<RaftTermPersistentState> raftTermPersistentState() { return new Codec<>(); }
+    public Serializer<RaftGroupMembersView> raftGroupMembersViewSerializer() {
+      return new Codec<>();
+    }
+
+    public Serializer<RaftEndpoint> raftEndpointSerializer() {
+      return new Codec<>();
+    }
+
+    public Serializer<LogEntry> logEntrySerializer() {
+      return new Codec<>();
+    }
+
+    public Serializer<SnapshotChunk> snapshotChunkSerializer() {
+      return new Codec<>();
+    }
+
+    public Serializer<RaftEndpointPersistentState> raftEndpointPersistentStateSerializer() {
+      return new Codec<>();
+    }
+
+    public Serializer<RaftTermPersistentState> raftTermPersistentState() {
+      return new Codec<>();
+    }
   }
 
   static final class Codec<T> implements RaftStoreSerializer.Serializer<T> {
