@@ -14,6 +14,7 @@ claims:
   # A connection times out after 3 s, and a restarted JVM needs seconds on a busy machine.
   failover: 10s
   recovery: 60s
+  power-loss: true
 defaults:
   nodes: 3
   workloads: [register]

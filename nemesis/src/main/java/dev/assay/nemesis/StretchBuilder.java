@@ -80,7 +80,7 @@ final class StretchBuilder {
         : inject(
             fitting.get(random.nextInt(fitting.size())),
             roles,
-            way == Way.POWER ? Map.of("sudden", true) : Map.of());
+            way == Way.POWER ? Map.of(PlanStep.SUDDEN, true) : Map.of());
   }
 
   /**

@@ -38,7 +38,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -227,8 +226,7 @@ class FailoverInARunTest {
     Runner runner = new Runner(parts, RunnerSettings.of(millis, 30_000, 20_000, 5_000), more);
     CompletableFuture<RunCompletion> end = runner.start();
     assertThat(store.driver.runUntil(end::isDone, 600_000 * MILLI)).isTrue();
-    return new Ran(
-        kinds, Stream.concat(plan.stream(), runner.addedFaults().stream()).toList(), history);
+    return new Ran(kinds, runner.plan(), history);
   }
 
   @ParameterizedTest

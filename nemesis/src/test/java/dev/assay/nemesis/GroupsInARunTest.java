@@ -160,7 +160,7 @@ class GroupsInARunTest {
     CompletableFuture<RunCompletion> end = runner.start();
     assertThat(driver.runUntil(end::isDone, 600_000 * MILLI)).isTrue();
     assertThat(end).isCompletedWithValue(new RunCompletion.Completed());
-    return runner.addedFaults();
+    return runner.plan().subList(plan.size(), runner.plan().size());
   }
 
   private Verdict verdict(Checker checker) {

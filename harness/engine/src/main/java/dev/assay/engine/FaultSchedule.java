@@ -7,9 +7,12 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Trait;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.fault.QualifiedName;
+import dev.assay.core.fault.Cue;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
+import dev.assay.core.fault.Traffic;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TextFile;
@@ -67,9 +70,18 @@ public final class FaultSchedule {
           Map.entry(PlanStep.WAIT_MILLIS, "[1-9]\\d{0,4}"),
           Map.entry(PlanStep.WITH_NEXT, "true|false"),
           Map.entry(PlanStep.SUDDEN, "true|false"),
+          Map.entry(Parameters.STRETCH, "[1-9]\\d{0,8}"),
+          Map.entry(Stretch.AWAIT, Cue.FORM),
+          Map.entry(Stretch.UNTIL, Cue.FORM),
+          Map.entry(Stretch.PEERS, "leader|[fn][1-9]"),
+          Map.entry(Traffic.HOLD, "true|false"),
+          Map.entry(Traffic.OVERTAKE, "true|false"),
           Map.entry("restart", "true|false"),
           Map.entry("named", "[\\w.*-]+"),
           Map.entry(Parameters.FLAP_MILLIS, "[1-9]\\d{1,4}"));
+
+  private static final List<String> LISTS =
+      List.of(PlanStep.AFTER, Stretch.AWAIT, Stretch.UNTIL, Stretch.PEERS);
 
   private final Map<String, String> keys = new TreeMap<>();
   private final List<PlannedFault> steps = new ArrayList<>();
@@ -124,6 +136,10 @@ public final class FaultSchedule {
     } else if (!line.isEmpty()) {
       steps.add(completed(WrittenPlan.step(line)));
     }
+    require(
+        steps.stream().noneMatch(Stretch::includes)
+            || (steps.stream().allMatch(Stretch::includes) && !isSet(PlanStep.DURING_START)),
+        "if one fault has stretch=, all must have it, and duringStart must not be set");
   }
 
   /** Validates a step, and adds a fixed default for each parameter that its kind needs. */
@@ -139,7 +155,7 @@ public final class FaultSchedule {
     step.parameters()
         .forEach((name, value) -> {
           requireForm("parameter", forms, name, step.texts(name));
-          boolean list = name.equals(PlanStep.AFTER) || ROLE.equals(forms.get(name));
+          boolean list = LISTS.contains(name) || ROLE.equals(forms.get(name));
           require(list || !(value instanceof List), name + " takes one value");
         });
     all.putAll(step.parameters());
@@ -153,7 +169,31 @@ public final class FaultSchedule {
     require(
         !(all.get(PlanStep.WAIT_MILLIS) instanceof Long wait && wait > MOST_WAIT_MILLIS),
         "waitMillis must be at most " + MOST_WAIT_MILLIS);
+    requireConsistent(step, kind);
     return step.with(all);
+  }
+
+  /** Stretches and timed steps each have parameters that the other would ignore. */
+  private static void requireConsistent(PlannedFault step, FaultKind kind) {
+    boolean stretch = Stretch.includes(step);
+    List<String> foreign =
+        stretch
+            ? List.of(PlanStep.SERVE, PlanStep.REJOIN, PlanStep.WHEN, PlanStep.WITH_NEXT)
+            : List.of(Stretch.AWAIT, Stretch.UNTIL, Stretch.PEERS, Traffic.HOLD);
+    for (String name : foreign) {
+      require(
+          !step.parameters().containsKey(name),
+          name + (stretch ? "= cannot be combined with stretch=" : "= needs stretch="));
+    }
+    require(
+        kind.cutsPeers()
+            || !(step.has(Traffic.HOLD) || step.parameters().containsKey(Stretch.PEERS)),
+        "hold= and peers= work only with partitions");
+    require(step.has(Traffic.HOLD) || !step.has(Traffic.OVERTAKE), "overtake= needs hold=true");
+    List<String> roles = step.texts(PlanStep.ROLES);
+    require(
+        !stretch || (!roles.isEmpty() && roles.stream().allMatch(QualifiedName::isUnqualified)),
+        "stretch= needs roles= of the main group");
   }
 
   /** Draws the kind-specific parameters of a fault, such as the length of a delay. */

@@ -9,11 +9,13 @@ import dev.assay.checker.judge.Judgement;
 import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.run.Seed;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunParts;
@@ -28,6 +30,7 @@ import dev.assay.nemesis.ClientLines;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.MinorityFaults;
 import dev.assay.nemesis.PlannedNemesis;
+import dev.assay.nemesis.Stretches;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +38,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Executes one run on any backend, checks its history and writes its files. */
 public final class Run {
@@ -46,6 +50,10 @@ public final class Run {
     // An invalid limit is reported before any file is written.
     var _ = listener.dataLimit();
     Backend hosting = asked.hosting();
+    UsageException.refuse(
+        asked.faults().plan().stream().anyMatch(Stretch::includes)
+            && !hosting.supports(Backend.Feature.STRETCHES),
+        "faults in stretches need --cluster process, namespace or docker");
     String version = UsageException.unlessGiven(() -> hosting.version(asked));
     TestDefinition test = hosting.prepare(asked, out, listener);
     Stopwatch clock = new Stopwatch();
@@ -75,8 +83,9 @@ public final class Run {
   }
 
   /**
-   * Runs the workload and the plan on a stage, and returns the faults that were added to test
-   * failover. With {@code replay}, the plan comes from an earlier run and no new faults are added.
+   * Runs the workload and the plan on a stage, and returns the plan with the faults that the run
+   * drew or added. With {@code replay}, the plan comes from an earlier run and no new faults are
+   * added.
    */
   public static List<PlannedFault> drive(
       Stage stage, RunSpec spec, List<PlannedFault> plan, boolean replay, HistorySink sink)
@@ -100,8 +109,12 @@ public final class Run {
                 spec, plan, driver, cluster, nemesis, parts.workload(), parts.clients(), lines),
             parts.settings(),
             failover);
+    List<String> swarm = spec.faultPolicy().swarm();
+    if (!replay && !swarm.isEmpty()) {
+      runner.drawFrom(new Stretches(swarm, cluster.voters().size(), new Seed(spec.seed())));
+    }
     stage.execute(runner);
-    return runner.addedFaults();
+    return runner.plan();
   }
 
   /** Checks a history with its workload's checkers. */
@@ -116,8 +129,10 @@ public final class Run {
         RunResult.NO_TIME
             + TimeRange.text(spec.timeLimitMillis())
             + "; another seed selects other fault kinds";
+    List<String> used =
+        Stream.concat(spec.faults().stream(), spec.faultPolicy().swarm().stream()).toList();
     Map<String, String> leftOut = new TreeMap<>(test.faults().leftOut());
-    leftOut.putAll(FaultKinds.leftOut(words, spec.nodes(), test.means(), spec.faults(), late));
+    leftOut.putAll(FaultKinds.leftOut(words, spec.nodes(), test.means(), used, late));
     return new RunDescription(
         spec,
         words,

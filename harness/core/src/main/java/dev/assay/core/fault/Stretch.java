@@ -23,6 +23,9 @@ public record Stretch(long number, List<PlannedFault> faults) {
   /** The parameters that are not passed to the cluster. */
   public static final List<String> NAMES = List.of(Parameters.STRETCH, AWAIT, UNTIL, PEERS);
 
+  /** How long to repeat a stretch in order to reproduce its violation. */
+  public static final long REPEAT_MILLIS = 15_000;
+
   public Stretch {
     faults = List.copyOf(faults);
   }

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 
 /** For each node, the keys that were written near a fault and not read there since. */
@@ -13,8 +14,8 @@ final class UnreadKeys {
 
   private static final int MOST = 40;
 
-  private final LinkedHashSet<String> recent = new LinkedHashSet<>();
-  private final Map<String, LinkedHashSet<String>> unread = new TreeMap<>();
+  private final SequencedSet<String> recent = new LinkedHashSet<>();
+  private final Map<String, SequencedSet<String>> unread = new TreeMap<>();
 
   UnreadKeys(List<String> nodes) {
     nodes.forEach(node -> unread.put(node, new LinkedHashSet<>()));
@@ -38,7 +39,7 @@ final class UnreadKeys {
     add(of(node), key, MOST);
   }
 
-  private static void add(LinkedHashSet<String> keys, String key, int most) {
+  private static void add(SequencedSet<String> keys, String key, int most) {
     keys.addLast(key);
     if (keys.size() > most) {
       keys.removeFirst();
@@ -54,7 +55,7 @@ final class UnreadKeys {
     return of(node).removeLast();
   }
 
-  private LinkedHashSet<String> of(String node) {
+  private SequencedSet<String> of(String node) {
     return Objects.requireNonNull(unread.get(node));
   }
 }

@@ -21,8 +21,8 @@ class TimeLimitExtensionTest {
 
   @Test
   void waitsForEachKindOfOperationAndFault() {
-    TimeLimitExtension exercise =
-        new TimeLimitExtension(List.of("read"), WorkloadTracker.NONE, List.of(fault(0, "kill")));
+    TimeLimitExtension exercise = new TimeLimitExtension(List.of("read"), WorkloadTracker.NONE);
+    exercise.expect(List.of(fault(0, "kill")));
     exercise.completed(completion(EntryType.FAIL, "read"));
     exercise.begun("kill", Map.of("proven", true));
     assertThat(exercise.complete()).isFalse();
@@ -32,9 +32,8 @@ class TimeLimitExtensionTest {
 
   @Test
   void waitsForTheNextFaultOfAKindAfterAnUnprovenOne() {
-    TimeLimitExtension exercise =
-        new TimeLimitExtension(
-            List.of(), WorkloadTracker.NONE, List.of(fault(0, "kill"), fault(1, "kill")));
+    TimeLimitExtension exercise = new TimeLimitExtension(List.of(), WorkloadTracker.NONE);
+    exercise.expect(List.of(fault(0, "kill"), fault(1, "kill")));
     exercise.begun("kill", Map.of("proven", false));
     assertThat(exercise.complete()).isFalse();
     exercise.begun("kill", Map.of("proven", false));
@@ -57,7 +56,7 @@ class TimeLimitExtensionTest {
             return seen == 3;
           }
         };
-    TimeLimitExtension exercise = new TimeLimitExtension(List.of("read"), third, List.of());
+    TimeLimitExtension exercise = new TimeLimitExtension(List.of("read"), third);
     exercise.completed(completion(EntryType.OK, "read"));
     exercise.completed(completion(EntryType.OK, "read"));
     assertThat(exercise.complete()).isFalse();

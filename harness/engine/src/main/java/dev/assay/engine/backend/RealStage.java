@@ -4,6 +4,8 @@ import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.PlanStep;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
@@ -28,6 +30,7 @@ import dev.assay.engine.UsageException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -122,7 +125,11 @@ final class RealStage implements Stage {
 
   @Override
   public HistorySink observing(HistorySink sink) {
-    boolean early = listener.stopEarly() && EarlyStop.workloads().contains(spec.workload());
+    List<PlannedFault> plan = test.faults().plan();
+    // A plan of stretches alone is repeated only to reproduce a violation.
+    boolean repeats = !plan.isEmpty() && plan.stream().allMatch(Stretch::includes);
+    boolean early =
+        (listener.stopEarly() || repeats) && EarlyStop.workloads().contains(spec.workload());
     HistorySink checked = early ? new EarlyStop(spec.workload(), this::stopEarly) : _ -> {};
     Set<String> reported = new HashSet<>();
     return entry -> {

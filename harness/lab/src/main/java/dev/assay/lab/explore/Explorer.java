@@ -180,6 +180,7 @@ public final class Explorer {
                   .orElse("sustained writes");
       case CRASH -> Frontier.describe(job);
       case MIX, VARY -> Mutations.pair(script.workload(), String.join(", ", script.kinds()));
+      case SWARM -> script.workload() + " in " + script.stretches().size() + " stretches";
       case REPLAY -> "replay finding " + job.finding();
       case SHRINK ->
           "shrink finding %d to %s"

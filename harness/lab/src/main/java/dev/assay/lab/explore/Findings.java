@@ -47,7 +47,31 @@ final class Findings {
     private boolean explains(Outcome other) {
       return sameSignature(other)
           && (!first.cause().isEmpty()
+              || (!first.job().script().stretches().isEmpty()
+                  && !other.job().script().stretches().isEmpty())
               || other.job().script().kinds().containsAll(smallest.job().script().kinds()));
+    }
+
+    /** Of many stretches, the suspects are replayed first; the last replay has all. */
+    private Script replay() {
+      Script script = smallest.job().script();
+      List<Long> suspects = smallest.seen().suspects();
+      return suspects.isEmpty() || replays == MOST_REPLAYS - 1
+          ? script
+          : script.repeating(suspects);
+    }
+
+    /** Each suspect alone, and then each half. */
+    private Stream<Script> fewerStretches() {
+      Script script = smallest.job().script();
+      List<Long> all = script.stretches();
+      int half = all.size() / 2;
+      return half == 0
+          ? Stream.empty()
+          : Stream.concat(
+                  smallest.seen().suspects().stream().map(List::of),
+                  Stream.of(all.subList(half, all.size()), all.subList(0, half)))
+              .map(script::repeating);
     }
 
     /** The next script to try: first without any fault, then without each fault, last to first. */
@@ -72,7 +96,7 @@ final class Findings {
               .map(Step::fault)
               .filter(fault -> !causes.contains(fault))
               .map(script::without);
-      return Stream.concat(calm, fewer)
+      return Stream.concat(fewerStretches(), Stream.concat(calm, fewer))
           .filter(each -> !each.equals(script) && !each.steps().isEmpty() && !tried.contains(each))
           .findFirst();
     }
@@ -109,8 +133,7 @@ final class Findings {
     Stream<Job> replays =
         idle.stream()
             .filter(each -> !each.confirmed && each.replays < MOST_REPLAYS)
-            .map(each ->
-                new Job(Purpose.REPLAY, each.smallest.job().script(), List.of(), each.number));
+            .map(each -> new Job(Purpose.REPLAY, each.replay(), List.of(), each.number));
     Stream<Job> smaller =
         idle.stream()
             .filter(each -> each.confirmed)

@@ -54,6 +54,7 @@ final class Frontier {
 
   private final Target target;
   private final Shard shard;
+  private final SwarmTrials swarm;
   private final List<Script> unlearned;
   private final Map<String, Reachable> points = new LinkedHashMap<>();
   private final Map<String, Integer> uses = new HashMap<>();
@@ -72,16 +73,24 @@ final class Frontier {
   Frontier(Target target, Shard shard) {
     this.target = target;
     this.shard = shard;
+    this.swarm = new SwarmTrials(target, shard);
     this.unlearned = new ArrayList<>(Scenarios.basic(target));
   }
 
   /**
-   * After learning, two fault mixes run first. While unfamiliar crashes remain, mixes get an eighth
-   * of the time. After that, mixes get two fifths and variations one fifth.
+   * {@link SwarmTrials} take their share first. After learning, two fault mixes run first. While
+   * unfamiliar crashes remain, mixes get an eighth of the time. After that, mixes get two fifths
+   * and variations one fifth.
    */
   Job next(RandomGenerator random) {
+    if (swarm.isDue(spentMillis.values().stream().mapToLong(Long::longValue).sum())) {
+      return swarm.next();
+    }
     if (!unlearned.isEmpty()) {
-      return new Job(Purpose.LEARN, unlearned.getFirst(), List.of(), 0);
+      // Stretches leave a short search little time, and a valid result needs one crash point.
+      boolean early = swarm.hasRun() && results.size() < 3 && !results.containsValue(Status.VALID);
+      Job first = early ? crash(random) : null;
+      return first != null ? first : new Job(Purpose.LEARN, unlearned.getFirst(), List.of(), 0);
     }
     long outage =
         electionMillis == Long.MAX_VALUE
@@ -205,6 +214,8 @@ final class Frontier {
     job.features().forEach(feature -> uses.merge(feature, 1, Integer::sum));
     if (job.purpose() == Purpose.LEARN) {
       unlearned.remove(job.script());
+    } else if (job.purpose() == Purpose.SWARM) {
+      swarm.started(job);
     }
   }
 
@@ -212,8 +223,11 @@ final class Frontier {
   Seen ended(Outcome outcome) {
     Job job = outcome.job();
     Seen seen = outcome.seen();
-    if (job.finding() > 0) {
-      return Seen.NOTHING;
+    if (job.purpose() == Purpose.SWARM) {
+      swarm.ended(outcome);
+    }
+    if (job.finding() > 0 || job.purpose() == Purpose.SWARM) {
+      return Seen.suspecting(seen.suspects());
     }
     spentMillis.merge(job.purpose(), outcome.millis(), Long::sum);
     boolean basic = job.purpose() == Purpose.LEARN;

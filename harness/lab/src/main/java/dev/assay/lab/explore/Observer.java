@@ -1,5 +1,6 @@
 package dev.assay.lab.explore;
 
+import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -95,7 +96,8 @@ final class Observer {
   Outcome outcome(Job job, String folder) {
     Judgement judgement = run.judgement();
     long millis = run.millis();
-    boolean proven = judgement.faultsProven() == script.faults().size();
+    boolean stretches = !script.stretches().isEmpty();
+    boolean proven = stretches ? sawElection() : judgement.faultsProven() == script.faults().size();
     List<Guarantee> broken =
         RunFindings.violations(judgement).stream()
             .filter(each -> !excused(each, history, logs.keySet()))
@@ -103,7 +105,16 @@ final class Observer {
     if (broken.isEmpty()) {
       Status status = judgement.verdict() == Verdict.UNKNOWN ? Status.UNKNOWN : Status.VALID;
       return new Outcome(
-          job, status, proven, "", "", judgement.reason(), seen(proven), folder, millis, 0);
+          job,
+          status,
+          proven,
+          "",
+          "",
+          judgement.reason(),
+          stretches ? Seen.NOTHING : seen(proven),
+          folder,
+          millis,
+          0);
     }
     // A node that exits by itself explains a failed recovery, but not lost or stale data.
     Guarantee first = broken.stream().min(Comparator.comparing(Observer::ofLiveness)).orElseThrow();
@@ -111,7 +122,22 @@ final class Observer {
     String anomaly = cause.isEmpty() ? RunFindings.classOf(first) : "survives: node-exits";
     String reason = first.reason();
     return new Outcome(
-        job, Status.INVALID, proven, anomaly, cause, reason, Seen.NOTHING, folder, millis, 0);
+        job,
+        Status.INVALID,
+        proven,
+        anomaly,
+        cause,
+        reason,
+        Seen.suspecting(SuspectStretches.of(history, first.evidence())),
+        folder,
+        millis,
+        0);
+  }
+
+  /** Some cuts of a stretch meet no traffic. The check {@code exercised} covers each kind. */
+  private boolean sawElection() {
+    return Events.of(history, Events.PACE)
+        .anyMatch(pace -> Events.fields(pace).get("elections") instanceof Long count && count > 0);
   }
 
   private static boolean ofLiveness(Guarantee guarantee) {

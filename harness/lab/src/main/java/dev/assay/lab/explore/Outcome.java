@@ -2,6 +2,7 @@ package dev.assay.lab.explore;
 
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A finished trial: one line of the journal.
@@ -30,6 +31,7 @@ record Outcome(
     LEARN,
     CRASH,
     MIX,
+    SWARM,
     VARY,
     REPLAY,
     SHRINK
@@ -51,14 +53,33 @@ record Outcome(
    * @param roles the sequence of its leaders
    * @param electionMillis the longest wait for a new leader; 0 if there was none
    * @param ignoresClocks whether it had a clock fault that was not proven, or did not start
+   * @param suspects the stretches that probably caused its violation
    */
   record Seen(
       List<CrashPoint> points,
       List<Integer> templates,
       String roles,
       long electionMillis,
-      boolean ignoresClocks) {
+      boolean ignoresClocks,
+      List<Long> suspects) {
     static final Seen NOTHING = new Seen(List.of(), List.of(), "", 0, false);
+
+    Seen { // Older journals lack it.
+      suspects = Objects.requireNonNullElse(suspects, List.of());
+    }
+
+    Seen(
+        List<CrashPoint> points,
+        List<Integer> templates,
+        String roles,
+        long electionMillis,
+        boolean ignoresClocks) {
+      this(points, templates, roles, electionMillis, ignoresClocks, List.of());
+    }
+
+    static Seen suspecting(List<Long> stretches) {
+      return new Seen(List.of(), List.of(), "", 0, false, stretches);
+    }
   }
 
   Outcome with(Seen other, long end) {

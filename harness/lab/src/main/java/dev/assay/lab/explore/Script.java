@@ -2,7 +2,10 @@ package dev.assay.lab.explore;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
+import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.PlanStep;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +45,10 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
       return List.of(parameters.getOrDefault(PlanStep.ROLES, "").split("\\+"));
     }
 
+    long stretch() {
+      return Long.parseLong(parameters.getOrDefault(Parameters.STRETCH, "0"));
+    }
+
     Step with(Map<String, String> others, String otherPhase) {
       return new Step(fault, kind, others, millis, otherPhase);
     }
@@ -61,6 +68,40 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
 
   Script plus(Step step) {
     return withSteps(Stream.concat(steps.stream(), Stream.of(step)).toList());
+  }
+
+  Script plus(Stretch stretch) {
+    Script script = this;
+    for (PlanStep step : PlanStep.of(stretch.faults())) {
+      PlannedFault fault = step.fault();
+      Map<String, String> parameters = new TreeMap<>();
+      fault
+          .parameters()
+          .keySet()
+          .forEach(name -> parameters.put(name, String.join("+", fault.texts(name))));
+      int number = next() + fault.id();
+      script =
+          step.begins()
+              ? script.plus(new Step(number, fault.kind(), parameters, 0, ""))
+              : script.end(number);
+    }
+    return script;
+  }
+
+  /** The numbers of its stretches. */
+  List<Long> stretches() {
+    return faults().stream().map(Step::stretch).filter(number -> number > 0).distinct().toList();
+  }
+
+  /** Only these stretches, repeated for a while, since each shows a violation only sometimes. */
+  Script repeating(List<Long> stretches) {
+    List<Integer> kept =
+        faults().stream()
+            .filter(step -> stretches.contains(step.stretch()))
+            .map(Step::fault)
+            .toList();
+    return withSteps(steps.stream().filter(step -> kept.contains(step.fault())).toList())
+        .work(Stretch.REPEAT_MILLIS);
   }
 
   /** The number of the next fault that begins. */

@@ -4,6 +4,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.runner.Steerable;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.RepeatCommand;
@@ -14,6 +15,7 @@ import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.nemesis.FaultKinds;
+import dev.assay.nemesis.Stretches;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -77,6 +79,21 @@ public record Target(
   /** Whether the nodes' disk calls are observed. */
   boolean watchesDisks() {
     return can(FaultKind.DISK_SLOW);
+  }
+
+  /** The workloads that suit stretches. */
+  List<String> stretchWorkloads() {
+    return workloads.stream()
+        .filter(name -> Workloads.of(name).filter(Steerable::suitsStretches).isPresent())
+        .toList();
+  }
+
+  /** The kinds of fault for stretches; empty if the search can have none. */
+  List<String> stretchKinds() {
+    boolean possible =
+        Backends.named(place.cluster()).supports(Backend.Feature.STRETCHES)
+            && !stretchWorkloads().isEmpty();
+    return possible ? Stretches.kinds(place, kinds) : List.of();
   }
 
   boolean keepsData() {
@@ -146,6 +163,10 @@ public record Target(
 
   private long rate(Script script) {
     long usual = place.rate() > 0 ? (long) Math.ceil(place.rate()) : USUAL_RATE;
+    if (!script.stretches().isEmpty()
+        && place.rate() == 0) { // Stretches leave clients idle for most of the time.
+      return 0;
+    }
     return script.busy() ? BUSY_FACTOR * usual : usual;
   }
 

@@ -1,0 +1,85 @@
+package dev.assay.lab.explore;
+
+import dev.assay.core.run.Seed;
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.nemesis.Stretches;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.List;
+
+/**
+ * Chooses the trials that run {@linkplain Stretch stretches}, many on one cluster. They find most
+ * protocol bugs within minutes, so they get most of the time at first, and a quarter later.
+ */
+final class SwarmTrials {
+  private static final long EARLY_MILLIS = 150_000;
+  private static final long TRIAL_MILLIS = 20_000;
+  private static final int FIRST_STRETCHES = 3;
+
+  /** Keeps a schedule well below its size limit. */
+  private static final int MOST_STRETCHES = 30;
+
+  private final Target target;
+  private final Stretches source;
+  private long drawn = 1;
+  private long finished;
+  private long spentMillis;
+  private int trials;
+  private int running;
+  private int failures;
+
+  SwarmTrials(Target target, Shard shard) {
+    this.target = target;
+    this.source =
+        new Stretches(
+            target.stretchKinds(),
+            target.place().nodes(),
+            new Seed(target.place().seed()).fork(shard.index()));
+  }
+
+  /** Whether such a trial is next, after other trials have taken this long. */
+  boolean isDue(long othersMillis) {
+    long own = spentMillis + running * TRIAL_MILLIS;
+    long share = Math.max(Math.min(5 * othersMillis, EARLY_MILLIS), othersMillis / 3);
+    return !source.kinds().isEmpty() && failures < 3 && own <= share;
+  }
+
+  boolean hasRun() {
+    return trials > 0;
+  }
+
+  /** Each trial begins with the stretch that measures an election. */
+  Job next() {
+    List<String> suited = target.stretchWorkloads();
+    String usual = suited.contains("register") ? "register" : suited.getFirst();
+    Script script =
+        Script.of(trials % 4 < 3 ? usual : suited.get(trials / 4 % suited.size()))
+            .plus(source.draw(1, false));
+    int count =
+        finished == 0
+            ? FIRST_STRETCHES
+            : Math.clamp(
+                TRIAL_MILLIS * finished / Math.max(1, spentMillis),
+                FIRST_STRETCHES,
+                MOST_STRETCHES);
+    for (int more = 1; more <= count; more++) {
+      script = script.plus(source.draw(drawn + more, false));
+    }
+    return new Job(Purpose.SWARM, script, List.of(), 0);
+  }
+
+  void started(Job job) {
+    drawn += job.script().stretches().size() - 1;
+    trials++;
+    running++;
+  }
+
+  /** After three trials in a row without an election, there are no more. */
+  void ended(Outcome outcome) {
+    running--;
+    finished += outcome.job().script().stretches().size();
+    spentMillis += outcome.millis();
+    failures = outcome.proven() || outcome.status() == Status.INVALID ? 0 : failures + 1;
+  }
+}
