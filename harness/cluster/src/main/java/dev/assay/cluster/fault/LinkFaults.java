@@ -15,6 +15,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.fault.Traffic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,6 +64,7 @@ public final class LinkFaults implements FaultFamily {
   private final LossyLinks lossy = new LossyLinks();
   private final NarrowLinks narrow = new NarrowLinks();
   private final @Nullable ProxyBypass bypass;
+  private final @Nullable ProxyHolds holds;
 
   /** For a proxy that carries only the links of clients. */
   public LinkFaults(LinkProxy proxy) {
@@ -74,6 +76,13 @@ public final class LinkFaults implements FaultFamily {
     this.proxy = proxy;
     this.trials = new LinkProbes(proxy);
     this.bypass = bypass;
+    boolean peers = proxy.links().stream().anyMatch(LinkUse::betweenNodes);
+    this.holds = bypass != null && peers ? new ProxyHolds(proxy, bypass) : null;
+  }
+
+  @Override
+  public Optional<Traffic> traffic() {
+    return Optional.ofNullable(holds);
   }
 
   @Override
@@ -85,6 +94,9 @@ public final class LinkFaults implements FaultFamily {
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
     if (action.links().isEmpty()) {
       return Evidence.skipped("the fault names no link");
+    }
+    if (holds != null && LinkHolds.knows(action)) {
+      return holds.inject(action);
     }
     Evidence evidence =
         switch (action.kind()) {
@@ -113,6 +125,9 @@ public final class LinkFaults implements FaultFamily {
 
   @Override
   public Evidence heal(FaultAction action) throws IOException, InterruptedException {
+    if (holds != null && LinkHolds.knows(action)) {
+      return holds.heal(action);
+    }
     LinkProxy.Lost lost = proxy.lost(action.id());
     Optional<String> path;
     try {

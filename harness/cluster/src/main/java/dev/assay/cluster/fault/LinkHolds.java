@@ -34,8 +34,6 @@ public abstract class LinkHolds implements Traffic {
   private static final Logger LOG = LoggerFactory.getLogger(LinkHolds.class);
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final Duration RESEND = Duration.ofMillis(100);
-  private static final long FIRST_PAUSE_NANOS = 50_000;
-  private static final long LONGEST_PAUSE_NANOS = 2_000_000;
 
   private final Map<Integer, Hold> holds = new ConcurrentHashMap<>();
   private final AtomicInteger tokens = new AtomicInteger();
@@ -66,7 +64,7 @@ public abstract class LinkHolds implements Traffic {
 
   protected abstract void begin(Hold hold, List<Link> links);
 
-  protected abstract Hold.Outcome end(Hold hold, List<Link> links) throws InterruptedException;
+  protected abstract Hold.Outcome end(Hold hold, List<Link> links);
 
   /** Sends the hold's test message; repeated while that is not seen. */
   protected abstract void send(Hold hold, Link link) throws IOException;
@@ -179,7 +177,7 @@ public abstract class LinkHolds implements Traffic {
   }
 
   private static String describe(Hold.Outcome outcome) {
-    return "%d messages of the servers were held, and %d are now delivered"
+    return "%d messages of the servers were held, and %d are now released"
             .formatted(outcome.held(), outcome.delivered())
         + count("packets dropped over the limit", outcome.dropped())
         + count("datagrams shuffled", outcome.shuffled())
@@ -198,24 +196,21 @@ public abstract class LinkHolds implements Traffic {
   private Map<Link, Position> await(Hold hold, List<Link> links, Position goal)
       throws IOException, InterruptedException {
     Map<Link, Position> seen = new HashMap<>();
-    List<Link> pending = new ArrayList<>(links);
+    List<Link> pending = new ArrayList<>(Set.copyOf(links));
     Deadline deadline = Deadline.in(LIMIT);
-    Deadline resend = Deadline.in(RESEND);
-    for (long pause = FIRST_PAUSE_NANOS; ; pause = Math.min(LONGEST_PAUSE_NANOS, pause * 3 / 2)) {
-      pending.forEach(link -> seen.put(link, find(hold, link)));
-      seen.values().removeIf(Position.UNTESTABLE::equals);
-      pending.removeIf(
-          link -> seen.getOrDefault(link, goal) == goal || seen.get(link) == Position.ARRIVED);
-      if (pending.isEmpty() || deadline.passed()) {
-        return seen;
+    Deadline.Condition settled =
+        () -> {
+          pending.forEach(link -> seen.put(link, find(hold, link)));
+          seen.values().removeIf(Position.UNTESTABLE::equals);
+          pending.removeIf(
+              link -> seen.getOrDefault(link, goal) == goal || seen.get(link) == Position.ARRIVED);
+          return pending.isEmpty();
+        };
+    while (!Deadline.in(RESEND).poll(settled) && !deadline.passed()) {
+      for (Link link : pending) {
+        send(hold, link);
       }
-      if (resend.passed()) {
-        for (Link link : pending) {
-          send(hold, link);
-        }
-        resend = Deadline.in(RESEND);
-      }
-      Thread.sleep(Duration.ofNanos(pause));
     }
+    return seen;
   }
 }

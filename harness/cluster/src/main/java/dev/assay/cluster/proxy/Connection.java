@@ -3,6 +3,7 @@ package dev.assay.cluster.proxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
@@ -12,11 +13,14 @@ import org.jspecify.annotations.Nullable;
 /** One connection through a route: two sockets, two pumps, two threads. */
 final class Connection {
   private static final int CONNECT_MILLIS = 5_000;
+  private static final Duration RECHECK = Duration.ofMillis(50);
 
   private final Socket near;
   private final Socket far = new Socket();
   private final LinkGate forward;
   private final LinkGate backward;
+  private final Pump.Way there;
+  private final Pump.Way back;
   private final Route target;
   private final boolean probe;
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -37,6 +41,13 @@ final class Connection {
     this.backward = backward;
     this.target = target;
     this.probe = probe;
+    this.there = way(forward, probe);
+    this.back = way(backward, probe);
+  }
+
+  /** The probes of other faults pass all holds. */
+  private static Pump.Way way(LinkGate gate, boolean probe) {
+    return new Pump.Way(gate, gate.holds().open(probe));
   }
 
   /** Serves the connection until it has ended. */
@@ -50,14 +61,20 @@ final class Connection {
       Thread.currentThread().interrupt();
     } finally {
       reset();
+      there.lane().close();
+      back.lane().close();
     }
   }
 
   /**
    * A connection opened during a cut is held, and reset when the link heals: its handshake was
-   * never delivered, and the initiator may have given up long ago.
+   * never delivered, and the initiator may have given up long ago. Holds of both directions only
+   * delay it.
    */
   private boolean connect() throws InterruptedException {
+    while (there.lane().held() && back.lane().held()) {
+      there.lane().awaitChange(RECHECK);
+    }
     if (forward.pass(0, !probe)) {
       return false;
     }
@@ -68,7 +85,7 @@ final class Connection {
       ends = new LinkProxy.Ends(far.getLocalPort(), target.target());
       return true;
     } catch (IOException _) {
-      backward.pass(0, false);
+      back.pass(0, false);
       return false;
     }
   }
@@ -79,7 +96,7 @@ final class Connection {
     if (closed.get()) {
       other.interrupt();
     }
-    boolean ended = new Pump(near, far, forward, backward, !probe).run();
+    boolean ended = new Pump(near, far, there, back, !probe).run();
     if (!ended) {
       reset();
     }
@@ -91,7 +108,7 @@ final class Connection {
 
   private void answer() {
     try {
-      answered = new Pump(far, near, backward, forward, !probe).run();
+      answered = new Pump(far, near, back, there, !probe).run();
       if (!answered) {
         reset();
       }

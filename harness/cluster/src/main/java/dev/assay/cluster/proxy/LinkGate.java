@@ -22,6 +22,7 @@ public final class LinkGate {
   private final Map<Integer, Late> delays = new TreeMap<>();
   private final Map<Integer, Lossy> losses = new TreeMap<>();
   private final Map<Integer, Narrow> narrows = new TreeMap<>();
+  private final HoldGate holds = new HoldGate();
   private long bytes;
   private long lostSegments;
   private boolean used;
@@ -31,6 +32,10 @@ public final class LinkGate {
   private record Narrow(TokenBucket bucket, int slice) {}
 
   private record Lossy(PacketLoss loss, SplittableRandom random, LongAdder stalls) {}
+
+  public HoldGate holds() {
+    return holds;
+  }
 
   synchronized void cut(int fault) {
     cuts.add(fault);
@@ -177,7 +182,7 @@ public final class LinkGate {
 
   /** Whether a node or a client has ever sent a byte over it, or tried to during a cut. */
   public synchronized boolean used() {
-    return used;
+    return used || holds.used();
   }
 
   /** The bytes of nodes and clients (not of probes) that have passed since the start. */

@@ -53,6 +53,8 @@ public final class LinkProxy implements AutoCloseable {
   /** The source ports of probes. */
   private final Set<Integer> probes = ConcurrentHashMap.newKeySet();
 
+  private final Set<HoldProbe> holdProbes = ConcurrentHashMap.newKeySet();
+
   private LinkProxy() throws IOException {
     timer.setRemoveOnCancelPolicy(true);
   }
@@ -247,6 +249,25 @@ public final class LinkProxy implements AutoCloseable {
     return Probe.open(entrance(route).port(), echo, probes);
   }
 
+  /** Opens a probe of a link's holds, which is closed with the proxy. */
+  public HoldProbe holdProbe(Link link) throws IOException {
+    HoldProbe probe = new HoldProbe(gate(link).holds());
+    holdProbes.add(probe);
+    if (closed()) {
+      probe.close();
+    }
+    return probe;
+  }
+
+  /** Both directions of all routes. */
+  public Set<Link> links() {
+    return Set.copyOf(gates.keySet());
+  }
+
+  public boolean closed() {
+    return timer.isShutdown();
+  }
+
   public LinkGate gate(Link link) {
     LinkGate gate = gates.get(link);
     if (gate == null) {
@@ -264,5 +285,6 @@ public final class LinkProxy implements AutoCloseable {
     entrances.values().forEach(RouteListener::close);
     echo.close();
     timer.shutdownNow();
+    holdProbes.forEach(HoldProbe::close);
   }
 }

@@ -11,31 +11,50 @@ import java.util.Queue;
 
 /**
  * Copies one direction of a connection, on a single thread: while delayed bytes are queued, reads
- * time out when the first of them is due.
+ * time out when the first of them is due. While they are held, it waits for the heal, and reads in
+ * between.
  */
 final class Pump {
   private static final int BUFFER_BYTES = 32 << 10;
   private static final int QUEUE_BYTES = 4 << 20;
   private static final int TIMED_OUT = -2;
   private static final int END = -1;
+  private static final Duration HELD_READS = Duration.ofMillis(2);
+
+  /** A longer lag is looked at again after this time, since it may have been removed. */
+  private static final long LAG_STEP_NANOS = 20_000_000;
+
+  /** A link, and the connection's lane on it. */
+  record Way(LinkGate gate, HoldGate.Lane lane) {
+    /** Waits until neither a cut nor a hold stops these bytes. */
+    void pass(int length, boolean counted) throws InterruptedException {
+      gate.pass(length, counted);
+      while (lane.awaitRelease()) {
+        gate.pass(0, false);
+      }
+    }
+  }
 
   /** Bytes and their due time; an empty chunk marks the end of the stream. */
   private record Chunk(byte[] bytes, long dueNanos) {}
 
   private final Socket from;
   private final Socket to;
-  private final LinkGate gate;
-  private final LinkGate back;
+  private final Way way;
+  private final HoldGate.Lane lane;
+  private final Way back;
   private final boolean counted;
   private final Queue<Chunk> queue = new ArrayDeque<>();
   private int queuedBytes;
   private long lastDueNanos = MonotonicClock.nanos();
   private boolean ended;
+  private boolean broken;
 
-  Pump(Socket from, Socket to, LinkGate gate, LinkGate back, boolean counted) {
+  Pump(Socket from, Socket to, Way way, Way back, boolean counted) {
     this.from = from;
     this.to = to;
-    this.gate = gate;
+    this.way = way;
+    this.lane = way.lane();
     this.back = back;
     this.counted = counted;
   }
@@ -44,12 +63,17 @@ final class Pump {
   boolean run() throws InterruptedException {
     byte[] buffer = new byte[BUFFER_BYTES];
     while (true) {
-      while (!queue.isEmpty() && queue.element().dueNanos() - MonotonicClock.nanos() <= 0) {
+      while (!queue.isEmpty() && ready(queue.element().dueNanos())) {
         byte[] bytes = queue.remove().bytes();
         queuedBytes -= bytes.length;
         if (!deliver(bytes, bytes.length)) {
           return false;
         }
+      }
+      if (broken && (queue.isEmpty() || !lane.observed())) {
+        // A reset travels over the same link as the connection's bytes.
+        way.pass(0, false);
+        return false;
       }
       if (ended && queue.isEmpty()) {
         return true;
@@ -58,9 +82,9 @@ final class Pump {
       try {
         count = read(buffer);
       } catch (IOException _) {
-        // A reset travels over the same link as the connection's bytes.
-        gate.pass(0, false);
-        return false;
+        broken = true;
+        ended = true;
+        continue;
       }
       if (count != TIMED_OUT && !accept(buffer, count)) {
         return false;
@@ -68,13 +92,20 @@ final class Pump {
     }
   }
 
+  private boolean ready(long dueNanos) {
+    return dueNanos - MonotonicClock.nanos() <= 0 && lane.lagLeftNanos() == 0 && !lane.held();
+  }
+
   private boolean accept(byte[] buffer, int count) throws InterruptedException {
     ended = count == END;
     long now = MonotonicClock.nanos();
-    long due = Math.max(lastDueNanos, now + gate.drawHoldNanos());
+    long due = Math.max(lastDueNanos, now + way.gate().drawHoldNanos());
     lastDueNanos = due;
     int length = Math.max(0, count);
-    if (queue.isEmpty() && due <= now) {
+    if (length > 0) {
+      lane.enter(due);
+    }
+    if (queue.isEmpty() && ready(due)) {
       return deliver(buffer, length);
     }
     queue.add(new Chunk(Arrays.copyOf(buffer, length), due));
@@ -87,8 +118,22 @@ final class Pump {
       from.setSoTimeout(0);
       return from.getInputStream().read(buffer);
     }
-    long waitNanos = Math.max(1, queue.element().dueNanos() - MonotonicClock.nanos());
-    if (ended || queuedBytes >= QUEUE_BYTES) {
+    boolean full = ended || queuedBytes >= QUEUE_BYTES;
+    if (lane.held()) {
+      if (!full && from.getInputStream().available() > 0) {
+        return from.getInputStream().read(buffer);
+      }
+      lane.awaitChange(full ? Duration.ofSeconds(1) : HELD_READS);
+      return TIMED_OUT;
+    }
+    long waitNanos =
+        Math.max(
+            Math.min(LAG_STEP_NANOS, lane.lagLeftNanos()),
+            queue.element().dueNanos() - MonotonicClock.nanos());
+    if (waitNanos <= 0) {
+      return TIMED_OUT;
+    }
+    if (full) {
       Thread.sleep(Duration.ofNanos(waitNanos));
       return TIMED_OUT;
     }
@@ -103,8 +148,11 @@ final class Pump {
   private boolean deliver(byte[] bytes, int length) throws InterruptedException {
     int sent = 0;
     do {
-      int portion = gate.portion(length - sent);
-      gate.pass(portion, counted);
+      int portion = way.gate().portion(length - sent);
+      way.pass(portion, counted);
+      if (length > 0 && sent + portion == length) {
+        lane.leave();
+      }
       try {
         if (length == 0) {
           to.shutdownOutput();
@@ -113,6 +161,8 @@ final class Pump {
         }
       } catch (IOException _) {
         // The receiver is gone; the sender learns of it over the reverse link.
+        lane.discard();
+        back.lane().awaitDrained();
         back.pass(0, false);
         return false;
       }

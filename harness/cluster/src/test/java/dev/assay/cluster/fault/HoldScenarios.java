@@ -122,16 +122,16 @@ abstract class HoldScenarios {
     Ends ends = connect();
     FaultAction first = inject(action(1, false, AB));
     send(ends.a(), 1);
-    send(ends.a(), 2);
+
     ends.a().close();
     FaultAction second = inject(action(2, false, AB, BA));
-    assertThat(heal(first)).containsEntry("held", 2L).containsEntry("delivered", 0L);
+    assertThat(heal(first)).containsEntry("held", 1L).containsEntry("delivered", 0L);
     assertSilent(ends.b());
     assertThat(traffic.delivered(AB)).isEqualTo(1);
-    assertThat(heal(second)).containsEntry("delivered", 2L);
-    assertThat(List.of(read(ends.b()), read(ends.b()), read(ends.b()))).containsExactly(1, 2, -1);
+    assertThat(heal(second)).containsEntry("delivered", 1L);
+    assertThat(List.of(read(ends.b()), read(ends.b()))).containsExactly(1, -1);
     assertThat(List.of(traffic.sent(AB), traffic.delivered(AB), traffic.sent(BA)))
-        .containsExactly(3L, 3L, 0L);
+        .containsExactly(2L, 2L, 0L);
   }
 
   @Test

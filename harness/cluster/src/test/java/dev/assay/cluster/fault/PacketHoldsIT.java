@@ -20,6 +20,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +34,8 @@ import org.junit.jupiter.api.Test;
 final class PacketHoldsIT extends HoldScenarios {
   private Node a;
   private Node b;
+  private NodeNetworks network;
+  private final Map<String, Node> nodes = new HashMap<>();
 
   private record Node(String name, String address, long pid) implements NetworkedNode {
     @Override
@@ -74,16 +77,21 @@ final class PacketHoldsIT extends HoldScenarios {
   @Override
   FaultFamily open() throws Exception {
     a = node("a", "10.77.0.11");
+    joinB();
+    network = closing(new NodeNetworks(nodes));
+    network.applyAll();
+    return new NetworkFaults(
+        network, new LinkFaults(closing(LinkProxy.open(List.of()))), LinkFaults.KINDS, true);
+  }
+
+  private void joinB() throws Exception {
     b = node("b", "10.77.0.12");
+    nodes.putAll(Map.of("a", a, "b", b));
     a.ip("link add eth0 type veth peer eth0 netns " + b.pid() + "\n");
     for (Node node : List.of(a, b)) {
       node.ip("link set lo up\naddress add " + node.address() + "/24 dev eth0\nlink set eth0 up\n");
     }
     listener = closing(NetworkNamespace.call(b.pid(), () -> new ServerSocket(0)));
-    NodeNetworks network = closing(new NodeNetworks(Map.of("a", a, "b", b)));
-    network.applyAll();
-    return new NetworkFaults(
-        network, new LinkFaults(closing(LinkProxy.open(List.of()))), LinkFaults.KINDS, true);
   }
 
   private InetSocketAddress atB(int port) {
@@ -149,5 +157,24 @@ final class PacketHoldsIT extends HoldScenarios {
             List.of("nsenter", "-t", "" + b.pid(), "-n", Program.path("iptables"), "-F", "ASSAY"));
     assertThat(faults.inject(action(1, false, AB)))
         .matches(evidence -> !evidence.proven() && evidence.proof().contains("1 arrived"));
+  }
+
+  /** As when a container restarts. */
+  @Test
+  void aHoldOutlastsItsReceiversNamespace() throws Exception {
+    connect();
+    FaultAction hold = inject(action(1, false, AB));
+    FaultAction brief = inject(action(2, false, AB));
+    a.ip("link delete eth0\n");
+    nodes.put("b", new Node("b", b.address(), 0));
+    network.apply("b");
+    heal(brief);
+    joinB();
+    network.apply("b");
+    Ends ends = accept(dial());
+    send(ends.a(), 1);
+    assertSilent(ends.b());
+    heal(hold);
+    assertThat(read(ends.b())).isEqualTo(1);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.checker.history.Events;
+import dev.assay.cluster.Deadline;
 import dev.assay.cluster.Ports;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.proxy.LinkProxy;
@@ -20,7 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,7 +37,7 @@ final class ProxyBypassIT {
   private static final Link USED = new Link("n2", "n1");
   private static final Link IDLE = new Link("n3", "n1");
 
-  private final Map<String, List<Long>> pids = new TreeMap<>();
+  private final Map<String, List<Long>> pids = new ConcurrentSkipListMap<>();
   private final List<Process> processes = new ArrayList<>();
   private int port;
 
@@ -154,6 +155,21 @@ final class ProxyBypassIT {
       assertThat(faults.heal(cut).details()).containsEntry(Events.BYPASS, path);
       assertThat(unproven(faults, fault(3, ActionKind.DELAY, USED)))
           .containsEntry(Events.BYPASS, path);
+    }
+  }
+
+  @Test
+  void aBypassThatBeginsLaterMakesHoldsUnproven() throws Exception {
+    try (LinkProxy proxy = LinkProxy.open(List.of(new Route(USED, "peer", port)))) {
+      LinkFaults faults = new LinkFaults(proxy, detector(List.of(port), _ -> pause()));
+      FaultAction hold = HoldScenarios.action(1, false, USED);
+      start("n1", "serve", "tcp", port, "lasting");
+      assertThat(unproven(faults, hold)).doesNotContainKey(Events.BYPASS);
+      start("n2", "call", "tcp", port, "lasting");
+      assertThat(
+              Deadline.in(HoldScenarios.LIMIT)
+                  .poll(() -> unproven(faults, hold).containsKey(Events.BYPASS)))
+          .isTrue();
     }
   }
 
