@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,9 @@ final class ClientSteering implements Generator {
   private Generator work;
   private Cue.Kind mix = Cue.Kind.USUAL;
   private boolean released;
+
+  /** The nodes that have answered since they were last without the leader. */
+  private final Set<String> answering = new TreeSet<>();
 
   /** Whether clients try even though no leader is known. */
   private boolean blind = true;
@@ -138,6 +143,7 @@ final class ClientSteering implements Generator {
   /** Moves to new keys, since further writes would hide that an earlier one was lost. */
   void elected() {
     newKeys |= keys > 0;
+    answering.clear();
     unread.changed();
   }
 
@@ -219,6 +225,9 @@ final class ClientSteering implements Generator {
   }
 
   private @Nullable Operation choose(Slot slot, Context context) {
+    if (!serves(slot.node)) {
+      answering.remove(slot.node);
+    }
     if (reach.isDead(slot.node)) {
       return slot.connected && canRead() ? new Operation(READ, lastWritten, null) : null;
     }
@@ -237,7 +246,13 @@ final class ClientSteering implements Generator {
       // Only a write can show that there is a leader.
       return slot.reader ? null : fromWorkload(context, true);
     }
-    if (mix == Cue.Kind.IDLE) {
+    // A follower that does not know its leader yet may drop requests, so its reader goes first.
+    boolean known =
+        blind
+            || !leaders.reportsRoles()
+            || leaders.claims(slot.node)
+            || answering.contains(slot.reader || !keyed ? leaders.leader() : slot.node);
+    if (mix == Cue.Kind.IDLE || !known) {
       return null;
     }
     return slot.reader || mix == Cue.Kind.READONLY ? read(slot, context) : usual(slot, context);
@@ -252,7 +267,10 @@ final class ClientSteering implements Generator {
       return new Operation(READ, unread.take(slot.node), null);
     }
     List<String> recent = unread.recent();
-    return mix == Cue.Kind.READONLY && !slot.reader && takeTurn(context)
+    boolean wanted =
+        !answering.contains(slot.node)
+            || (mix == Cue.Kind.READONLY && !slot.reader && leaders.claims(slot.node));
+    return wanted && takeTurn(context)
         ? new Operation(READ, recent.get(random.nextInt(recent.size())), null)
         : null;
   }
@@ -321,6 +339,9 @@ final class ClientSteering implements Generator {
       latency.add(entry.time() - invoked.time());
     }
     slot.checking = false;
+    if (ok) {
+      answering.add(slot.node);
+    }
     slot.started = ok || (slot.started && entry.type() == EntryType.FAIL);
     slot.connected = entry.type() != EntryType.INFO && !reach.isDead(slot.node);
     if (ok && entry.f().equals(READ)) {

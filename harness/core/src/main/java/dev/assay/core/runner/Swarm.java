@@ -249,13 +249,13 @@ final class Swarm {
     return () -> mustEnd() || reached.getAsBoolean();
   }
 
-  /** Waits until the healed cluster acknowledges a write, and reads from all nodes. */
+  /** Reads from all nodes of the healed cluster, and waits until it acknowledges a write. */
   private void settle() {
     tasks.add(() -> {
       traffic.lag(0);
       return await(new Cue(Cue.Kind.LEADER, 0));
     });
-    tasks.add(() -> await(new Cue(Cue.Kind.READS, 0)));
+    tasks.add(() -> await(new Cue(Cue.Kind.CHECK, 0)));
     tasks.add(() -> {
       long before = clients.writes();
       long since = turns.now();
@@ -271,7 +271,6 @@ final class Swarm {
         return written || !obstacle.isEmpty();
       };
     });
-    tasks.add(() -> await(new Cue(Cue.Kind.CHECK, 0)));
   }
 
   private BooleanSupplier call(Consumer<Runnable> call) {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /** For each node, the keys that were written near a fault and not read there since. */
 final class UnreadKeys {
   /** The latest keys, which are read again after every change. */
-  private static final int RECENT = 5;
+  private static final int RECENT = 4;
 
   private static final int MOST = 40;
 
