@@ -6,6 +6,7 @@ import dev.assay.checker.history.History;
 import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
@@ -44,7 +45,22 @@ import java.util.stream.Stream;
 public final class Run {
   private Run() {}
 
+  /** A run's result with its history. */
+  public record Checked(RunResult result, List<Entry> history) {}
+
+  /** Like {@link TestDefinition#run}, for a caller that deletes valid runs: they get no reports. */
+  public static Checked trial(TestDefinition test, Path out, RunListener listener)
+      throws IOException, InterruptedException {
+    return execute(test, out, listener, false);
+  }
+
   static RunResult execute(TestDefinition asked, Path out, RunListener listener)
+      throws IOException, InterruptedException {
+    return execute(asked, out, listener, true).result();
+  }
+
+  private static Checked execute(
+      TestDefinition asked, Path out, RunListener listener, boolean reportsValid)
       throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
     // An invalid limit is reported before any file is written.
@@ -71,9 +87,11 @@ public final class Run {
       sequel.explain(RunResult.evidence(judgement));
       RunResult checked =
           new RunResult(run, hosting, seeded, test.rerun(), files, judgement, watch.millis());
-      checked.write(history);
+      if (reportsValid || judgement.verdict() != Verdict.VALID) {
+        checked.write(history);
+      }
       sequel.cleanUp(judgement.verdict());
-      return checked;
+      return new Checked(checked, history);
     } catch (IOException | RuntimeException failed) {
       if (!(failed instanceof InterruptedRunException)) {
         files.requireWritable();

@@ -2,6 +2,7 @@ package dev.assay.lab;
 
 import dev.assay.engine.Interruption;
 import dev.assay.engine.Stopwatch;
+import dev.assay.engine.backend.RunSeries;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
@@ -19,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -110,6 +113,14 @@ public final class Trials {
    */
   public <T, R> void run(Supplier<@Nullable T> next, Trial<T, R> trial, BiConsumer<T, R> done)
       throws IOException, InterruptedException {
+    try (RunSeries series = new RunSeries()) {
+      loop(next, input -> () -> series.call(() -> trial.run(input)), done);
+    }
+  }
+
+  private <T, R> void loop(
+      Supplier<@Nullable T> next, Function<T, Callable<R>> trial, BiConsumer<T, R> done)
+      throws IOException, InterruptedException {
     ExecutorService pool = Executors.newFixedThreadPool(threads, this::worker);
     CompletionService<R> finished = new ExecutorCompletionService<>(pool);
     IdentityHashMap<Future<R>, T> running = new IdentityHashMap<>();
@@ -118,7 +129,7 @@ public final class Trials {
       while (true) {
         T input = running.size() == threads || over() ? null : next.get();
         if (input != null) {
-          running.put(finished.submit(() -> trial.run(input)), input);
+          running.put(finished.submit(trial.apply(input)), input);
         } else if (running.isEmpty()) {
           return;
         } else {

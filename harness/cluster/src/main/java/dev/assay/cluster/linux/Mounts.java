@@ -19,7 +19,7 @@ public final class Mounts {
   private Mounts() {}
 
   /** Its lines: source, mount point, type, options. */
-  static List<String> table() throws IOException {
+  public static List<String> table() throws IOException {
     return KernelText.lines(TABLE);
   }
 

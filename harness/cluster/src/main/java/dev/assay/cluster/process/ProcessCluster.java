@@ -118,9 +118,9 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   }
 
   /**
-   * Lays out a cluster with a network namespace per node. Call it once, inside a {@link Sandbox}.
-   * {@code mark} is that of the {@link RunRecord} that the harness keeps outside. Each node gets
-   * its own version of the {@code temporary} folders.
+   * Lays out a cluster with a network namespace per node. Call it inside a new or reset {@link
+   * Sandbox}. {@code mark} is that of the {@link RunRecord} that the harness keeps outside. Each
+   * node gets its own version of the {@code temporary} folders.
    */
   public static ProcessCluster bridged(
       Topology topology,

@@ -2,20 +2,23 @@ package dev.assay.cluster.process;
 
 import com.sun.security.auth.module.UnixSystem;
 import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.packet.PacketRules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Private network, mount, IPC and PID namespaces for one run, inside a user namespace unless the
- * harness is root. A JVM cannot enter a user namespace, because it has threads, so a new process
- * must be started in the sandbox. When that process ends, the kernel kills all others in it.
+ * Private network, mount, IPC and PID namespaces for one run at a time, inside a user namespace
+ * unless the harness is root. A JVM cannot enter a user namespace, because it has threads, so a new
+ * process must be started in the sandbox. When that process ends, the kernel kills all others in
+ * it.
  */
 public final class Sandbox {
   private static final List<String> UNSHARE =
@@ -166,6 +169,12 @@ public final class Sandbox {
   /** The command line that runs a program in a new sandbox and a new session. */
   public List<String> command(List<String> program) {
     return Stream.of(List.of("setsid"), unshare, INIT, program).flatMap(List::stream).toList();
+  }
+
+  /** Whether this process is the program of a sandbox. */
+  static boolean isAround() {
+    return ProcessHandle.current().parent().filter(parent -> parent.pid() == 1).isPresent()
+        && Collections.indexOfSubList(ProcessTable.command(1), INIT) == 0;
   }
 
   static String hostName() throws IOException {

@@ -114,16 +114,25 @@ public final class Reaper {
         NodeDisk.putBack(mount);
       }
     }
-    for (Map.Entry<Path, Boolean> group :
-        Cgroup.removeAll(NodeCgroups.prefix(harness.mark())).entrySet()) {
-      String what = group.getKey() + ", a cgroup of a dead run, ";
-      done.add(what + (group.getValue() ? "was removed" : "cannot be removed"));
-      clean &= group.getValue();
-    }
-    if (clean) {
+    if (removeCgroups(harness.mark(), done) && clean) {
       new TemporaryFolders(TemporaryFolders.ofMachine(), harness.mark()).close();
       Files.deleteIfExists(file);
     }
+  }
+
+  /** Removes what a run left on the machine when its sandbox ended abruptly. */
+  public static void cleanAfterSandbox(String mark) throws IOException, InterruptedException {
+    new TemporaryFolders(TemporaryFolders.ofMachine(), mark).close();
+    var _ = removeCgroups(mark, new ArrayList<>());
+  }
+
+  private static boolean removeCgroups(String mark, List<String> done)
+      throws IOException, InterruptedException {
+    Map<Path, Boolean> groups = Cgroup.removeAll(NodeCgroups.prefix(mark));
+    groups.forEach((group, gone) ->
+        done.add(
+            group + ", a cgroup of a dead run, " + (gone ? "was removed" : "cannot be removed")));
+    return !groups.containsValue(false);
   }
 
   /** Kills the run's processes, and any that they start meanwhile. */
@@ -156,9 +165,16 @@ public final class Reaper {
     MarkedProcesses left = new MarkedProcesses(Set.of(mark), harness.startTicks());
     lines.stream()
         .skip(1)
-        .filter(line -> line.lives() && hasNoEnvironment(line.pid()))
+        .filter(line -> line.lives() && (hasNoEnvironment(line.pid()) || isOf(harness, line)))
         .forEach(line -> left.add(line.pid(), line.startTicks()));
     return left;
+  }
+
+  /** A reused sandbox has the mark of an earlier run of the same harness. */
+  private static boolean isOf(Line harness, Line process) {
+    String prefix =
+        RunRecord.MARK_VARIABLE + "=" + harness.pid() + "-" + harness.startTicks() + "-";
+    return ProcessTable.environment(process.pid()).stream().anyMatch(it -> it.startsWith(prefix));
   }
 
   private static boolean hasNoEnvironment(long pid) {

@@ -23,9 +23,11 @@ import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /** A backend whose nodes run in real time. */
 abstract class RealBackend implements Backend {
@@ -92,7 +94,9 @@ abstract class RealBackend implements Backend {
     var _ = UserSystem.claimed(test.spec(), test.system());
     SystemDefinition system = attach(test);
     Reaper.clean(out).forEach(listener::notice);
-    ContainerReaper.clean(this instanceof DockerBackend).forEach(listener::notice);
+    if (RunSeries.current().map(RunSeries::begin).orElse(true) || this instanceof DockerBackend) {
+      ContainerReaper.clean(this instanceof DockerBackend).forEach(listener::notice);
+    }
     return test.with(system);
   }
 
@@ -143,29 +147,35 @@ abstract class RealBackend implements Backend {
     RunSpec spec = test.spec();
     Set<ActionKind> planned = FaultKinds.actions(spec.faults());
     Topology topology = test.topology();
-    StringBuilder text = new StringBuilder(versions(topology.main(), planned));
+    StringBuilder text = new StringBuilder(versions(spec, topology.main(), planned));
     for (NodeGroup group : topology.others()) {
-      String version = versions(group, planned);
+      String version = versions(spec, group, planned);
       text.append(version.isEmpty() ? "" : " with " + group.server().name() + " " + version);
     }
     return text.toString().strip();
   }
 
-  private String versions(NodeGroup group, Set<ActionKind> planned) {
+  private String versions(RunSpec spec, NodeGroup group, Set<ActionKind> planned) {
     ServerDefinition server = group.server();
     NodeVersions nodes = NodeVersions.of(group);
     nodes.requireApart(planned, server);
     if (outlivesRuns()) {
       return "";
     }
-    String first = version(server, nodes.first(planned));
-    String last = version(server, nodes.present());
+    String first = cachedVersion(spec, group, nodes.first(planned));
+    String last = cachedVersion(spec, group, nodes.present());
     return first.equals(last) ? last : first + ", upgraded to " + last;
   }
 
   @Override
   public final Map<String, String> omittedByDefault(TestDefinition test) {
     return DefaultFaults.leftOut(test.spec(), test.means());
+  }
+
+  private String cachedVersion(RunSpec spec, NodeGroup group, Map<String, String> settings) {
+    Supplier<String> query = () -> version(group.server(), settings);
+    List<?> key = List.of(name, spec.system(), spec.own(), group.name(), settings);
+    return RunSeries.current().map(series -> series.version(key, query)).orElseGet(query);
   }
 
   /** Whether the nodes can get fault-injecting disks. */

@@ -3,6 +3,8 @@ package dev.assay.engine.backend;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.linux.StandardError;
+import dev.assay.cluster.process.SandboxReset;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpecJson;
@@ -13,14 +15,17 @@ import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.SandboxedRecorder.Order;
 import dev.assay.engine.define.TestSetup;
+import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import org.slf4j.LoggerFactory;
 
 /** The process that {@link SandboxedRecorder} starts in the sandbox. */
@@ -30,14 +35,13 @@ public final class RecorderMain {
 
   private RecorderMain() {}
 
-  /** The only argument is an {@code Order}, as JSON. */
+  /** Each line of the standard input is an {@code Order}, as JSON. */
   public static void main(String[] arguments) {
     System.setOut(System.err);
-    Thread.ofPlatform().daemon().start(RecorderMain::exitAtEndOfInput);
-    Order order = SandboxedRecorder.JSON.readValue(arguments[0], Order.class);
+    BlockingQueue<String> orders = new ArrayBlockingQueue<>(1);
+    Thread.ofPlatform().daemon().start(() -> readUntilExit(orders));
     try {
-      recordInside(order);
-      report("recorded", "");
+      serve(orders);
     } catch (IOException | InterruptedException | RuntimeException failure) {
       String keyword =
           switch (failure) {
@@ -55,9 +59,37 @@ public final class RecorderMain {
     System.exit(0);
   }
 
-  private static void exitAtEndOfInput() {
+  /** The wait for an order ends with the harness at the latest. */
+  private static void serve(BlockingQueue<String> orders) throws IOException, InterruptedException {
+    SandboxReset sandbox = new SandboxReset();
+    for (boolean first = true; ; first = false) {
+      Order order = SandboxedRecorder.JSON.readValue(orders.take(), Order.class);
+      if (!first) {
+        StandardError.redirect(new RunFiles(Path.of(order.folder())).log());
+      }
+      recordInside(order);
+      // No process may write to the run's folder while the harness reads it.
+      boolean reusable = !order.last() && sandbox.killProcesses();
+      report("recorded", "");
+      if (!reusable) {
+        return;
+      }
+      String left = sandbox.restore();
+      if (!left.isEmpty()) {
+        LoggerFactory.getLogger(RecorderMain.class)
+            .info("the next run needs a new sandbox, because this one left {}", left);
+        return;
+      }
+      report("ready", "");
+    }
+  }
+
+  private static void readUntilExit(BlockingQueue<String> orders) {
     try {
-      System.in.transferTo(OutputStream.nullOutputStream());
+      BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        orders.add(line);
+      }
     } catch (IOException _) {
       // The harness is gone in either case.
     }

@@ -3,10 +3,13 @@ package dev.assay.engine.backend;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.linux.ProcessState;
+import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.process.Sandbox;
+import dev.assay.cluster.reaper.Reaper;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.JvmFlags;
-import dev.assay.core.run.RunFiles;
+import dev.assay.core.run.RunSpec;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
@@ -19,6 +22,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,6 +33,10 @@ import tools.jackson.databind.json.JsonMapper;
  * reads {@code run.json} and reports to the harness in lines of a keyword and a text. When its
  * input ends (the harness was interrupted or killed), it heals all faults, stops the nodes and
  * exits.
+ *
+ * <p>Each line of its input orders one run. In a {@link RunSeries} it then resets the sandbox, and
+ * reports {@code ready} if nothing of the run remains. Otherwise it exits, and the next run gets a
+ * new one.
  */
 final class SandboxedRecorder {
   /** An upper bound on a run apart from its main phase; the recorder's own limits are shorter. */
@@ -35,7 +45,33 @@ final class SandboxedRecorder {
   private static final Duration CLEANUP = Duration.ofSeconds(25);
   static final JsonMapper JSON = new JsonMapper();
 
-  private SandboxedRecorder() {}
+  /** Bounds any leak that the reset does not detect. */
+  private static final int MOST_RUNS = 100;
+
+  /** Up to this rate, the optimising compiler takes more processor time than it saves. */
+  private static final double LOW_RATE = 2_000;
+
+  private final Process child;
+  private final List<?> purpose;
+  private int runs;
+
+  private SandboxedRecorder(Recording recording, RunRecord run) throws IOException {
+    RunSpec spec = recording.run().spec();
+    ProcessBuilder builder = new ProcessBuilder(Sandbox.here().command(java(spec)));
+    builder.environment().put(RunRecord.MARK_VARIABLE, run.mark());
+    builder.redirectError(ProcessBuilder.Redirect.appendTo(recording.files().log().toFile()));
+    this.child = builder.start();
+    this.purpose = purpose(spec);
+  }
+
+  /** The runs of one recorder must agree in this, since Java caches the addresses of names. */
+  private static List<?> purpose(RunSpec spec) {
+    return List.of(spec.system(), spec.own(), spec.nodes(), hasLowRate(spec));
+  }
+
+  private static boolean hasLowRate(RunSpec spec) {
+    return spec.rate() > 0 && spec.rate() <= LOW_RATE;
+  }
 
   /** What the recorder needs besides {@code run.json}. Also the listener of its run. */
   record Order(
@@ -46,7 +82,8 @@ final class SandboxedRecorder {
       Sandbox.Owner owner,
       Duration statusEvery,
       boolean keep,
-      boolean stopEarly)
+      boolean stopEarly,
+      boolean last)
       implements RunListener {
     @Override
     public void notice(String line) {
@@ -60,39 +97,98 @@ final class SandboxedRecorder {
   }
 
   static void record(Recording recording) throws IOException, InterruptedException {
-    RunFiles files = recording.files();
-    RunListener listener = recording.listener();
+    Optional<RunSeries> series = RunSeries.current();
+    RunSpec spec = recording.run().spec();
     try (Interruption interruption = Interruption.watch();
-        RunRecord run = RunRecord.open(files.folder())) {
-      Order order = order(recording, run);
-      ProcessBuilder builder = new ProcessBuilder(Sandbox.here().command(java(order)));
-      builder.environment().put(RunRecord.MARK_VARIABLE, run.mark());
-      Process child =
-          builder.redirectError(ProcessBuilder.Redirect.appendTo(files.log().toFile())).start();
+        RunRecord run = RunRecord.open(recording.files().folder())) {
+      SandboxedRecorder warm =
+          series.flatMap(RunSeries::take).filter(idle -> idle.readyOrStopped(spec)).orElse(null);
+      SandboxedRecorder recorder = warm == null ? new SandboxedRecorder(recording, run) : warm;
+      // A plugin may keep state in static fields.
+      boolean last =
+          series.isEmpty() || ++recorder.runs == MOST_RUNS || !spec.own().plugin().isEmpty();
+      boolean recorded = false;
       try {
-        interruption.then(() -> hangUp(child));
-        if (listener.keep()) {
-          String user = order.owner().uid() == 0 ? "" : " -U --preserve-credentials";
-          listener.notice("to reach the nodes: nsenter -t " + child.pid() + " -n" + user);
-        } else {
-          long limit = ALLOWANCE.toMillis() + 2 * recording.run().spec().timeLimitMillis();
-          var _ =
-              child
-                  .onExit()
-                  .orTimeout(limit, TimeUnit.MILLISECONDS)
-                  .whenComplete((_, _) -> child.destroyForcibly());
+        for (ProcessState sandbox : ProcessTable.find(recorder.child.pid()).stream().toList()) {
+          run.child("sandbox", sandbox);
         }
-        follow(child, recording, interruption);
+        recorder.execute(order(recording, run, last), recording, interruption);
+        recorded = true;
       } finally {
-        hangUp(child);
-        if (!child.waitFor(CLEANUP)) {
-          child.destroyForcibly();
+        if (recorded && !last) {
+          series.orElseThrow().keep(recorder);
+        } else {
+          recorder.stop();
+        }
+        if (!recorded) {
+          Reaper.cleanAfterSandbox(run.mark());
         }
       }
     }
   }
 
-  private static Order order(Recording recording, RunRecord run) {
+  private void execute(Order order, Recording recording, Interruption interruption)
+      throws IOException {
+    try {
+      child.getOutputStream().write((JSON.writeValueAsString(order) + "\n").getBytes(UTF_8));
+      child.getOutputStream().flush();
+    } catch (IOException _) {
+      // It has exited, which the end of its output shows below.
+    }
+    interruption.then(this::hangUp);
+    Future<?> watchdog =
+        killAfter(ALLOWANCE.plusMillis(2 * recording.run().spec().timeLimitMillis()));
+    if (order.keep()) {
+      watchdog.cancel(false);
+      String user = order.owner().uid() == 0 ? "" : " -U --preserve-credentials";
+      recording.listener().notice("to reach the nodes: nsenter -t " + child.pid() + " -n" + user);
+    }
+    try {
+      follow(recording, interruption);
+    } finally {
+      watchdog.cancel(false);
+    }
+  }
+
+  /** Kills the sandbox, unless the result is cancelled in time. */
+  private Future<?> killAfter(Duration limit) {
+    CompletableFuture<Boolean> late = new CompletableFuture<>();
+    var _ = late.thenRun(child::destroyForcibly);
+    return late.completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Waits for the reset. Returns false, and stops the recorder, if it cannot take this run. */
+  private boolean readyOrStopped(RunSpec spec) {
+    Future<?> watchdog = killAfter(CLEANUP);
+    try {
+      if (purpose.equals(purpose(spec))
+          && "ready ".equals(child.inputReader(UTF_8).readLine())
+          && child.isAlive()) {
+        return true;
+      }
+    } catch (IOException _) {
+      // It was killed.
+    } finally {
+      watchdog.cancel(false);
+    }
+    stop();
+    return false;
+  }
+
+  /** Ends the recorder and its sandbox. */
+  void stop() {
+    hangUp();
+    try {
+      if (!child.waitFor(CLEANUP)) {
+        child.destroyForcibly();
+      }
+    } catch (InterruptedException _) {
+      // It finishes its cleanup by itself.
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static Order order(Recording recording, RunRecord run, boolean last) {
     RunListener listener = recording.listener();
     return new Order(
         recording.files().folder().toString(),
@@ -102,26 +198,30 @@ final class SandboxedRecorder {
         Sandbox.Owner.current(),
         listener.statusEvery(),
         listener.keep(),
-        listener.stopEarly());
+        listener.stopEarly(),
+        last);
   }
 
   /** The same Java, options and class path as this process, without debuggers and agents. */
-  private static List<String> java(Order order) {
+  private static List<String> java(RunSpec spec) {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(option -> !option.matches("-agent.*|-javaagent.*|-XX:AOTCacheOutput.*"))
         .forEach(words::add);
     words.addAll(JvmFlags.of("sandboxed"));
+    if (hasLowRate(spec)) {
+      words.addAll(JvmFlags.of("paced"));
+    }
     System.getProperties().stringPropertyNames().stream()
         .filter(name -> name.startsWith("assay."))
         .forEach(name -> words.add("-D" + name + "=" + System.getProperty(name)));
     words.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    words.addAll(List.of(RecorderMain.class.getName(), JSON.writeValueAsString(order)));
+    words.add(RecorderMain.class.getName());
     return words;
   }
 
-  private static void hangUp(Process child) {
+  private void hangUp() {
     try {
       child.getOutputStream().close();
     } catch (IOException _) {
@@ -129,8 +229,7 @@ final class SandboxedRecorder {
     }
   }
 
-  private static void follow(Process child, Recording recording, Interruption interruption)
-      throws IOException {
+  private void follow(Recording recording, Interruption interruption) throws IOException {
     BufferedReader lines = child.inputReader(UTF_8);
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       String[] said = (line + (line.contains(" ") ? "" : " ")).split(" ", 2);

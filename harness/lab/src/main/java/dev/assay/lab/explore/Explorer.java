@@ -3,6 +3,7 @@ package dev.assay.lab.explore;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NotStartedException;
+import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
@@ -43,7 +44,10 @@ public final class Explorer {
   private long allMillis;
   private int errors;
 
-  private record Numbered(Job job, long seed) {}
+  /** Runs since the last trial ended. */
+  private Stopwatch between = new Stopwatch();
+
+  private record Numbered(Job job, long seed, Stopwatch wall) {}
 
   /** Receives the progress of a search, and of its runs on their threads. */
   public interface Listener extends RunListener {
@@ -75,6 +79,7 @@ public final class Explorer {
    */
   public ExploreTable run(Trials loop, int mostFindings, Listener listener, Watcher watcher)
       throws IOException, InterruptedException {
+    between = new Stopwatch();
     long before = trials.isEmpty() ? 0 : trials.getLast().endMillis();
     try {
       loop.run(
@@ -105,7 +110,7 @@ public final class Explorer {
       return null;
     }
     start(job);
-    return new Numbered(job, own.fork("run").random().nextInt(Integer.MAX_VALUE));
+    return new Numbered(job, own.fork("run").random().nextInt(Integer.MAX_VALUE), between);
   }
 
   private void start(Job job) {
@@ -119,10 +124,14 @@ public final class Explorer {
     Job job = trial.job();
     Stopwatch watch = new Stopwatch();
     try {
-      RunResult run =
-          TestSetup.define(target.run(job.script(), trial.seed())).run(files.runs(), listener);
+      Run.Checked checked =
+          Run.trial(
+              TestSetup.define(target.run(job.script(), trial.seed())), files.runs(), listener);
+      RunResult run = checked.result();
       watcher.checked(run);
-      return new Observer(target, job.script(), run).outcome(job, files.link(run.files().folder()));
+      return new Observer(target, job.script(), run, checked.history())
+          .outcome(job, files.link(run.files().folder()))
+          .withOwnMillis(OwnCost.millis(trial.wall().millis(), checked.history()));
     } catch (NotStartedException failed) {
       // Some servers do not start with the library that fakes their clock.
       Seen seen = new Seen(List.of(), List.of(), "", 0, !job.script().clockKinds().isEmpty());
@@ -132,6 +141,7 @@ public final class Explorer {
   }
 
   private void ended(Outcome result, long endMillis, Listener listener) {
+    between = new Stopwatch();
     Outcome outcome = result.with(result.seen(), endMillis);
     errors = outcome.status() == Status.ERROR ? errors + 1 : 0;
     if (errors > 0 && (errors >= MOST_ERRORS || trials.isEmpty())) {
@@ -164,7 +174,12 @@ public final class Explorer {
     String purpose = outcome.job().purpose().name().toLowerCase(Locale.ROOT);
     trials.add(
         new ExploreTable.Trial(
-            purpose, outcome.status(), outcome.proven(), outcome.endMillis(), frontier.coverage()));
+            purpose,
+            outcome.status(),
+            outcome.proven(),
+            outcome.endMillis(),
+            frontier.coverage(),
+            outcome.ownMillis()));
     return news;
   }
 

@@ -6,7 +6,6 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
-import dev.assay.checker.history.History;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
@@ -14,7 +13,6 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.disk.CallLog;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.HostClock;
-import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.RunResult;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.explore.Outcome.Job;
@@ -67,13 +65,13 @@ final class Observer {
   /** The interval after one step, in milliseconds of history time. */
   private record Phase(String name, int step, long from, long to) {}
 
-  Observer(Target target, Script script, RunResult run) throws IOException {
+  Observer(Target target, Script script, RunResult run, List<Entry> history) throws IOException {
     this.target = target;
     this.script = script;
     this.run = run;
-    this.history = History.read(run.files().history()).entries();
+    this.history = history;
     this.steps = nemesis(history, EntryType.INVOKE).toList();
-    long originMillis = Instant.parse(RunSpecJson.read(run.files().run()).started()).toEpochMilli();
+    long originMillis = Instant.parse(run.description().started()).toEpochMilli();
     for (String node : run.spec().nodeNames()) {
       Path folder = run.files().nodes().resolve(node);
       logs.put(node, NodeLog.read(folder.resolve("server.log")));

@@ -3,6 +3,7 @@ package dev.assay.lab.explore;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A finished trial: one line of the journal.
@@ -13,6 +14,7 @@ import java.util.Objects;
  * @param cause the template of the message with which a node exited; else empty
  * @param folder the run's folder, relative to the search's; it is kept only for a finding
  * @param endMillis the search's elapsed time when the trial ended
+ * @param ownMillis see {@link OwnCost}; null if it did not run, or an older version ran it
  */
 record Outcome(
     Job job,
@@ -24,7 +26,22 @@ record Outcome(
     Seen seen,
     String folder,
     long millis,
-    long endMillis) {
+    long endMillis,
+    @Nullable Long ownMillis) {
+
+  Outcome(
+      Job job,
+      Status status,
+      boolean proven,
+      String anomaly,
+      String cause,
+      String reason,
+      Seen seen,
+      String folder,
+      long millis,
+      long endMillis) {
+    this(job, status, proven, anomaly, cause, reason, seen, folder, millis, endMillis, null);
+  }
 
   /** Why a trial is run. */
   enum Purpose {
@@ -83,6 +100,12 @@ record Outcome(
   }
 
   Outcome with(Seen other, long end) {
-    return new Outcome(job, status, proven, anomaly, cause, reason, other, folder, millis, end);
+    return new Outcome(
+        job, status, proven, anomaly, cause, reason, other, folder, millis, end, ownMillis);
+  }
+
+  Outcome withOwnMillis(long own) {
+    return new Outcome(
+        job, status, proven, anomaly, cause, reason, seen, folder, millis, endMillis, own);
   }
 }

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A search's trials and findings, as in {@code explore.json}. Components may be added, but never
@@ -26,7 +28,8 @@ public record ExploreTable(
     List<Point> points,
     int logTemplates,
     int roleSequences,
-    List<Trial> trials) {
+    List<Trial> trials,
+    @Nullable Long medianOwnMillis) {
   private static final String MORE_TIME = "; a larger --time-budget may help. The search ran ";
 
   /**
@@ -63,9 +66,16 @@ public record ExploreTable(
 
   /**
    * One run. {@code proven} means that all its faults were proven; {@code coverage} counts the
-   * crash points, log templates and role sequences known after it.
+   * crash points, log templates and role sequences known after it. {@code ownMillis} is Assay's own
+   * share of its time, if known.
    */
-  public record Trial(String purpose, Status status, boolean proven, long endMillis, int coverage) {
+  public record Trial(
+      String purpose,
+      Status status,
+      boolean proven,
+      long endMillis,
+      int coverage,
+      @Nullable Long ownMillis) {
     private boolean passed() {
       return status == Status.VALID && proven;
     }
@@ -112,7 +122,14 @@ public record ExploreTable(
         points,
         logTemplates,
         roleSequences,
-        trials);
+        trials,
+        median(trials));
+  }
+
+  private static @Nullable Long median(List<Trial> trials) {
+    List<Long> known =
+        trials.stream().flatMap(trial -> Stream.ofNullable(trial.ownMillis())).sorted().toList();
+    return known.isEmpty() ? null : known.get(known.size() / 2);
   }
 
   private static String done(int trials, int passed, List<Point> points) {

@@ -3,6 +3,7 @@ package dev.assay.report.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.report.suite.SuiteTable.Status;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -11,8 +12,8 @@ class ExploreTableTest {
   private static String verdict(List<ExploreTable.Point> points) {
     List<ExploreTable.Trial> trials =
         List.of(
-            new ExploreTable.Trial("learn", Status.VALID, true, 1, 1),
-            new ExploreTable.Trial("mix", Status.VALID, true, 2, 1));
+            new ExploreTable.Trial("learn", Status.VALID, true, 1, 1, null),
+            new ExploreTable.Trial("mix", Status.VALID, true, 2, 1, null));
     return ExploreTable.of("s", 1, "", List.of(), List.of(), points, 0, 0, trials).verdict();
   }
 
@@ -26,5 +27,18 @@ class ExploreTableTest {
     assertThat(verdict(point(Map.of("kill", Status.NOT_RUN)))).isEqualTo("unknown");
     assertThat(verdict(point(Map.of("kill", Status.VALID)))).isEqualTo("valid");
     assertThat(verdict(List.of())).isEqualTo("valid");
+  }
+
+  @Test
+  void theMedianOwnCostSkipsTrialsWithoutOne() {
+    List<ExploreTable.Trial> trials = new ArrayList<>();
+    trials.add(new ExploreTable.Trial("mix", Status.ERROR, false, 1, 1, null));
+    for (long own : List.of(900L, 100L, 200L)) {
+      trials.add(new ExploreTable.Trial("mix", Status.VALID, true, 1, 1, own));
+    }
+    assertThat(
+            ExploreTable.of("s", 1, "", List.of(), List.of(), List.of(), 0, 0, trials)
+                .medianOwnMillis())
+        .isEqualTo(200);
   }
 }
