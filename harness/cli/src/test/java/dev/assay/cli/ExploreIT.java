@@ -111,7 +111,12 @@ final class ExploreIT {
     try (DirectoryStream<Path> found = Files.newDirectoryStream(search, "explore-*")) {
       search = found.iterator().next();
     }
-    Files.writeString(search.resolve("trials.jsonl"), "{\"job\":", StandardOpenOption.APPEND);
+    assertThat(search.resolve("explore.json")).content().containsPattern("medianOwnMillis\" : \\d");
+    // The journals of older versions lack this field.
+    Path journal = search.resolve("trials.jsonl");
+    assertThat(journal).content().contains("ownMillis");
+    Files.writeString(journal, Files.readString(journal).replaceAll(",\"ownMillis\":\\d+", ""));
+    Files.writeString(journal, "{\"job\":", StandardOpenOption.APPEND);
     assertThat(assay(64, explore + " --nodes 5 --resume " + search))
         .contains("--resume needs the same options");
     assertThat(assay(2, explore + " --resume " + search))

@@ -188,6 +188,54 @@ final class NamespaceIT {
     }
   }
 
+  private Process searchThatInspectsItsSandbox() throws IOException {
+    // At a trial's first start: the sandbox's start time, mounts, devices and daemons.
+    String look =
+        """
+        if [ $ASSAY_NODE = n1 ] && mkdir "$ASSAY_DATA/looked"; then
+          echo $(cut -d' ' -f22 /proc/1/stat) $(grep -c /etc/hosts /proc/1/mounts) \
+            $(wc -l </proc/1/net/dev) $(cat /proc/[0-9]*/comm | grep -cx tail) >>seen
+          (env -i setsid tail -f /dev/null &)
+        fi
+        """;
+    List<String> words = new ArrayList<>(List.of(store(look, "--faults", "kill")));
+    words.removeAll(List.of("run", "--concurrency", "3"));
+    words.addAll(0, List.of("explore", "--parallel", "1"));
+    return AssayProcess.begin(folder, words.toArray(String[]::new));
+  }
+
+  @Test
+  void trialsShareACleanSandboxAndNothingOutlivesItsKilledRecorder() throws Exception {
+    Path seen = Files.createFile(folder.resolve("seen"));
+    Process harness = searchThatInspectsItsSandbox();
+    try {
+      var _ =
+          Deadline.in(LIMIT).poll(() -> !harness.isAlive() || Files.readAllLines(seen).size() > 1);
+      List<String> trials = Files.readAllLines(seen);
+      assertThat(trials)
+          .as(Files.readString(folder.resolve("stderr")))
+          .hasSizeGreaterThan(1)
+          .containsOnly(trials.getFirst());
+      List<ProcessHandle> started = harness.descendants().toList();
+      var _ =
+          Deadline.in(LIMIT)
+              .poll(() -> {
+                // A recorder that dies between two trials is replaced.
+                harness
+                    .descendants()
+                    .filter(each -> each.info().command().orElse("").endsWith("/java"))
+                    .forEach(ProcessHandle::destroyForcibly);
+                return harness.waitFor(Duration.ofSeconds(1));
+              });
+      assertThat(AssayProcess.await(folder, harness).err()).contains("records the run died");
+      assertThat(started).noneMatch(ProcessHandle::isAlive);
+      assertThat(Path.of("/dev/shm"))
+          .isDirectoryNotContaining("glob:**/.assay-" + harness.pid() + "-*");
+    } finally {
+      harness.destroyForcibly();
+    }
+  }
+
   @Test
   void forbiddenNamespacesAreReportedInOneLineWithTheFix() throws Exception {
     Path unshare = Files.createDirectory(folder.resolve("bin")).resolve("unshare");

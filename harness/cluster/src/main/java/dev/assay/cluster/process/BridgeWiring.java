@@ -2,6 +2,7 @@ package dev.assay.cluster.process;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.Parallel;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.linux.ProcessTable;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A network namespace for each node, on a bridge in the namespace of this process, which must run
  * in a {@link Sandbox}. A sleeping process holds each namespace, so that its address and its packet
- * rules outlast restarts. The kernel removes all of it when the sandbox ends.
+ * rules outlast restarts. The kernel removes all of it when the sandbox ends, and {@link
+ * SandboxReset} between two runs.
  */
 final class BridgeWiring implements Wiring {
   private static final String SUBNET = "10.77.0.";
@@ -76,18 +78,21 @@ final class BridgeWiring implements Wiring {
     String ip = Program.path("ip");
     StringBuilder commands = new StringBuilder("link add " + BRIDGE + " type bridge\n");
     commands.append(up(BRIDGE, SUBNET + 1));
+    List<Long> pids = Parallel.map(plans, plan -> hold(plan.name()));
     for (NodePlan plan : plans) {
-      holders.put(plan.name(), hold(plan.name()));
+      holders.put(plan.name(), pids.get(holders.size()));
       commands.append(
           "link add node%d master %s up type veth peer eth0 netns %d\n"
               .formatted(holders.size(), BRIDGE, holder(plan.name())));
     }
     var _ = Program.run(commands.toString(), List.of(ip, "-batch", "-"));
-    for (NodePlan plan : plans) {
-      String own = up("eth0", plan.listenHost()) + "route add 224.0.0.0/4 dev eth0\n";
-      String pid = Long.toString(holder(plan.name()));
-      var _ = Program.run(own, List.of("nsenter", "-t", pid, "-n", ip, "-batch", "-"));
-    }
+    Parallel.each(
+        plans,
+        plan -> {
+          String own = up("eth0", plan.listenHost()) + "route add 224.0.0.0/4 dev eth0\n";
+          String pid = Long.toString(holder(plan.name()));
+          var _ = Program.run(own, List.of("nsenter", "-t", pid, "-n", ip, "-batch", "-"));
+        });
   }
 
   /** Disables IPv6 addresses, which would be a path around the packet rules. */

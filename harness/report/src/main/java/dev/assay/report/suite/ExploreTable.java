@@ -48,6 +48,10 @@ public record ExploreTable(
       String schedule,
       String again,
       String report) {
+    private boolean sure() {
+      return status == Status.INVALID;
+    }
+
     private Part.Case asCase() {
       return new Part.Case("finding " + number + ": " + name, status, reason, again, report);
     }
@@ -98,8 +102,7 @@ public record ExploreTable(
     Verdict verdict = Verdict.UNKNOWN;
     String reason;
     if (!findings.isEmpty()) {
-      boolean sure = findings.stream().anyMatch(each -> each.status() == Status.INVALID);
-      verdict = sure ? Verdict.INVALID : verdict;
+      verdict = findings.stream().anyMatch(Finding::sure) ? Verdict.INVALID : verdict;
       reason = Wording.count(findings.size(), "finding") + " in ";
     } else if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
       reason = "No trial passed, except learning trials, which only list crash points" + MORE_TIME;
