@@ -27,6 +27,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
   private static final TimeRange CATCH_UP = new TimeRange(3_000, 6_000);
 
   private static final int LEAST_TURNS = 3;
+  private static final long MILLIS_PER_CALM_KIND = 10_000;
 
   /** The defaults of a system with this failover time: faults outlast it by 10 to 50 %. */
   public static FaultPolicy usual(long failoverMillis, boolean keepsData) {
@@ -80,27 +81,30 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     return spec.withFaultPolicy(new FaultPolicy(TimeRange.NONE, TimeRange.NONE, usual.keepsData()));
   }
 
-  /** The run with stretches of the {@code possible} kinds, if it is suited to them. */
-  public RunSpec withStretches(RunSpec spec, List<String> possible) {
-    boolean suited =
-        !asked.paced()
-            && spec.timeLimitMillis() >= Stretches.LEAST_RUN_MILLIS
-            && possible.stream()
-                .allMatch(kind ->
-                    QualifiedName.isUnqualified(kind)
-                        && !FaultKind.named(kind).has(FaultKind.Trait.NAMED_ONLY));
+  /**
+   * The run with stretches of the {@code possible} kinds, if it is suited to them. Its timed plan
+   * then has time for fewer kinds.
+   */
+  public RunSpec withStretches(RunSpec spec, List<String> words, List<String> possible) {
+    boolean plain =
+        possible.stream()
+            .allMatch(kind ->
+                QualifiedName.isUnqualified(kind)
+                    && !FaultKind.named(kind).has(FaultKind.Trait.NAMED_ONLY));
+    if (asked.paced() || !plain || spec.timeLimitMillis() < Stretches.LEAST_RUN_MILLIS) {
+      return spec;
+    }
+    List<String> named = Shortlist.named(words, spec.faults());
+    int turns = named.size() + (int) (spec.timeLimitMillis() / MILLIS_PER_CALM_KIND);
+    List<String> timed = Shortlist.of(words, spec.faults(), turns, spec.seed());
+    List<String> kinds = new ArrayList<>(possible);
+    // Only a run that plans a power loss has the file system for it.
+    kinds.removeIf(kind -> kind.equals(FaultKind.POWER_LOSS.word()) && !timed.contains(kind));
+    List<String> swarm = Stretches.kinds(spec, kinds);
+    // Stretches have no faults of disks, clocks or resources, and would take the time of these.
+    boolean suited = !swarm.isEmpty() && 2 * swarm.size() >= possible.size();
     return suited
-        ? spec.withFaultPolicy(
-            spec.faultPolicy()
-                .withSwarm(
-                    Stretches.kinds(
-                        spec,
-                        possible.stream()
-                            // Only a run that plans a power loss has the file system for it.
-                            .filter(kind ->
-                                !kind.equals(FaultKind.POWER_LOSS.word())
-                                    || spec.faults().contains(kind))
-                            .toList())))
+        ? spec.withFaults(timed).withFaultPolicy(spec.faultPolicy().withSwarm(swarm))
         : spec;
   }
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Draws a run's stretches from its seed. The first measures an election. The others take the {@link
- * Chains} in a shuffled order, so that each is tried before any is repeated.
+ * FaultChains} in a shuffled order, so that each is tried before any is repeated.
  */
 public record Stretches(List<String> kinds, int voters, Seed seed) implements Stretch.Source {
   /** A shorter run needs all its time for the calm stretch. */
@@ -38,7 +38,7 @@ public record Stretches(List<String> kinds, int voters, Seed seed) implements St
   public Stretch draw(long number, boolean slowRestarts) {
     RandomGenerator random = seed.fork("stretch").fork(number).random();
     StretchBuilder steps = new StretchBuilder(number, kinds, random);
-    Chains chains = new Chains(steps, voters, slowRestarts, random);
+    FaultChains chains = new FaultChains(steps, voters, slowRestarts, random);
     if (number == 1) {
       chains.firstElection();
     } else {

@@ -280,7 +280,7 @@ final class ClientSteering implements Generator {
    */
   private @Nullable Operation usual(Slot slot, Context context) {
     boolean pinned = following && !blind && slots.size() >= context.nodes().size();
-    if (pinned && !leaders.claims(slot.node)) {
+    if (pinned && mix != Cue.Kind.BURST && !leaders.claims(slot.node)) {
       return null;
     }
     return mix == Cue.Kind.BURST || takeTurn(context)

@@ -95,7 +95,7 @@ public interface Backend {
     boolean suited =
         supports(Feature.STRETCHES)
             && Workloads.of(spec.workload()).filter(Steerable::suitsStretches).isPresent();
-    return suited ? fit.withStretches(fitted, spec.faults()) : fitted;
+    return suited ? fit.withStretches(fitted, words, spec.faults()) : fitted;
   }
 
   /** Adds the settings that the backend draws from the seed. */

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * <em>voter</em>, is then all that two successive quorums have in common. In a larger cluster,
  * enough nodes are cut off throughout to leave such bare quorums.
  */
-final class Chains {
+final class FaultChains {
   private final StretchBuilder steps;
   private final RandomGenerator random;
   private final List<Way> ways;
@@ -35,7 +35,7 @@ final class Chains {
   /** The faults that keep the former leader out. */
   private List<Integer> out = List.of();
 
-  Chains(StretchBuilder steps, int nodes, boolean slowRestarts, RandomGenerator random) {
+  FaultChains(StretchBuilder steps, int nodes, boolean slowRestarts, RandomGenerator random) {
     this.steps = steps;
     this.random = random;
     IntStream.range(1, nodes).forEach(rank -> all.add("f" + rank));
@@ -46,7 +46,7 @@ final class Chains {
             slowRestarts
                 ? List.of(Way.CUT, Way.CUT, Way.PAUSE)
                 : List.of(Way.CUT, Way.CUT, Way.CUT, Way.PAUSE, Way.KILL, Way.POWER));
-    steps.cue("keys:" + any(0, 2, 3, 3, 4) + " writes:" + any(2, 4, 8) + " lag");
+    steps.cue("keys:" + any(0, 2, 3, 3, 4) + " writes:" + any(1, 2, 4) + " lag");
     steps.remove(prefer(Way.CUT), List.copyOf(all.subList(needed, nodes)));
   }
 
@@ -222,7 +222,7 @@ final class Chains {
   /** A follower misses enough writes to need a snapshot, and may crash while it catches up. */
   private void longAbsence() {
     List<Integer> absent = steps.remove(prefer(any(Way.KILL, Way.CUT)), "f1");
-    steps.cue("burst writes:" + any(300, 600) + " keys:3 usual");
+    steps.cue("keys:6 burst writes:" + any(400, 700) + " keys:3 usual");
     steps.heal(absent);
     steps.cue(messages());
     handOver("f2");
