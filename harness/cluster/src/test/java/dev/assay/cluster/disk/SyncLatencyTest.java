@@ -3,7 +3,7 @@ package dev.assay.cluster.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class SyncLatencyTest {
@@ -21,9 +21,9 @@ final class SyncLatencyTest {
   }
 
   @Test
-  void aServerThatSyncsEveryOperationLosesATenthOfItsTimeEvenAfterALongPause() {
+  void aServerThatSyncsEveryOperationLosesLittleTimeEvenAfterALongPause() {
     now += 1_000 * SECOND;
-    assertThat(work()).isBetween(89_000, 91_000);
+    assertThat(work()).isBetween(96_000, 98_000);
     assertThat(latency.busy()).isTrue();
   }
 
@@ -31,7 +31,7 @@ final class SyncLatencyTest {
   void theSyncsAfterAnElectionTimeoutAreDelayed() {
     var _ = work();
     now += SECOND / 5;
-    assertThat(List.of(latency.next(), latency.next())).containsOnly(SyncLatency.NANOS);
+    assertThat(Stream.generate(latency::next).limit(5)).containsOnly(SyncLatency.NANOS);
     assertThat(latency.busy()).isFalse();
   }
 
@@ -39,6 +39,6 @@ final class SyncLatencyTest {
   void allSyncsAreDelayedOnlyForTheRequestedTime() {
     latency.delayAll(Duration.ofSeconds(10));
     assertThat(work()).isLessThan(1_250);
-    assertThat(work()).isGreaterThan(89_000);
+    assertThat(work()).isGreaterThan(96_000);
   }
 }

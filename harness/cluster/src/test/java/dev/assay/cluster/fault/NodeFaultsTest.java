@@ -9,6 +9,7 @@ import dev.assay.cluster.linux.Signal;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.PlanStep;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What counts as a kill, a stop and a restart, with nodes that only say that they run. */
@@ -58,6 +60,28 @@ class NodeFaultsTest {
     assertThat(runs("n1")).isFalse();
     assertThat(faults.heal(kill).proven()).isTrue();
     assertThat(runs("n1")).isTrue();
+  }
+
+  @Test
+  @Timeout(60)
+  void aSuddenPowerLossWaitsForNoWriteAndDiscardsAllUnsyncedData(@TempDir Path folder)
+      throws Exception {
+    UnmountedDisk busy = UnmountedDisk.in(folder.resolve("n1"));
+    UnmountedDisk idle = UnmountedDisk.in(folder.resolve("n2"));
+    idle.create("log");
+    idle.sync("log");
+    for (int file = 0; file < 20; file++) {
+      busy.create("log" + file);
+      busy.sync("log" + file);
+      busy.write("log" + file, 0, new byte[4_096], false);
+    }
+    FaultFamily disks = UnmountedDisk.faults(Map.of("n1", busy, "n2", idle), faults).getFirst();
+    Map<String, Object> sudden = Map.of(PlanStep.SUDDEN, true, PlanStep.WAIT_MILLIS, 600_000L);
+    Evidence loss =
+        disks.inject(
+            new FaultAction(1, ActionKind.POWER_LOSS, List.of("n1", "n2"), List.of(), sudden));
+    assertThat(loss.proven()).as(loss.proof()).isTrue();
+    assertThat(loss.details()).containsEntry("n1 bytes lost", 20 * 4_096L);
   }
 
   @Test
