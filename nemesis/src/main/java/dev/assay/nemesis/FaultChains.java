@@ -46,88 +46,119 @@ final class FaultChains {
             slowRestarts
                 ? List.of(Way.CUT, Way.CUT, Way.PAUSE)
                 : List.of(Way.CUT, Way.CUT, Way.CUT, Way.PAUSE, Way.KILL, Way.POWER));
-    steps.cue("keys:" + any(0, 2, 3, 3, 4) + " writes:" + any(1, 2, 4) + " lag");
+    steps.cue("keys:" + any(0, 2, 3, 3, 4, 4, 4) + " writes:" + any(1, 2, 4) + " idle lag");
     steps.remove(prefer(Way.CUT), List.copyOf(all.subList(needed, nodes)));
   }
 
-  /** The chains for which the run allows the faults. */
-  List<Runnable> possible() {
+  /** The chains that test the rules that implementations break most often. */
+  List<Runnable> common() {
     List<Runnable> chains =
         new ArrayList<>(
             List.of(
-                this::deposedLeader,
                 this::laggingFollower,
-                this::competingTails,
                 this::staleCandidate,
-                this::randomRounds,
+                this::competingTails,
+                this::earlyReturn,
                 this::longAbsence));
     if (steps.can(Way.KILL) || steps.can(Way.POWER)) {
-      chains.addAll(List.of(this::restartAfterVote, this::restartAfterWrite, this::outage));
+      chains.add(this::restartAfterWrite);
     }
-    if (steps.can(FaultKind.PARTITION_ONEWAY)) {
-      chains.addAll(List.of(this::lateReplies, this::lateVotes, this::oldConnection));
-    }
-    if (steps.can(FaultKind.PARTITION_BRIDGE)) {
-      chains.add(this::bridge);
+    if (steps.can(Way.CUT)) {
+      chains.add(this::rivals);
     }
     return chains;
   }
 
-  void firstElection() {
-    replace(prefer(Way.CUT), "tail:1");
-    steps.cue("reads writes:3");
+  /** The other chains for which the run allows the faults. */
+  List<Runnable> rare() {
+    List<Runnable> chains = new ArrayList<>(List.of(this::deposedLeader, this::randomRounds));
+    if (steps.can(Way.KILL) || steps.can(Way.POWER)) {
+      chains.addAll(List.of(this::restartAfterVote, this::outage));
+    }
+    if (steps.can(FaultKind.PARTITION_ONEWAY)) {
+      chains.addAll(List.of(this::lateReplies, this::lateVotes, this::oldConnection));
+    }
+    return chains;
   }
 
   /** A leader wakes up to requests, and has not heard that it was replaced. */
-  private void deposedLeader() {
-    steps.cue("writes:1 idle");
+  void deposedLeader() {
+    steps.cue("writes:2 writes:1");
     List<Integer> cut = steps.remove(Way.CUT, LEADER);
-    steps.cue(any("", "tail:1"));
     List<Integer> paused = steps.remove(cut.isEmpty() ? prefer(Way.PAUSE) : Way.PAUSE, LEADER);
-    steps.cue("readonly leader reads writes:3");
+    steps.cue("readonly leader reads writes:1 writes:1");
     steps.heal(paused);
-    steps.cue("writes:2");
+    steps.cue("writes:1");
   }
 
-  /** The leader is lost after it has sent to only some followers. */
+  /** The leader is lost after it has sent to only some followers. The others campaign first. */
   private void laggingFollower() {
-    String follower = any("f1", "f2");
-    List<Integer> behind = steps.hold(follower, true);
-    behind = behind.isEmpty() ? steps.remove(way(), follower) : behind;
-    steps.cue(any("writes:1", "writes:5", "burst writes:40 lag writes:1") + " readonly");
-    out = steps.remove(prefer(Way.CUT), LEADER);
+    List<Integer> behind = steps.remove(prefer(Way.CUT), any("f1", "f2"));
+    steps.cue(any("usual time:100 idle", "usual time:150 idle", "") + " writes:2 writes:1");
+    steps.remove(prefer(Way.CUT), LEADER);
+    steps.cue("readonly " + any("campaign", "campaign", ""));
     steps.heal(behind);
-    steps.cue("leader reads writes:2");
+    steps.cue("leader reads writes:1");
   }
 
   /** Leaders append entries that they cannot commit, and are elected again later. */
   private void competingTails() {
-    steps.cue("idle");
-    replace(prefer(Way.CUT), "tail:" + any(1, 3));
-    replace(prefer(Way.CUT), "tail:" + any(1, 3));
-    steps.cue(any("reads", "reads", "readonly " + messages()) + " idle");
+    steps.cue("writes:1");
+    replace(prefer(Way.CUT), "tail:2");
+    replace(prefer(Way.CUT), "tail:" + any(1, 2));
+    steps.cue(any("reads", "messages:4", messages()) + " idle");
     replace(prefer(Way.CUT), "readonly");
     steps.cue("reads writes:1");
+    replace(prefer(Way.CUT), "");
+    steps.cue("reads");
   }
 
-  /** A former leader, with a longer or shorter log, competes with a node that has newer entries. */
+  /** A former leader with a long uncommitted tail meets a node that has fewer but newer entries. */
   private void staleCandidate() {
-    for (int round = 0; round < 3; round++) {
-      steps.cue("idle");
-      replace(round == 0 ? prefer(Way.CUT) : way(), "tail:" + any(1, 9, 9));
-      steps.cue(any("", "reads") + " writes:1");
+    steps.cue("writes:1");
+    replace(prefer(Way.CUT), "tail:9");
+    steps.cue("writes:1");
+    replace(prefer(Way.CUT), any("", "campaign"));
+    steps.cue("reads writes:1");
+    replace(way(), "");
+    steps.cue("reads");
+  }
+
+  /** A former leader's requests arrive while its successor is replicating its first entries. */
+  private void earlyReturn() {
+    steps.cue("writes:1");
+    replace(prefer(Way.CUT), "tail:2");
+    steps.cue(any("tail:1", "messages:1", "tail:1 messages:1", "writes:2"));
+    steps.heal(out);
+    steps.cue("writes:1");
+    replace(prefer(Way.CUT), "readonly");
+    steps.cue("reads");
+  }
+
+  /**
+   * Two candidates cannot reach each other, and ask the third node for its vote at the same time.
+   */
+  private void rivals() {
+    steps.cue("writes:1 time:10");
+    List<Integer> cut = steps.remove(Way.CUT, LEADER);
+    if (steps.inject(FaultKind.PARTITION_BRIDGE, List.of(LEADER), Map.of()).isEmpty()) {
+      out = steps.remove(Way.CUT, "f1");
     }
+    steps.cue("campaign");
+    steps.heal(cut);
+    steps.heal(out);
+    steps.cue("time:15 leader usual writes:8 check");
   }
 
   /** The voter restarts right after its vote, and meets a candidate that missed the election. */
   private void restartAfterVote() {
-    steps.cue("idle time:10");
+    steps.cue("writes:1 time:10");
     replace(prefer(Way.KILL, Way.POWER), "");
     List<Integer> cut = steps.remove(prefer(Way.CUT), LEADER);
     List<Integer> down = steps.remove(crash(), voters);
     steps.cue("tail:2");
     steps.heal(out);
-    steps.cue("time:" + any(30, 50));
+    steps.cue("time:" + any(10, 30));
     steps.heal(down);
     steps.cue("leader writes:3");
     steps.heal(cut);
@@ -139,13 +170,13 @@ final class FaultChains {
    */
   private void restartAfterWrite() {
     replace(way(), any("", "tail:2"));
-    steps.cue("writes:" + any(1, 3));
+    steps.cue("usual writes:" + any(1, 3));
     List<Integer> down = crashWhileWriting(voters);
     steps.cue("readonly");
     steps.remove(prefer(Way.CUT), LEADER);
     steps.heal(down);
     steps.heal(out);
-    steps.cue("leader reads writes:2");
+    steps.cue("leader reads writes:1");
   }
 
   /** All nodes crash, and a bare quorum returns first. */
@@ -162,36 +193,35 @@ final class FaultChains {
 
   /** The replies to a leader arrive after it was replaced. */
   private void lateReplies() {
-    steps.cue("idle");
     List<Integer> replies = steps.hold(LEADER, true);
     steps.cue("tail:1 time:" + any(5, 30));
     steps.hold(LEADER, false);
-    steps.cue("tail:1");
+    steps.cue(any("", "tail:1"));
     List<Integer> paused = random.nextBoolean() ? steps.remove(Way.PAUSE, LEADER) : List.of();
-    steps.cue("readonly leader reads writes:3");
+    steps.cue("readonly leader reads writes:1 writes:1");
     steps.heal(paused);
     steps.cue("time:3");
     steps.heal(replies);
-    steps.cue("writes:2");
+    steps.cue("writes:1");
   }
 
   /** A candidate's votes arrive after others have elected a leader and committed writes. */
   private void lateVotes() {
-    steps.cue("idle time:10");
+    steps.cue("writes:1 time:10");
     List<Integer> votes = steps.hold("f1", true, "f2");
     out = steps.remove(prefer(Way.CUT), LEADER);
     steps.hold("f1", true, LEADER);
-    steps.cue("time:" + any(130, 200));
+    steps.cue("campaign time:" + any(10, 100));
     steps.hold("f1", false);
     steps.heal(out);
-    steps.cue("time:10 leader writes:3 time:" + any(0, 100) + " readonly");
+    steps.cue("time:10 leader writes:2 time:" + any(0, 100) + " readonly");
     steps.heal(votes);
     steps.cue("time:20");
   }
 
   /** The bytes of a connection arrive after those of its successor; datagrams also arrive twice. */
   private void oldConnection() {
-    boolean inbound = random.nextBoolean();
+    boolean inbound = random.nextInt(3) == 0;
     List<Integer> old =
         steps.inject(
             FaultKind.PARTITION_ONEWAY,
@@ -199,43 +229,36 @@ final class FaultChains {
             Map.of(
                 Parameters.INBOUND, inbound, Stretch.PEERS, List.of("f1"), Traffic.OVERTAKE, true));
     steps.cue("writes:3");
-    if (random.nextBoolean()) {
+    if (random.nextInt(3) == 0) {
       steps.heal(steps.remove(Way.KILL, inbound ? "f1" : LEADER));
     } else {
       steps.cue("time:150");
     }
     steps.cue("leader writes:3");
     out = steps.remove(Way.CUT, "f2");
-    steps.cue("writes:2 idle");
+    steps.cue("writes:2");
     steps.heal(old);
-    steps.cue("time:" + any(1, 10) + " readonly");
-    replace(way(), "");
+    steps.cue("time:" + any(1, 3));
+    replace(prefer(Way.CUT), "readonly");
     steps.cue("reads");
   }
 
-  /** The leader and a follower cannot reach each other, and compete for the third node. */
-  private void bridge() {
-    steps.inject(FaultKind.PARTITION_BRIDGE, List.of("f2", LEADER), Map.of());
-    steps.cue("idle time:150 leader writes:4 time:50");
-  }
-
-  /** A follower misses enough writes to need a snapshot, and may crash while it catches up. */
+  /** A follower misses enough writes to need a snapshot. It then leads, and all nodes crash. */
   private void longAbsence() {
-    List<Integer> absent = steps.remove(prefer(any(Way.KILL, Way.CUT)), "f1");
-    steps.cue("keys:6 burst writes:" + any(400, 700) + " keys:3 usual");
+    List<Integer> absent = steps.remove(prefer(Way.KILL, Way.CUT), "f1");
+    steps.cue("keys:6 burst writes:" + any(400, 700) + " idle");
     steps.heal(absent);
-    steps.cue(messages());
     handOver("f2");
-    steps.heal(steps.remove(crash(), all));
+    steps.heal(steps.remove(prefer(Way.POWER, Way.KILL), all));
   }
 
   /** Makes the node that is neither the leader nor {@code other} catch up, and then lead. */
   private void handOver(String other) {
     steps.cue("leader");
     out = steps.remove(prefer(Way.CUT), other);
-    steps.cue("writes:2 readonly");
-    replace(prefer(Way.CUT), "");
-    steps.cue("check");
+    steps.cue("writes:1 leader writes:1");
+    replace(prefer(Way.CUT), "readonly");
+    steps.cue("reads");
     steps.heal(out);
   }
 
@@ -253,7 +276,7 @@ final class FaultChains {
                 "tail:1",
                 "writes:5"));
     boolean restarts = random.nextInt(3) == 0;
-    steps.cue(any("idle", "readonly", "usual"));
+    steps.cue(any("", "readonly", "usual"));
     for (int round = 3 + random.nextInt(3); round > 0; round--) {
       if (random.nextInt(4) == 0) {
         steps.heal(out);

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Draws a run's stretches from its seed. The first measures an election. The others take the {@link
- * FaultChains} in a shuffled order, so that each is tried before any is repeated.
+ * FaultChains} in a shuffled order, the common ones first, so that each is tried before any is
+ * repeated.
  */
 public record Stretches(List<String> kinds, int voters, Seed seed) implements Stretch.Source {
   /** A shorter run needs all its time for the calm stretch. */
@@ -40,11 +41,14 @@ public record Stretches(List<String> kinds, int voters, Seed seed) implements St
     StretchBuilder steps = new StretchBuilder(number, kinds, random);
     FaultChains chains = new FaultChains(steps, voters, slowRestarts, random);
     if (number == 1) {
-      chains.firstElection();
+      chains.deposedLeader();
     } else {
-      List<Runnable> all = chains.possible();
-      Collections.shuffle(
-          all, Random.from(seed.fork("chains").fork((number - 2) / all.size()).random()));
+      List<Runnable> all = chains.common();
+      int common = all.size();
+      all.addAll(chains.rare());
+      Random order = Random.from(seed.fork("chains").fork((number - 2) / all.size()).random());
+      Collections.shuffle(all.subList(0, common), order);
+      Collections.shuffle(all.subList(common, all.size()), order);
       all.get((int) ((number - 2) % all.size())).run();
     }
     return steps.build();

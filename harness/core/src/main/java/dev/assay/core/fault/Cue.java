@@ -9,16 +9,18 @@ import java.util.Locale;
 public record Cue(Kind kind, int number) {
   /** The pattern of a cue's text. */
   public static final String FORM =
-      "leader|reads|check|idle|readonly|usual|burst|lag|(messages|time|writes|tail|keys):\\d{1,4}";
+      "leader|campaign|reads|check|idle|readonly|usual|burst|lag|(messages|time|writes|tail|keys):\\d{1,4}";
 
   public enum Kind {
     /** Waits until a node that can reach a quorum leads. */
     LEADER,
+    /** Waits until all running followers have written to one another, as candidates do. */
+    CAMPAIGN,
     /** Waits until N messages were delivered, each on another link than the one before. */
     MESSAGES,
     /** Waits for N percent of the election time. */
     TIME,
-    /** Lets clients write, and waits for N acknowledgements. */
+    /** Waits for N acknowledged writes. If the mix has none, exactly these are sent. */
     WRITES,
     /** Sends N writes to the latest leader, even if it is cut off, and awaits no answer. */
     TAIL,

@@ -13,6 +13,7 @@ import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -67,8 +68,9 @@ final class ClientSteering implements Generator {
   private boolean newKeys;
   private int tail;
   private long writes;
-  private long leaderReads;
+  private long wantedWrites;
   private @Nullable String lastWritten;
+  private long quotaNanos;
   private long paidNanos;
   private long dueNanos;
 
@@ -85,6 +87,7 @@ final class ClientSteering implements Generator {
 
     private boolean checking;
     private long seenWrites;
+    private String answeredBy = "";
 
     private Slot(String node, boolean reader) {
       this.node = node;
@@ -121,8 +124,10 @@ final class ClientSteering implements Generator {
     mix = other;
   }
 
-  Cue.Kind mix() {
-    return mix;
+  /** Sends writes to the leader until this many more are acknowledged, whatever the mix. */
+  void quota(int count, long nowNanos) {
+    quotaNanos = nowNanos;
+    wantedWrites = writes + count;
   }
 
   void blind(boolean tries) {
@@ -154,9 +159,14 @@ final class ClientSteering implements Generator {
 
   /** Whether every node that is worth reading has answered its reads. */
   boolean checked() {
-    return slots.stream()
-        .filter(slot -> isReadable(slot.node))
-        .noneMatch(slot -> slot.checking || unread.any(slot.node));
+    return slots.stream().allMatch(slot -> checked(slot.node));
+  }
+
+  boolean checked(String node) {
+    return !canRead()
+        || !isReadable(node)
+        || (!unread.any(node)
+            && slots.stream().noneMatch(slot -> slot.checking && slot.node.equals(node)));
   }
 
   /** The number of acknowledged writes. */
@@ -164,22 +174,23 @@ final class ClientSteering implements Generator {
     return writes;
   }
 
-  /** The number of reads that leaders have answered. */
-  long leaderReads() {
-    return leaderReads;
-  }
-
-  boolean canRead() {
+  private boolean canRead() {
     return lastWritten != null;
   }
 
-  /** The operations, begun before this time, that still block clients of a node that can serve. */
-  List<Long> blocked(long beforeNanos) {
+  /**
+   * The operations that have blocked clients of a serving node for too long, counted from the
+   * cluster's last change. A client that has followed a deposed leader gets less time.
+   */
+  List<Long> blocked(long nowNanos, long changedNanos, long patienceNanos) {
     List<Long> blocked = new ArrayList<>();
     for (Slot slot : slots) {
       Entry open = slot.open;
+      boolean astray = following && leaders.claims(slot.answeredBy) && !serves(slot.answeredBy);
+      long limit =
+          astray ? Math.min(patienceNanos, 60 * MILLI + 2 * latency.nanos()) : patienceNanos;
       if (open != null
-          && open.time() < beforeNanos
+          && nowNanos - Math.max(open.time(), changedNanos) > limit
           && slot.started
           && leaders.isLed()
           && serves(slot.node)) {
@@ -212,6 +223,8 @@ final class ClientSteering implements Generator {
     long now = context.nowNanos();
     List<Integer> free = new ArrayList<>(now < paidNanos ? List.of() : context.free());
     Collections.rotate(free, random.nextInt(slots.size()));
+    // Readers come first, so that a long tail includes the leader's.
+    free.sort(Comparator.comparing(process -> !slots.get(process % slots.size()).reader));
     for (int process : free) {
       Context own = new Context(now, List.of(process), context.slots(), context.nodes());
       Operation operation = choose(slots.get(process % slots.size()), own);
@@ -231,7 +244,7 @@ final class ClientSteering implements Generator {
     if (reach.isDead(slot.node)) {
       return slot.connected && canRead() ? new Operation(READ, lastWritten, null) : null;
     }
-    if (tail > 0 && !slot.reader && slot.node.equals(leaders.leader())) {
+    if (tail > (slot.reader ? 2 : 0) && slot.node.equals(leaders.leader())) {
       tail--;
       return fromWorkload(context, true);
     }
@@ -246,6 +259,21 @@ final class ClientSteering implements Generator {
       // Only a write can show that there is a leader.
       return slot.reader ? null : fromWorkload(context, true);
     }
+    return mixed(slot, context);
+  }
+
+  private @Nullable Operation mixed(Slot slot, Context context) {
+    boolean quiet = mix == Cue.Kind.IDLE || mix == Cue.Kind.READONLY;
+    if (quiet && writes < wantedWrites && !slot.reader && slot.node.equals(leaders.leader())) {
+      long open =
+          slots.stream()
+              .filter(each ->
+                  each.open != null
+                      && each.open.time() >= quotaNanos
+                      && !each.open.f().equals(READ))
+              .count();
+      return writes + open < wantedWrites ? fromWorkload(context, true) : null;
+    }
     // A follower that does not know its leader yet may drop requests, so its reader goes first.
     boolean known =
         blind
@@ -254,6 +282,13 @@ final class ClientSteering implements Generator {
             || answering.contains(slot.reader || !keyed ? leaders.leader() : slot.node);
     if (mix == Cue.Kind.IDLE || !known) {
       return null;
+    }
+    if (!slot.started
+        && canRead()
+        && mix
+            == Cue.Kind
+                .USUAL) { // Starts the client now rather than at the moment when it is needed.
+      return new Operation(READ, lastWritten, null);
     }
     return slot.reader || mix == Cue.Kind.READONLY ? read(slot, context) : usual(slot, context);
   }
@@ -268,8 +303,9 @@ final class ClientSteering implements Generator {
     }
     List<String> recent = unread.recent();
     boolean wanted =
-        !answering.contains(slot.node)
-            || (mix == Cue.Kind.READONLY && !slot.reader && leaders.claims(slot.node));
+        slot.reader
+            && (!answering.contains(slot.node)
+                || (mix == Cue.Kind.READONLY && leaders.claims(slot.node)));
     return wanted && takeTurn(context)
         ? new Operation(READ, recent.get(random.nextInt(recent.size())), null)
         : null;
@@ -339,14 +375,15 @@ final class ClientSteering implements Generator {
       latency.add(entry.time() - invoked.time());
     }
     slot.checking = false;
+    String answeredBy = Objects.requireNonNullElse(entry.answeredBy(), "");
+    slot.answeredBy = answeredBy;
     if (ok) {
       answering.add(slot.node);
     }
     slot.started = ok || (slot.started && entry.type() == EntryType.FAIL);
     slot.connected = entry.type() != EntryType.INFO && !reach.isDead(slot.node);
     if (ok && entry.f().equals(READ)) {
-      leaderReads += slot.node.equals(leaders.leader()) ? 1 : 0;
-      String answeredBy = Objects.requireNonNullElse(entry.answeredBy(), "");
+
       if (following && !answeredBy.isEmpty() && !leaders.claims(slot.node)) {
         redirects |= !answeredBy.equals(slot.node) && reach.runs(slot.node);
       }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /** Carries out {@linkplain Cue cues}. Every wait is bounded by the server's own pace. */
 final class CueWaits {
@@ -18,8 +19,6 @@ final class CueWaits {
 
   /** An election may need several rounds. */
   private static final int MOST_ELECTIONS = 5;
-
-  private static final int LEADER_READS = 3;
 
   /** A burst ends after this long, however few writes the server has acknowledged. */
   private static final long MOST_WRITING_NANOS = 2_500 * MILLI;
@@ -61,9 +60,10 @@ final class CueWaits {
     switch (cue.kind()) {
       case LEADER -> over = leader(mostElectionNanos);
       case MESSAGES -> over = counted(new Hops(), cue.number(), leaders.isLed() ? 1 : 2);
+      case CAMPAIGN -> over = campaign();
       case TIME -> over = within(leaders.election.nanos() * cue.number() / 100, () -> false);
       case WRITES -> {
-        clients.mix(clients.mix() == Cue.Kind.BURST ? Cue.Kind.BURST : Cue.Kind.USUAL);
+        clients.quota(cue.number(), turns.now());
         over =
             within(MOST_WRITING_NANOS + patienceNanos(), counted(clients::writes, cue.number(), 2));
       }
@@ -76,11 +76,10 @@ final class CueWaits {
       }
       case READS -> {
         clients.mix(Cue.Kind.READONLY);
-        over = counted(clients::leaderReads, clients.canRead() ? LEADER_READS : 0, 1);
+        over = within(patienceNanos(), () -> clients.checked(leaders.leader()));
       }
       case CHECK -> {
         clients.mix(Cue.Kind.READONLY);
-        clients.check();
         over = within(2 * patienceNanos(), clients::checked);
       }
       case IDLE, READONLY, USUAL -> clients.mix(cue.kind());
@@ -106,7 +105,25 @@ final class CueWaits {
         () -> leaders.isLed() || !reach.hasQuorum());
   }
 
-  BooleanSupplier within(long nanos, BooleanSupplier condition) {
+  private BooleanSupplier campaign() {
+    List<Link> between =
+        links.stream()
+            .filter(link ->
+                reach.runs(link.from())
+                    && !List.of(link.from(), link.to()).contains(leaders.leader()))
+            .toList();
+    List<Long> before = between.stream().map(traffic::sent).toList();
+    // Earlier messages are probably those of the transport.
+    long earliest = turns.now() + leaders.election.nanos() / 2;
+    return within(
+        leaders.election.nanos() * 3 / 2,
+        () ->
+            turns.now() >= earliest
+                && IntStream.range(0, between.size())
+                    .allMatch(at -> traffic.sent(between.get(at)) > before.get(at)));
+  }
+
+  private BooleanSupplier within(long nanos, BooleanSupplier condition) {
     long deadline = turns.now() + nanos;
     return () -> condition.getAsBoolean() || turns.now() >= deadline;
   }

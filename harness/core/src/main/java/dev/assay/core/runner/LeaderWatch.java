@@ -45,6 +45,9 @@ final class LeaderWatch {
   /** Since when a quorum has been without a leader; -1 if there is a leader or no quorum. */
   private long lostNanos = -1;
 
+  /** When the latest leader was lost. */
+  private long goneNanos;
+
   private static final class Node {
     private final String name;
     private boolean claims;
@@ -112,6 +115,7 @@ final class LeaderWatch {
   /** Call after a fault has begun or ended. */
   void update() {
     nodes.forEach(node -> node.claims &= !reach.isDead(node.name));
+    goneNanos = led ? turns.now() : goneNanos;
     led = nodes.getFirst().claims && reach.reachesQuorum(leader());
     if (led || !reach.hasQuorum()) {
       lostNanos = -1;
@@ -187,8 +191,9 @@ final class LeaderWatch {
   }
 
   private void elect(Node node) {
-    if (elections++ > 0 && lostNanos >= 0) {
-      election.add(turns.now() - lostNanos);
+    // Nodes that were without a quorum for long have timed out already, and elect sooner.
+    if (elections++ > 0 && lostNanos >= 0 && lostNanos - goneNanos < election.nanos() / 3) {
+      election.add(turns.now() - goneNanos);
     }
     node.claims = true;
     nodes.remove(node);

@@ -175,9 +175,8 @@ final class Swarm {
       return;
     }
     leaders.poll();
-    long patient = turns.now() - cues.patienceNanos();
-    if (stage != null && changedNanos < patient) {
-      clients.blocked(patient).forEach(stage::giveUp);
+    if (stage != null) {
+      clients.blocked(turns.now(), changedNanos, cues.patienceNanos()).forEach(stage::giveUp);
     }
     advance();
     turns.after(LOOK_NANOS, this::tick);
@@ -186,6 +185,7 @@ final class Swarm {
   private void advance() {
     while (!over && current.getAsBoolean()) {
       clients.tail(0);
+      clients.quota(0, turns.now());
       if (tasks.isEmpty()) {
         nextStretch();
       }
@@ -199,7 +199,7 @@ final class Swarm {
   private void nextStretch() {
     long elapsed = turns.now() - beganNanos;
     if (source != null) {
-      if (stretches > 0 && !leaders.election.measured()) {
+      if (stretches > 0 && leaders.elections() == 0) {
         giveUp("no leader was elected within " + mostElectionNanos() / MILLI + " ms");
       }
       // The first stretches prove most kinds, which then need no time in the calm stretch.
@@ -253,6 +253,7 @@ final class Swarm {
   private void settle() {
     tasks.add(() -> {
       traffic.lag(0);
+      clients.check();
       return await(new Cue(Cue.Kind.LEADER, 0));
     });
     tasks.add(() -> await(new Cue(Cue.Kind.CHECK, 0)));
@@ -353,7 +354,7 @@ final class Swarm {
     over = true;
     long elapsed = turns.now() - beganNanos;
     done.accept(
-        source != null && leaders.election.measured()
+        source != null && leaders.elections() > 0
             ? calm.from(elapsed, proven, leaders.election.nanos())
             : calm.movedTo(elapsed));
     return () -> false;
