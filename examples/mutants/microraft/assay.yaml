@@ -9,7 +9,6 @@ client:
   program: exec python3 ../client.py follow
   follows: leader
 claims:
-  power-loss: true
   # Followers notice a lost leader within 3 s, and a leader repeats a lost request within 2 s.
   # A connection times out after 3 s, and a restarted JVM needs seconds on a busy machine.
   failover: 10s
