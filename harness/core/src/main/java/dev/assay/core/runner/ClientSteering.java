@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +55,8 @@ final class ClientSteering implements Generator {
   private Cue.Kind mix = Cue.Kind.USUAL;
   private boolean released;
 
-  /** The nodes that have answered since they were last without the leader. */
-  private final Set<String> answering = new TreeSet<>();
+  /** For each node, when it first answered after it was last without the leader. */
+  private final Map<String, Long> answering = new TreeMap<>();
 
   /** Whether clients try even though no leader is known. */
   private boolean blind = true;
@@ -69,6 +69,7 @@ final class ClientSteering implements Generator {
   private int tail;
   private long writes;
   private long wantedWrites;
+  private long newWrites;
   private @Nullable String lastWritten;
   private long quotaNanos;
   private long paidNanos;
@@ -127,7 +128,8 @@ final class ClientSteering implements Generator {
   /** Sends writes to the leader until this many more are acknowledged, whatever the mix. */
   void quota(int count, long nowNanos) {
     quotaNanos = nowNanos;
-    wantedWrites = writes + count;
+    wantedWrites = count;
+    newWrites = 0;
   }
 
   void blind(boolean tries) {
@@ -169,9 +171,9 @@ final class ClientSteering implements Generator {
             && slots.stream().noneMatch(slot -> slot.checking && slot.node.equals(node)));
   }
 
-  /** The number of acknowledged writes. */
+  /** The number of writes that were sent and acknowledged since the last {@link #quota}. */
   long writes() {
-    return writes;
+    return newWrites;
   }
 
   private boolean canRead() {
@@ -187,10 +189,17 @@ final class ClientSteering implements Generator {
     for (Slot slot : slots) {
       Entry open = slot.open;
       boolean astray = following && leaders.claims(slot.answeredBy) && !serves(slot.answeredBy);
-      long limit =
-          astray ? Math.min(patienceNanos, 60 * MILLI + 2 * latency.nanos()) : patienceNanos;
+      Long since = answering.get(slot.node);
+      long limit = Math.min(patienceNanos, 100 * MILLI + 3 * latency.nanos());
+      // A request may be slow for other reasons, unless it is older than the node's return.
+      boolean dropped = open != null && since != null && open.time() < since;
+      long waited =
+          open == null
+              ? 0
+              : nowNanos
+                  - (dropped ? Objects.requireNonNull(since) : Math.max(open.time(), changedNanos));
       if (open != null
-          && nowNanos - Math.max(open.time(), changedNanos) > limit
+          && waited > (dropped || astray ? limit : patienceNanos)
           && slot.started
           && leaders.isLed()
           && serves(slot.node)) {
@@ -264,7 +273,7 @@ final class ClientSteering implements Generator {
 
   private @Nullable Operation mixed(Slot slot, Context context) {
     boolean quiet = mix == Cue.Kind.IDLE || mix == Cue.Kind.READONLY;
-    if (quiet && writes < wantedWrites && !slot.reader && slot.node.equals(leaders.leader())) {
+    if (quiet && newWrites < wantedWrites && !slot.reader && slot.node.equals(leaders.leader())) {
       long open =
           slots.stream()
               .filter(each ->
@@ -272,14 +281,14 @@ final class ClientSteering implements Generator {
                       && each.open.time() >= quotaNanos
                       && !each.open.f().equals(READ))
               .count();
-      return writes + open < wantedWrites ? fromWorkload(context, true) : null;
+      return newWrites + open < wantedWrites ? fromWorkload(context, true) : null;
     }
     // A follower that does not know its leader yet may drop requests, so its reader goes first.
     boolean known =
         blind
             || !leaders.reportsRoles()
             || leaders.claims(slot.node)
-            || answering.contains(slot.reader || !keyed ? leaders.leader() : slot.node);
+            || answering.containsKey(slot.reader || !keyed ? leaders.leader() : slot.node);
     if (mix == Cue.Kind.IDLE || !known) {
       return null;
     }
@@ -304,7 +313,7 @@ final class ClientSteering implements Generator {
     List<String> recent = unread.recent();
     boolean wanted =
         slot.reader
-            && (!answering.contains(slot.node)
+            && (!answering.containsKey(slot.node)
                 || (mix == Cue.Kind.READONLY && leaders.claims(slot.node)));
     return wanted && takeTurn(context)
         ? new Operation(READ, recent.get(random.nextInt(recent.size())), null)
@@ -378,7 +387,7 @@ final class ClientSteering implements Generator {
     String answeredBy = Objects.requireNonNullElse(entry.answeredBy(), "");
     slot.answeredBy = answeredBy;
     if (ok) {
-      answering.add(slot.node);
+      answering.putIfAbsent(slot.node, entry.time());
     }
     slot.started = ok || (slot.started && entry.type() == EntryType.FAIL);
     slot.connected = entry.type() != EntryType.INFO && !reach.isDead(slot.node);
@@ -389,6 +398,7 @@ final class ClientSteering implements Generator {
       }
     } else if (ok) {
       writes++;
+      newWrites += invoked.time() >= quotaNanos ? 1 : 0;
       lastWritten = keyed ? entry.key() : null;
       leaders.written(invoked.time(), entry.answeredBy());
     }

@@ -80,7 +80,7 @@ final class CueWaits {
       }
       case CHECK -> {
         clients.mix(Cue.Kind.READONLY);
-        over = within(2 * patienceNanos(), clients::checked);
+        over = within(patienceNanos() / 2, clients::checked);
       }
       case IDLE, READONLY, USUAL -> clients.mix(cue.kind());
       case BURST -> {
