@@ -3,10 +3,7 @@ package dev.assay.nemesis;
 import static dev.assay.nemesis.StretchBuilder.LEADER;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.PlanStep;
-import dev.assay.core.fault.Stretch;
-import dev.assay.core.fault.Traffic;
 import dev.assay.nemesis.StretchBuilder.Way;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -222,12 +219,7 @@ final class FaultChains {
   /** The bytes of a connection arrive after those of its successor; datagrams also arrive twice. */
   private void oldConnection() {
     boolean inbound = random.nextInt(3) == 0;
-    List<Integer> old =
-        steps.inject(
-            FaultKind.PARTITION_ONEWAY,
-            List.of(LEADER),
-            Map.of(
-                Parameters.INBOUND, inbound, Stretch.PEERS, List.of("f1"), Traffic.OVERTAKE, true));
+    List<Integer> old = steps.holdConnections(inbound, "f1");
     steps.cue("writes:3");
     if (random.nextInt(3) == 0) {
       steps.heal(steps.remove(Way.KILL, inbound ? "f1" : LEADER));

@@ -95,6 +95,14 @@ final class StretchBuilder {
     return inject(FaultKind.PARTITION_ONEWAY, List.of(role), parameters);
   }
 
+  /** Holds one direction of the existing connections between the leader and a peer. */
+  List<Integer> holdConnections(boolean inbound, String peer) {
+    Map<String, Object> parameters = new TreeMap<>(Map.of(Parameters.INBOUND, inbound));
+    parameters.put(Stretch.PEERS, List.of(peer));
+    parameters.put(Traffic.OVERTAKE, true);
+    return inject(FaultKind.PARTITION_ONEWAY, List.of(LEADER), parameters);
+  }
+
   List<Integer> inject(FaultKind kind, List<String> roles, Map<String, Object> more) {
     if (!can(kind)) {
       return List.of();

@@ -9,7 +9,8 @@ import java.util.Locale;
 public record Cue(Kind kind, int number) {
   /** The pattern of a cue's text. */
   public static final String FORM =
-      "leader|campaign|reads|check|idle|readonly|usual|burst|lag|(messages|time|writes|tail|keys):\\d{1,4}";
+      "leader|campaign|reads|check|idle|readonly|usual|burst|lag|"
+          + "(messages|time|writes|tail|keys):\\d{1,4}";
 
   public enum Kind {
     /** Waits until a node that can reach a quorum leads. */
