@@ -1,6 +1,7 @@
 package dev.assay.engine;
 
 import dev.assay.checker.Limits;
+import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
 import dev.assay.checker.judge.CheckRegistry;
@@ -86,7 +87,15 @@ public final class Run {
               check(test.workload(), history), run, history, test.system().server()::knownCause);
       sequel.explain(RunResult.evidence(judgement));
       RunResult checked =
-          new RunResult(run, hosting, seeded, test.rerun(), files, judgement, watch.millis());
+          new RunResult(
+              run,
+              hosting,
+              seeded,
+              test.rerun(),
+              files,
+              judgement,
+              watch.millis(),
+              StretchPace.of(history));
       if (reportsValid || judgement.verdict() != Verdict.VALID) {
         checked.write(history);
       }

@@ -1,5 +1,6 @@
 package dev.assay.engine;
 
+import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
@@ -50,9 +51,22 @@ public record RunResult(
     String rerun,
     RunFiles files,
     Judgement judgement,
-    long millis) {
+    long millis,
+    Optional<StretchPace> pace) {
   /** Starts the reason for a fault kind that did not fit into the run. Stored in run.json. */
   static final String NO_TIME = "no time for it in ";
+
+  /** A run without stretches. */
+  public RunResult(
+      RunDescription description,
+      Backend hosting,
+      boolean seeded,
+      String rerun,
+      RunFiles files,
+      Judgement judgement,
+      long millis) {
+    this(description, hosting, seeded, rerun, files, judgement, millis, Optional.empty());
+  }
 
   public RunSpec spec() {
     return description.spec();
@@ -60,7 +74,13 @@ public record RunResult(
 
   /** The fault kinds of the named groups that could not be used, with reasons. */
   public Map<String, String> unavailable() {
-    return description.unavailable();
+    Map<String, String> kinds = new TreeMap<>(description.unavailable());
+    for (String kind : spec().faultPolicy().swarm()) {
+      if (judgement.faults().stream().noneMatch(tally -> tally.kind().equals(kind))) {
+        kinds.put(kind, NO_TIME + "the stretches; another seed selects other fault kinds");
+      }
+    }
+    return kinds;
   }
 
   /** The unavailable fault kinds, one line per reason. Kinds that did not fit are only counted. */
@@ -215,6 +235,7 @@ public record RunResult(
     json.put(
         "faults",
         new Faults(judgement.faultsBegun(), judgement.faultsProven(), judgement.kindsProven()));
+    pace.ifPresent(measured -> json.put("pace", measured));
     json.put("run", files.folder().toString());
     json.put("millis", millis);
     return json;

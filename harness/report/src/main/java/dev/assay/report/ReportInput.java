@@ -1,5 +1,7 @@
 package dev.assay.report;
 
+import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.ReportOrder;
 import dev.assay.checker.judge.Worth;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The input of a report.
@@ -65,6 +68,20 @@ public record ReportInput(
     return spec.system().equals("reference")
         ? worth.map(Worth::text)
         : worth.flatMap(Worth::warning);
+  }
+
+  /** The kinds of fault that were planned, and those that stretches have injected. */
+  public List<String> faultKinds() {
+    Stream<String> injected =
+        FaultTally.of(history).stream()
+            .map(FaultTally::kind)
+            .filter(spec.faultPolicy().swarm()::contains);
+    return Stream.concat(spec.faults().stream(), injected).distinct().toList();
+  }
+
+  /** A sentence on the run's stretches, if it had any. */
+  public Optional<String> paceText() {
+    return StretchPace.of(history).map(pace -> pace.text() + ".");
   }
 
   /** The violated guarantees. */

@@ -35,6 +35,7 @@ public record RunMarkdown(ReportInput input, Markdown out) {
     }
     out.paragraph(Markdown.text(input.reason()));
     input.worthText().ifPresent(text -> out.paragraph(Markdown.text(text)));
+    input.paceText().ifPresent(text -> out.paragraph(Markdown.text(text)));
     String repeat = Markdown.code(input.repeatCommand());
     out.paragraph(Markdown.text(about(input.spec())) + ". To repeat: " + repeat);
     out.line("| | guarantee | result |");
@@ -48,7 +49,7 @@ public record RunMarkdown(ReportInput input, Markdown out) {
   }
 
   private String about(RunSpec spec) {
-    String faults = spec.faults().isEmpty() ? "no faults" : String.join(", ", spec.faults());
+    String faults = spec.faults().isEmpty() ? "no faults" : String.join(", ", input.faultKinds());
     String bug = spec.bug().isEmpty() ? "" : "; the seeded bug " + spec.bug() + " was enabled";
     String where =
         "%s (%s, %s)"

@@ -174,6 +174,7 @@ public final class TraceWriter {
       Map<String, String> more = new LinkedHashMap<>();
       more.put("standing", fault.standing().word());
       more.put("targets", fault.targets());
+      more.put("stretch", fault.stretch() == 0 ? "" : Long.toString(fault.stretch()));
       more.put("proof", fault.proof());
       more.put("healed", fault.healProof());
       int row = rows.row(fault.kind(), asked.from(), asked.to());

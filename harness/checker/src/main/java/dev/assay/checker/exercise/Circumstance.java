@@ -33,13 +33,18 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
 
   /** A counterexample's circumstances in time order; if there are many, only the nearest. */
   public static List<Circumstance> of(List<Entry> history, List<Entry> evidence) {
+    List<RecordedStretch> suspects = SuspectStretches.executions(history, evidence);
+    return since(suspects.isEmpty() ? 0 : suspects.getFirst().first().index(), history, evidence);
+  }
+
+  private static List<Circumstance> since(long line, List<Entry> history, List<Entry> evidence) {
     long[] times = evidence.stream().mapToLong(Entry::time).sorted().toArray();
     if (times.length == 0 || times[0] < 0 || history.isEmpty()) {
       return List.of();
     }
     return Stream.concat(
-            nearest(faults(history), times, MOST_FAULTS),
-            nearest(changes(history), times, MOST_CHANGES))
+            nearest(faults(history, line), times, MOST_FAULTS),
+            nearest(changes(history, line), times, MOST_CHANGES))
         .sorted(Comparator.comparingLong(Circumstance::fromNanos))
         .toList();
   }
@@ -49,17 +54,26 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
     return guarantee.followedBy(sentences(guarantee, history));
   }
 
-  /** The sentences that {@link #addedTo} adds. */
+  /** The sentences that {@link #addedTo} adds: suspect stretches in full, then timed faults. */
   public static List<String> sentences(Guarantee guarantee, List<Entry> history) {
-    List<Entry> evidence =
-        guarantee.verdict() == Verdict.INVALID ? guarantee.evidence() : List.of();
+    if (guarantee.verdict() != Verdict.INVALID) {
+      return List.of();
+    }
+    List<Entry> evidence = guarantee.evidence();
+    List<String> all = new ArrayList<>();
+    for (RecordedStretch suspect : SuspectStretches.executions(history, evidence)) {
+      all.addAll(StretchSteps.of(suspect, history, SuspectStretches.lastLine(evidence)));
+    }
+    long line =
+        all.isEmpty() ? 0 : RecordedStretch.all(RecordedFault.all(history)).getLast().nextLine();
     long begin = evidence.stream().mapToLong(Entry::time).min().orElse(0);
-    return of(history, evidence).stream().map(each -> each.sentence(begin)).toList();
+    since(line, history, evidence).forEach(each -> all.add(each.sentence(begin)));
+    return all;
   }
 
   /** Whether a line of an explanation is one of {@link #sentences}. */
   public static boolean isSentence(String line) {
-    return line.startsWith(BEFORE) || line.startsWith(DURING);
+    return line.startsWith(BEFORE) || line.startsWith(DURING) || StretchSteps.includes(line);
   }
 
   private String sentence(long beginNanos) {
@@ -90,7 +104,7 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
         .orElse(0);
   }
 
-  private static List<Circumstance> faults(List<Entry> history) {
+  private static List<Circumstance> faults(List<Entry> history, long firstLine) {
     List<Circumstance> faults = new ArrayList<>();
     for (RecordedFault fault : RecordedFault.all(history)) {
       long from = fault.begunNanos();
@@ -100,14 +114,14 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
           Words.fault(fault.kind, Events.fields(fault.asked))
               + (nodes.isEmpty() ? "" : " of " + nodes)
               + (fault.proven == null ? " (not proven)" : "");
-      if (!fault.isNothing()) {
+      if (!fault.isNothing() && fault.asked.index() >= firstLine) {
         faults.add(new Circumstance(true, text, from, Math.max(from, to)));
       }
     }
     return faults;
   }
 
-  private static List<Circumstance> changes(List<Entry> history) {
+  private static List<Circumstance> changes(List<Entry> history, long firstLine) {
     List<Entry> leaders = Events.of(history, Events.LEADER).toList();
     List<Circumstance> changes = new ArrayList<>();
     for (int i = 1; i < leaders.size(); i++) {
@@ -116,7 +130,9 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
       String text =
           next.actor()
               + (old.equals(next.actor()) ? " is leader again" : " replaces " + old + " as leader");
-      changes.add(new Circumstance(false, text, next.time(), next.time()));
+      if (next.index() >= firstLine) {
+        changes.add(new Circumstance(false, text, next.time(), next.time()));
+      }
     }
     return changes;
   }

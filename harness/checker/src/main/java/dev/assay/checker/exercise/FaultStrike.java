@@ -63,13 +63,15 @@ public record FaultStrike(
     if (lines.isEmpty()) {
       return List.of();
     }
-    faults.sort(Comparator.comparingLong(fault -> felt(fault, history)));
+    List<Entry> deaths = Events.of(history, Events.DIED).toList();
+    List<Entry> leaders = Events.of(history, Events.LEADER).toList();
+    faults.sort(Comparator.comparingLong(fault -> felt(fault, deaths)));
     Set<Long> telling = new TreeSet<>(evidence.stream().map(Entry::index).toList());
     Map<Long, Entry> open = new HashMap<>();
     int next = 0;
     List<FaultStrike> strikes = new ArrayList<>();
     for (RecordedFault fault : faults) {
-      long felt = felt(fault, history);
+      long felt = felt(fault, deaths);
       while (next < lines.size() && lines.get(next).time() <= felt) {
         Entry line = lines.get(next++);
         open.compute(line.op(), (_, _) -> line.type() == EntryType.INVOKE ? line : null);
@@ -83,7 +85,7 @@ public record FaultStrike(
               fault.begunNanos() - lines.getFirst().time(),
               felt - fault.begunNanos(),
               nodes,
-              leader(history, felt),
+              leader(leaders, deaths, felt),
               (int) open.values().stream().filter(line -> nodes.contains(line.node())).count(),
               fault.damage(),
               last,
@@ -129,27 +131,33 @@ public record FaultStrike(
   }
 
   /** When the fault first killed one of its nodes, or else when its injection began. */
-  private static long felt(RecordedFault fault, List<Entry> history) {
+  private static long felt(RecordedFault fault, List<Entry> deaths) {
     Entry proven = fault.proven;
     long from = fault.begunNanos();
-    return Events.of(history, Events.DIED)
-        .filter(died -> died.time() >= from && (proven == null || died.time() <= proven.time()))
+    return since(deaths, from)
+        .takeWhile(died -> proven == null || died.time() <= proven.time())
         .filter(died -> fault.nodes.contains(String.valueOf(died.actor())))
         .mapToLong(Entry::time)
         .findFirst()
         .orElse(from);
   }
 
-  private static String leader(List<Entry> history, long untilNanos) {
-    return Events.of(history, Events.LEADER)
-        .filter(seen -> seen.time() < untilNanos)
-        .reduce((_, later) -> later)
-        .filter(seen ->
-            Events.of(history, Events.DIED)
-                .filter(died -> died.index() > seen.index() && died.time() < untilNanos)
-                .noneMatch(died -> died.actor().equals(seen.actor())))
-        .map(seen -> seen.actor().toString())
-        .orElse("");
+  private static String leader(List<Entry> leaders, List<Entry> deaths, long untilNanos) {
+    int earlier = AnsweredOperations.prefix(leaders, each -> each.time() < untilNanos);
+    if (earlier == 0) {
+      return "";
+    }
+    Entry seen = leaders.get(earlier - 1);
+    boolean dead =
+        since(deaths, seen.time())
+            .takeWhile(died -> died.time() < untilNanos)
+            .anyMatch(died -> died.index() > seen.index() && died.actor().equals(seen.actor()));
+    return dead ? "" : seen.actor().toString();
+  }
+
+  private static Stream<Entry> since(List<Entry> events, long nanos) {
+    int earlier = AnsweredOperations.prefix(events, each -> each.time() < nanos);
+    return events.subList(earlier, events.size()).stream();
   }
 
   /** A human-readable sentence without a final period. */

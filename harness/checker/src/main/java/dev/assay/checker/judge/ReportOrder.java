@@ -2,6 +2,7 @@ package dev.assay.checker.judge;
 
 import dev.assay.checker.exercise.Circumstance;
 import dev.assay.checker.exercise.MissedTraffic;
+import dev.assay.checker.exercise.StretchSteps;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
@@ -76,7 +77,14 @@ public final class ReportOrder {
           lines.stream().allMatch(Circumstance::isSentence)
               ? null
               : explained.putIfAbsent(each.story(), each.name());
-      lines.removeIf(line -> Circumstance.isSentence(line) && !circumstances.add(line));
+      // The steps of a stretch make sense only together.
+      boolean newSteps =
+          lines.stream()
+              .anyMatch(line -> StretchSteps.includes(line) && !circumstances.contains(line));
+      lines.removeIf(line ->
+          Circumstance.isSentence(line)
+              && !circumstances.add(line)
+              && !(newSteps && StretchSteps.includes(line)));
       all.add(
           new Guarantee(
               each.name(),

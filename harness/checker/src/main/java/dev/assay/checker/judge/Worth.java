@@ -1,6 +1,7 @@
 package dev.assay.checker.judge;
 
 import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Verdict;
@@ -19,9 +20,16 @@ import java.util.Set;
  * @param found how many bugs such runs find; empty if the run is thinner than all measured levels
  * @param bugs how many bugs were seeded
  * @param faultsRequested false if the run was meant to have no faults
+ * @param stretches whether the run had stretches, unlike the measured runs
  */
-public record Worth(long density, OptionalInt found, int bugs, boolean faultsRequested) {
+public record Worth(
+    long density, OptionalInt found, int bugs, boolean faultsRequested, boolean stretches) {
   private static final Set<String> MEASURED = Set.of("process", "namespace", "docker");
+
+  /** The estimate for a run without stretches. */
+  public Worth(long density, OptionalInt found, int bugs, boolean faultsRequested) {
+    this(density, found, bugs, faultsRequested, false);
+  }
 
   /** The estimate for a run with faults. */
   public Worth(long density, OptionalInt found, int bugs) {
@@ -41,7 +49,9 @@ public record Worth(long density, OptionalInt found, int bugs, boolean faultsReq
     }
     Worth measured = SeededRuns.measured().worth(density(operations));
     boolean faults = !FaultTally.of(history).isEmpty();
-    return Optional.of(new Worth(measured.density, measured.found, measured.bugs, faults));
+    boolean stretches = StretchPace.of(history).filter(pace -> pace.stretches() > 0).isPresent();
+    return Optional.of(
+        new Worth(measured.density, measured.found, measured.bugs, faults, stretches));
   }
 
   /** Whether such runs find less than half of the bugs. */
@@ -72,9 +82,10 @@ public record Worth(long density, OptionalInt found, int bugs, boolean faultsReq
           .formatted(operations);
     }
     return ("%s%s. By Assay's measurements, that is enough to find %d of the %d seeded bugs"
-            + " (deliberate bugs in the reference server, not counting simulator-only ones),"
-            + " given the right workload and faults for each bug.")
-        .formatted(thin() ? "Thin run: " : "", operations, found.getAsInt(), bugs);
+                + " (deliberate bugs in the reference server, not counting simulator-only ones),"
+                + " given the right workload and faults for each bug.")
+            .formatted(thin() ? "Thin run: " : "", operations, found.getAsInt(), bugs)
+        + (stretches ? " Unlike this run, the measured runs had no stretches." : "");
   }
 
   /** The form stored in {@code verdict.json}. */

@@ -6,6 +6,7 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.DataLimit;
@@ -79,6 +80,10 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
           "  tried %d runs in %d s; the smallest one with this violation has:%n",
           shrunk.runs(), millis / 1_000);
       describe(text, shrunk, checked);
+      if (stopped.isEmpty() && !shrunk.smallest().stretches().isEmpty()) {
+        text.printf(
+            "  without any one of these faults, the violation did not recur (--tries %d)%n", tries);
+      }
     }
     shrunk.others().forEach(other -> text.println("  run with a different violation: " + other));
   }
@@ -95,8 +100,13 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
     text.println(
         now.nodes() == was.nodes() ? "" : ", %d of %d nodes".formatted(now.nodes(), was.nodes()));
     for (PlannedFault fault : plan) {
-      text.printf(Locale.ROOT, "  fault:  %s from %.1f s", fault.kind(), fault.atNanos() / 1e9);
-      text.printf(Locale.ROOT, " for %.1f s %s%n", fault.durationNanos() / 1e9, fault.parameters());
+      if (Stretch.includes(fault)) {
+        text.printf("  fault:  %s %s%n", fault.kind(), fault.parameters());
+      } else {
+        text.printf(Locale.ROOT, "  fault:  %s from %.1f s", fault.kind(), fault.atNanos() / 1e9);
+        text.printf(
+            Locale.ROOT, " for %.1f s %s%n", fault.durationNanos() / 1e9, fault.parameters());
+      }
     }
     var done = checked.judgement().operationsInAll();
     text.printf("  %d operations ok, %d failed, %d unknown%n", done.ok(), done.fail(), done.info());

@@ -1,6 +1,7 @@
 package dev.assay.engine.define;
 
 import dev.assay.checker.exercise.FaultStrike;
+import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
@@ -88,7 +89,14 @@ public record RecordedRun(
     boolean seeded = run.plan().equals(recorded.hosting.plan(run.spec(), groups));
     RunResult checked =
         new RunResult(
-            run, recorded.hosting, seeded, "", recorded.files, recorded.judgement, watch.millis());
+            run,
+            recorded.hosting,
+            seeded,
+            "",
+            recorded.files,
+            recorded.judgement,
+            watch.millis(),
+            StretchPace.of(recorded.history.entries()));
     checked.write(recorded.history.entries());
     return checked;
   }

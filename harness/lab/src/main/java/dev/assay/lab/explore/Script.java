@@ -150,8 +150,31 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
     return withSteps(steps.subList(0, count));
   }
 
+  /**
+   * The fault's cues move to the next steps of its stretch, which rely on their writes and waits.
+   */
   Script without(int fault) {
-    return withSteps(steps.stream().filter(step -> step.fault() != fault).toList());
+    Map<Integer, Step> begun = new TreeMap<>();
+    faults().forEach(step -> begun.put(step.fault(), step));
+    Map<Long, String> due = new TreeMap<>();
+    for (Step step : steps.stream().filter(each -> !each.works()).toList()) {
+      Step begin = Objects.requireNonNull(begun.get(step.fault()));
+      Map<String, String> parameters = new TreeMap<>(begin.parameters());
+      String name = step.begins() ? Stretch.AWAIT : Stretch.UNTIL;
+      if (parameters.containsKey(name)) {
+        due.merge(begin.stretch(), parameters.get(name), (earlier, own) -> earlier + "+" + own);
+      }
+      String cues = step.fault() == fault ? null : due.remove(begin.stretch());
+      if (cues != null) {
+        parameters.put(name, cues);
+        begun.put(step.fault(), begin.with(parameters, begin.phase()));
+      }
+    }
+    return withSteps(
+        steps.stream()
+            .filter(step -> step.fault() != fault)
+            .map(step -> step.begins() ? begun.getOrDefault(step.fault(), step) : step)
+            .toList());
   }
 
   List<Step> faults() {

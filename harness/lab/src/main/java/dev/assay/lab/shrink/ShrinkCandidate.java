@@ -1,9 +1,16 @@
 package dev.assay.lab.shrink;
 
+import dev.assay.checker.fault.Parameters;
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** A run to try while shrinking. Its spec's fault kinds are derived from its plan. */
 public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
@@ -11,7 +18,56 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
 
   public ShrinkCandidate {
     plan = List.copyOf(plan);
-    spec = spec.withFaults(plan.stream().map(PlannedFault::kind).distinct().sorted().toList());
+    spec =
+        spec.withFaults(kinds(plan.stream()))
+            .withFaultPolicy(
+                spec.faultPolicy().withSwarm(kinds(plan.stream().filter(Stretch::includes))));
+  }
+
+  private static List<String> kinds(Stream<PlannedFault> faults) {
+    return faults.map(PlannedFault::kind).distinct().sorted().toList();
+  }
+
+  /** The numbers of its stretches. */
+  public List<Long> stretches() {
+    return Stretch.of(plan).stream().map(Stretch::number).toList();
+  }
+
+  /** Only these stretches, repeated for a while, since each shows a violation only sometimes. */
+  ShrinkCandidate repeating(List<Long> numbers) {
+    return new ShrinkCandidate(
+        spec.withTimeLimitMillis(Stretch.REPEAT_MILLIS),
+        plan.stream().filter(fault -> numbers.contains(stretch(fault))).toList());
+  }
+
+  ShrinkCandidate withoutStretches(List<Long> numbers) {
+    return new ShrinkCandidate(
+        spec, plan.stream().filter(fault -> !numbers.contains(stretch(fault))).toList());
+  }
+
+  /**
+   * The fault's cues move to the next steps of its stretch, which rely on their writes and waits.
+   */
+  ShrinkCandidate without(PlannedFault removed) {
+    Map<Integer, PlannedFault> kept = new LinkedHashMap<>();
+    plan.forEach(fault -> kept.put(fault.id(), fault));
+    kept.remove(removed.id());
+    List<String> cues = new ArrayList<>();
+    for (PlanStep step :
+        PlanStep.of(plan.stream().filter(fault -> stretch(fault) == stretch(removed)).toList())) {
+      String name = step.begins() ? Stretch.AWAIT : Stretch.UNTIL;
+      cues.addAll(step.fault().texts(name));
+      PlannedFault fault = kept.get(step.fault().id());
+      if (fault != null && !cues.isEmpty()) {
+        kept.put(fault.id(), fault.with(name, List.copyOf(cues)));
+        cues.clear();
+      }
+    }
+    return new ShrinkCandidate(spec, List.copyOf(kept.values()));
+  }
+
+  private static long stretch(PlannedFault fault) {
+    return fault.figure(Parameters.STRETCH, 0);
   }
 
   /** When the last fault ends, in milliseconds of the main phase; 0 without faults. */
@@ -55,9 +111,16 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
   /** One line of progress. */
   public String text() {
     List<String> kinds = plan.stream().map(PlannedFault::kind).toList();
+    List<Long> stretches = stretches();
+    String faults =
+        switch (stretches.size()) {
+          case 0 -> kinds.isEmpty() ? "none" : kinds.toString();
+          case 1 -> kinds + " with stretch " + stretches.getFirst();
+          default -> kinds.size() + " with " + stretches.size() + " stretches";
+        };
     String time = TimeRange.text(spec.timeLimitMillis());
     String rate = spec.rate() == 0 ? "" : "; " + (long) spec.rate() + " operations per second";
     return "faults: %s; %d nodes; %d clients; %s%s"
-        .formatted(kinds.isEmpty() ? "none" : kinds, spec.nodes(), spec.concurrency(), time, rate);
+        .formatted(faults, spec.nodes(), spec.concurrency(), time, rate);
   }
 }

@@ -2,7 +2,9 @@ package dev.assay.lab.shrink;
 
 import static dev.assay.lab.RunFindings.violations;
 
+import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.History;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.EnvironmentException;
@@ -40,6 +42,8 @@ public final class ShrinkRuns {
   private @Nullable RunResult smallest;
   private String anomaly = "";
   private int started;
+  private boolean stretches;
+  private List<Long> suspects = List.of();
 
   /**
    * The result of shrinking. {@code run} is the smallest failing run, or null if it ran in memory
@@ -71,12 +75,18 @@ public final class ShrinkRuns {
     Trials.Trial<ShrinkCandidate, Outcome> trial =
         candidate ->
             real(candidate, candidate.equals(replay) ? run.faultWords() : words(candidate));
-    Shrinker shrinker = new Shrinker(trial.run(replay), trials, attempts, trial, _ -> {});
+    stretches = !replay.stretches().isEmpty();
+    suspects = SuspectStretches.of(history, violations(judgement).getFirst().evidence());
+    Shrinker shrinker =
+        stretches
+            ? StretchShrinker.of(replay, () -> suspects, trials, attempts, trial)
+            : new Shrinker(trial.run(replay), trials, attempts, trial, _ -> {});
     if (shrinker.shrink() && smallest != null) {
       smallest.files().becomeLatest(out);
     }
     List<Path> kept = List.copyOf(others.values());
-    return new Shrunk(anomaly, replay, shrinker.best(), smallest, kept, shrinker.runs());
+    ShrinkCandidate best = smallest == null ? replay : shrinker.best();
+    return new Shrunk(anomaly, replay, best, smallest, kept, shrinker.runs());
   }
 
   /** The class of a run's first violation. Throws {@link UsageException} if it has none. */
@@ -110,6 +120,9 @@ public final class ShrinkRuns {
       throw new EnvironmentException(
           "shrinking stopped, because a fault could not be healed; see " + run.files().report());
     }
+    if (stretches) {
+      follow(run);
+    }
     List<String> found =
         violations(run.judgement()).stream().map(RunFindings::classOf).sorted().toList();
     boolean failed = found.stream().anyMatch(each -> isSame(each, anomaly));
@@ -122,6 +135,17 @@ public final class ShrinkRuns {
     }
     smallest = failed ? run : smallest;
     return outcome(candidate, failed, run.judgement(), anomaly);
+  }
+
+  /** In stretches, one bug appears as several anomalies, so any of the same guarantee counts. */
+  private void follow(RunResult run) throws IOException {
+    for (Guarantee each : violations(run.judgement())) {
+      if (each.name().equals(anomaly.split(": ", 2)[0])) {
+        anomaly = RunFindings.classOf(each);
+        suspects =
+            SuspectStretches.of(History.read(run.files().history()).entries(), each.evidence());
+      }
+    }
   }
 
   /** A generic class such as {@code linearizable: non-linearizable} matches any specific one. */

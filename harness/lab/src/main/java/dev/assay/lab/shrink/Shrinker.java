@@ -25,7 +25,7 @@ public class Shrinker {
   private static final long LEAST_CALM_MILLIS = 1_000;
 
   /** The first fault needs some earlier operations to act on. */
-  private static final long LEAD_MILLIS = 1_000;
+  static final long LEAD_MILLIS = 1_000;
 
   private final Trials trials;
   private final int attempts;
@@ -61,13 +61,17 @@ public class Shrinker {
     return last.candidate();
   }
 
+  final boolean isOver() {
+    return trials.over();
+  }
+
   protected int runs() {
     return runs;
   }
 
   /** Returns false if the original did not fail again. */
   protected boolean shrink() throws IOException, InterruptedException {
-    if (!last.failed() && !fails(best(), attempts - 1)) {
+    if (!reproduces()) {
       return false;
     }
     cutAfterFailure();
@@ -81,6 +85,11 @@ public class Shrinker {
       operations();
     } while (!best().equals(before));
     return true;
+  }
+
+  /** Gives the first candidate its remaining attempts, unless a run has failed already. */
+  final boolean reproduces() throws IOException, InterruptedException {
+    return last.failed() || fails(best(), attempts - 1);
   }
 
   /** Simplifies whatever else the hosting can vary. */

@@ -2,8 +2,11 @@ package dev.assay.lab.suite;
 
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
+import dev.assay.engine.backend.Backend;
+import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.system.SystemExtension;
 import dev.assay.lab.PlannedRun;
+import dev.assay.nemesis.DefaultFaults;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.workloads.BuiltInWorkload;
 import dev.assay.workloads.Workloads;
@@ -14,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -33,8 +37,17 @@ public record SuitePlan(SuiteRequest request) {
 
   private static final String NONE = "none";
 
+  /** With {@code likeRun}, it has the time limit and the clients of a default run. */
   private record Cell(
-      SuiteRequest.Tested system, String workload, List<String> words, List<String> kinds) {}
+      SuiteRequest.Tested system,
+      String workload,
+      List<String> words,
+      List<String> kinds,
+      boolean likeRun) {
+    Cell(SuiteRequest.Tested system, String workload, List<String> words, List<String> kinds) {
+      this(system, workload, words, kinds, false);
+    }
+  }
 
   /** In order. Throws {@link IllegalArgumentException} for an unknown or impossible fault. */
   public static List<PlannedRun> of(SuiteRequest request) {
@@ -53,6 +66,7 @@ public record SuitePlan(SuiteRequest request) {
     Set<Cell> cells = new LinkedHashSet<>();
     for (SuiteRequest.Tested system : request.systems()) {
       List<String> workloads = request.workloads().stream().filter(system::serves).toList();
+      withStretches(system, workloads).ifPresent(cells::add);
       if (request.faults().isEmpty() && request.profile().equals(Profile.QUICK)) {
         cells.addAll(paired(system, workloads));
         continue;
@@ -65,6 +79,30 @@ public record SuitePlan(SuiteRequest request) {
       }
     }
     return List.copyOf(cells);
+  }
+
+  /**
+   * The cell that is like a default run, if that has stretches: quick runs are too short for them.
+   */
+  private Optional<Cell> withStretches(SuiteRequest.Tested system, List<String> workloads) {
+    int nodes = request.base().nodes();
+    List<String> words = DefaultFaults.words(nodes, system.means());
+    if (!request.faults().isEmpty()
+        || request.fit().limitGiven()
+        || !request.hosting().supports(Backend.Feature.STRETCHES)
+        || !FaultKinds.groups(nodes, system.means()).contains(words.getFirst())) {
+      return Optional.empty();
+    }
+    List<String> kinds = FaultKinds.expand(words, nodes, system.means());
+    // The full profile may have this cell already, which then only moves to the front.
+    boolean added =
+        request.profile() == Profile.QUICK
+            || !groups(system.means()).contains(String.join("+", words));
+    return workloads.stream()
+        .sorted(Comparator.comparing(workload -> !workload.equals(RunRequest.DEFAULTS.workload())))
+        .map(workload -> new Cell(system, workload, words, kinds, added))
+        .filter(cell -> !spec(cell, 0).faultPolicy().swarm().isEmpty())
+        .findFirst();
   }
 
   /** With few workloads each gets several cells, since a run has time for only a few kinds. */
@@ -109,7 +147,8 @@ public record SuitePlan(SuiteRequest request) {
             .fork(cell.workload())
             .fork(String.join("+", cell.words()))
             .fork(number);
-    long limit = request.base().timeLimitMillis();
+    long limit = (cell.likeRun() ? RunRequest.DEFAULTS : request.base()).timeLimitMillis();
+    boolean described = !request.base().own().file().isEmpty();
     long own = seed.random().nextInt(Integer.MAX_VALUE);
     RunSpec spec =
         request
@@ -117,12 +156,13 @@ public record SuitePlan(SuiteRequest request) {
             .withSystem(cell.system().name())
             .withWorkload(cell.workload())
             .withFaults(cell.kinds())
-            .withClients(CLIENTS, 0, limit)
+            .withClients(
+                cell.likeRun() || described ? request.base().concurrency() : CLIENTS, 0, limit)
             .withSeed(own);
     spec =
         request.hosting().fitted(request.fit(), spec, cell.words(), cell.system().means().usual());
-    if (!spec.own().file().isEmpty()) {
-      return spec.withConcurrency(request.base().concurrency()).withRate(request.base().rate());
+    if (described) {
+      return spec.withRate(request.base().rate());
     }
     return request.sizing().planned(spec, request);
   }

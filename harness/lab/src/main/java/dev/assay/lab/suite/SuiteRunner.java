@@ -5,6 +5,8 @@ import dev.assay.lab.PlannedRun;
 import dev.assay.lab.Trials;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Starts the planned runs in order, unless the average run so far would overrun the budget. */
+/** Starts the planned runs in order, except those that are expected to overrun the budget. */
 final class SuiteRunner {
   private static final String INTERRUPTED = "The suite was interrupted.";
 
@@ -20,7 +22,7 @@ final class SuiteRunner {
   private final SuiteSizing sizing;
   private final Map<PlannedRun, SuiteRun> done = new HashMap<>();
   private final Map<PlannedRun, Long> began = new HashMap<>();
-  private int started;
+  private long estimatedMillis;
   private long spentNanos;
 
   SuiteRunner(Trials trials, SuiteSizing sizing) {
@@ -34,13 +36,15 @@ final class SuiteRunner {
       Trials.Trial<PlannedRun, SuiteRun> trial,
       Consumer<SuiteRun> progress)
       throws IOException, InterruptedException {
+    Deque<PlannedRun> waiting = new ArrayDeque<>(planned);
     trials.run(
-        () -> started < planned.size() ? start(planned.get(started)) : null,
+        () -> start(waiting),
         trial,
         (run, result) -> {
           boolean aborted = trials.cancelled() && result.status() == Status.ERROR;
           SuiteRun ended = aborted ? SuiteRun.notRun(run, INTERRUPTED) : result;
           spentNanos += trials.elapsedNanos() - began.getOrDefault(run, 0L);
+          estimatedMillis += sizing.expectedMillis(run.spec());
           done.put(run, ended);
           progress.accept(ended);
         });
@@ -50,14 +54,19 @@ final class SuiteRunner {
     return planned.stream().map(run -> done.getOrDefault(run, SuiteRun.notRun(run, why))).toList();
   }
 
-  private @Nullable PlannedRun start(PlannedRun run) {
-    long estimate = sizing.expectedMillis(run.spec());
-    long expected = done.isEmpty() ? estimate * 1_000_000 : spentNanos / done.size();
-    if (trials.elapsedNanos() + expected > TimeUnit.NANOSECONDS.convert(trials.budget())) {
-      return null;
+  private @Nullable PlannedRun start(Deque<PlannedRun> waiting) {
+    PlannedRun run = waiting.stream().filter(this::fits).findFirst().orElse(null);
+    if (run != null) {
+      waiting.remove(run);
+      began.put(run, trials.elapsedNanos());
     }
-    began.put(run, trials.elapsedNanos());
-    started++;
     return run;
+  }
+
+  /** Corrects the run's estimate by how long the earlier runs really took. */
+  private boolean fits(PlannedRun run) {
+    double nanosPerMilli = estimatedMillis == 0 ? 1e6 : (double) spentNanos / estimatedMillis;
+    long expected = Math.round(sizing.expectedMillis(run.spec()) * nanosPerMilli);
+    return expected <= TimeUnit.NANOSECONDS.convert(trials.budget()) - trials.elapsedNanos();
   }
 }

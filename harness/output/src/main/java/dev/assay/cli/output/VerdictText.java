@@ -75,6 +75,7 @@ public final class VerdictText {
   }
 
   private static void printNotes(RunResult checked, PrintStream out) {
+    checked.pace().ifPresent(pace -> out.println("  pace: " + TerminalText.line(pace.text())));
     checked.leftOut().forEach(line -> out.println("  left out: " + TerminalText.line(line)));
     out.println("  report: " + checked.files().report());
     out.println(

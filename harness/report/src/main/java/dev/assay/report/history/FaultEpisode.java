@@ -1,6 +1,7 @@
 package dev.assay.report.history;
 
 import dev.assay.checker.exercise.FaultWindows;
+import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Words;
@@ -52,6 +53,11 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
 
   public String label() {
     return Words.fault(kind, Events.fields(begin.invocation()));
+  }
+
+  /** The number of its stretch, or 0. */
+  public long stretch() {
+    return field(begin.invocation(), Parameters.STRETCH) instanceof Long number ? number : 0;
   }
 
   public boolean proven() {

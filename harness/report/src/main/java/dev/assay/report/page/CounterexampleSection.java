@@ -1,6 +1,7 @@
 package dev.assay.report.page;
 
 import dev.assay.checker.exercise.Circumstance;
+import dev.assay.checker.exercise.StretchSteps;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.verdict.FailureGraph;
@@ -44,13 +45,22 @@ record CounterexampleSection(PageModel picture) {
       }
       List<String> around = Circumstance.sentences(guarantee, picture.input().history());
       story(html, guarantee, around);
-      around.forEach(
-          each -> html.leaf("p", Wording.shortened(each, 1000), "class", "circumstance"));
+      around.forEach(each -> circumstance(html, Wording.shortened(each, 1000)));
       orders(html, guarantee);
       evidence(html, guarantee);
       html.close();
     }
     more(html, broken.size() - SHOWN_GUARANTEES, "violated guarantee");
+  }
+
+  private static void circumstance(Html html, String line) {
+    String[] parts = line.split("(?<=[:.]) ", 3);
+    if (!StretchSteps.includes(line) || StretchSteps.isHeading(line) || parts.length < 2) {
+      html.leaf("p", line, "class", "circumstance");
+      return;
+    }
+    html.open("p", "class", "stretch-step").leaf("span", parts[0] + " ");
+    html.open("span").leaf("b", parts[1]).text(parts.length > 2 ? " " + parts[2] : "").close(2);
   }
 
   private static void heading(Html html, Guarantee guarantee) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param operations how to decode the packed operations
  * @param rows the names of the clients' rows
- * @param faultRows the kinds of fault, one row each
+ * @param faultRows the kind of fault in each row
  * @param faults in start order
  * @param nodes in row order
  * @param marks evidence that belongs to no client operation
@@ -72,13 +72,13 @@ public record PageData(
       long[] info) {}
 
   public static PageData of(PageModel picture, OperationPack pack) {
-    List<String> faultRows = faultRows(picture);
+    FaultRows faultRows = new FaultRows(picture.history());
     return new PageData(
         micros(picture.history().end()),
         TimelineLayout.of(picture),
         new Operations(pack.count(), pack.kinds(), pack.flagged()),
         rows(picture),
-        faultRows.stream().map(Wording::visible).toList(),
+        faultRows.names().stream().map(Wording::visible).toList(),
         picture.history().faults().stream().map(fault -> fault(fault, picture, faultRows)).toList(),
         picture.nodes().stream().map(PageData::node).toList(),
         picture.marks().stream().map(line -> mark(line, picture.rows())).toList(),
@@ -103,16 +103,12 @@ public record PageData(
     return names;
   }
 
-  private static List<String> faultRows(PageModel picture) {
-    return picture.history().faults().stream().map(FaultEpisode::kind).distinct().toList();
-  }
-
-  private static Fault fault(FaultEpisode fault, PageModel picture, List<String> rows) {
+  private static Fault fault(FaultEpisode fault, PageModel picture, FaultRows rows) {
     Interval asked = fault.asked(picture.history().end());
     Interval confirmed = fault.confirmed(picture.history().end());
     return new Fault(
         fault.id(),
-        rows.indexOf(fault.kind()),
+        rows.of(fault),
         Wording.visible(fault.label()),
         fault.standing().word(),
         fault.proven(),
@@ -179,7 +175,9 @@ public record PageData(
     static TimelineLayout of(PageModel picture) {
       int clientRow = picture.rows() <= 24 ? 18 : picture.rows() <= 60 ? 11 : 6;
       int rows =
-          faultRows(picture).size() * 18 + picture.nodes().size() * 20 + picture.rows() * clientRow;
+          new FaultRows(picture.history()).names().size() * 18
+              + picture.nodes().size() * 20
+              + picture.rows() * clientRow;
       return new TimelineLayout(28, 18, 20, clientRow, 10, 28 + rows + 2 * 10 + 6);
     }
   }

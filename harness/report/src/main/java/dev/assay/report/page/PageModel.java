@@ -82,6 +82,10 @@ public record PageModel(
     return operation.hasLine(flagged::contains);
   }
 
+  boolean hasStretches() {
+    return history.faults().stream().anyMatch(fault -> fault.stretch() > 0);
+  }
+
   /** The nodes that were seen as leader. */
   List<String> leaders() {
     return nodes.stream().filter(node -> !node.reigns().isEmpty()).map(NodeStory::name).toList();

@@ -1,6 +1,7 @@
 package dev.assay.report.page;
 
 import dev.assay.checker.exercise.FaultStrike;
+import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -8,6 +9,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
+import dev.assay.report.ReportInput;
 import dev.assay.report.drawing.MessageDiagram;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.Interval;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -157,16 +160,25 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.fact("Rate", rate);
       String limit = Wording.lasting(spec.timeLimitMillis() * 1_000_000);
       html.fact("Time limit", limit);
-      String faults = spec.faults().isEmpty() ? "none" : String.join(", ", spec.faults());
-      FaultPolicy policy = spec.faultPolicy();
-      String pace = "; duration %s, interval %s".formatted(policy.duration(), policy.interval());
-      html.fact("Faults", faults + (policy.paced() ? pace : ""));
+      html.fact("Faults", faults());
       html.fact("Seed", Long.toString(spec.seed()));
       optional(html, "Seeded bug", spec.bug());
       spec.settings().forEach(html::fact);
       html.versions(picture.input().versions());
       html.fact("History", Wording.count(picture.input().history().size(), "line"));
       html.close().related(picture.files());
+    }
+
+    private String faults() {
+      ReportInput input = picture.input();
+      String kinds =
+          input.spec().faults().isEmpty() ? "none" : String.join(", ", input.faultKinds());
+      if (picture.hasStretches()) {
+        return kinds + "; in stretches, timed by the cluster's reactions";
+      }
+      FaultPolicy policy = input.spec().faultPolicy();
+      String times = "; duration %s, interval %s".formatted(policy.duration(), policy.interval());
+      return kinds + (policy.paced() ? times : "");
     }
 
     private static void optional(Html html, String name, String value) {
@@ -195,7 +207,17 @@ public record Section(String id, String title, Consumer<Html> content) {
       if (events.isEmpty()) {
         html.note("The history has no cluster events.");
       } else {
+        // Stretches cause hundreds of elections and restarts.
+        boolean folded =
+            picture.hasStretches() && events.stream().noneMatch(EventsSection::unprovoked);
+        if (folded) {
+          html.open("details")
+              .leaf("summary", "Show " + Wording.count(Math.min(SHOWN, events.size()), "event"));
+        }
         table(html, nearest.of(events, SHOWN, event -> new Interval(event.time(), event.time())));
+        if (folded) {
+          html.close();
+        }
       }
       nearest.note(html, events.size() - SHOWN, "event");
       long ofClients = picture.history().clientEvents() - ofEvidence.size();
@@ -241,6 +263,7 @@ public record Section(String id, String title, Consumer<Html> content) {
         case "late" -> "the harness stalled" + lasting(event, " for ");
         case Events.PROBE_ERRORS ->
             "errors of the recovery probes: " + Wording.value(event.value());
+        case Events.PACE -> StretchPace.of(event).text();
         case "end" -> "run ends";
         case "interrupted" -> "run interrupted";
         default -> event.f() + " " + Wording.value(event.value());
@@ -262,6 +285,7 @@ public record Section(String id, String title, Consumer<Html> content) {
   /** All faults: the request, and the evidence of their effect and of their healing. */
   record FaultsSection(PageModel picture) {
     private static final int SHOWN = 300;
+    private static final int SHOWN_OF_STRETCHES = 200;
 
     void write(Html html) {
       unavailable(html);
@@ -270,17 +294,48 @@ public record Section(String id, String title, Consumer<Html> content) {
         html.note("No fault was injected.");
         return;
       }
-      html.open("ol", "class", "faults");
+
       NearestInTime nearest = picture.nearest();
       long runEnd = picture.history().end();
       Map<Long, FaultStrike> strikes = new HashMap<>();
       FaultStrike.all(picture.input().history(), picture.evidence())
           .forEach(strike -> strikes.put(strike.fault(), strike));
-      nearest
-          .of(faults, SHOWN, fault -> fault.asked(runEnd))
-          .forEach(fault -> fault(html, fault, strikes.get(fault.id())));
+      List<FaultEpisode> chained = faults.stream().filter(fault -> fault.stretch() > 0).toList();
+      Map<Long, List<FaultEpisode>> stretches = new TreeMap<>();
+      for (FaultEpisode fault :
+          nearest.of(chained, SHOWN_OF_STRETCHES, each -> each.asked(runEnd))) {
+        stretches.computeIfAbsent(fault.stretch(), _ -> new ArrayList<>()).add(fault);
+      }
+      stretches.values().forEach(stretch -> stretch(html, stretch, strikes));
+      nearest.note(html, chained.size() - SHOWN_OF_STRETCHES, "fault");
+      List<FaultEpisode> timed = faults.stream().filter(fault -> fault.stretch() == 0).toList();
+      list(html, nearest.of(timed, SHOWN, fault -> fault.asked(runEnd)), strikes);
+      nearest.note(html, timed.size() - SHOWN, "fault");
+    }
+
+    /** One line that unfolds to the faults of a stretch. */
+    private void stretch(Html html, List<FaultEpisode> faults, Map<Long, FaultStrike> strikes) {
+      FaultEpisode first = faults.getFirst();
+      String kinds = String.join(", ", faults.stream().map(FaultEpisode::kind).distinct().toList());
+      long proven = faults.stream().filter(FaultEpisode::proven).count();
+      html.open("details", "class", "stretch");
+      html.leaf(
+          "summary",
+          "Stretch %d, at %s: %s (%d of %d proven)"
+              .formatted(
+                  first.stretch(),
+                  Wording.at(first.begin().start()),
+                  kinds,
+                  proven,
+                  faults.size()));
+      list(html, faults, strikes);
       html.close();
-      nearest.note(html, faults.size() - SHOWN, "fault");
+    }
+
+    private void list(Html html, List<FaultEpisode> faults, Map<Long, FaultStrike> strikes) {
+      html.open("ol", "class", "faults");
+      faults.forEach(fault -> fault(html, fault, strikes.get(fault.id())));
+      html.close();
     }
 
     /** Lists the requested faults that were unavailable, and so untested. */

@@ -31,6 +31,7 @@ record VerdictSection(PageModel picture) {
     if (verdict == Verdict.INVALID) {
       guarantees(html);
     }
+    picture.input().paceText().ifPresent(text -> html.leaf("p", text, "class", "pace"));
     String bug = picture.input().spec().bug();
     if (!bug.isEmpty()) {
       html.leaf("p", "The seeded bug “" + bug + "” was enabled.", "class", "seeded");

@@ -1,5 +1,6 @@
 package dev.assay.report.text;
 
+import dev.assay.checker.exercise.StretchSteps;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.report.page.ShortenedList;
 import java.util.List;
@@ -36,12 +37,18 @@ public final class Markdown {
   public void explanation(Guarantee violation) {
     List<String> sentences =
         violation.story().isEmpty() ? List.of(violation.reason()) : violation.story();
-    ShortenedList<String> shown = ShortenedList.of(sentences, MOST_SENTENCES);
+    List<String> proof =
+        sentences.stream().takeWhile(each -> !StretchSteps.isHeading(each)).toList();
+    ShortenedList<String> shown = ShortenedList.of(proof, MOST_SENTENCES);
     shown.first().forEach(each -> line("- " + text(each)));
     if (shown.left() > 0) {
       line("- … " + Wording.count(shown.left(), "sentence") + " omitted; see the run's report …");
     }
     shown.last().forEach(each -> line("- " + text(each)));
+    for (String each : sentences.subList(proof.size(), sentences.size())) {
+      boolean step = StretchSteps.includes(each) && !StretchSteps.isHeading(each);
+      line((step ? "  - " : "- ") + text(each));
+    }
   }
 
   public String written() {

@@ -1,0 +1,233 @@
+package dev.assay.checker.exercise;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Describes a stretch: a heading, and then one line for each fault, heal and election. */
+public final class StretchSteps {
+  private static final Pattern HEADING = Pattern.compile("Stretch \\d+, a chain of faults");
+  private static final Pattern STEP = Pattern.compile("Step \\d+, at ");
+  private static final String ELECTION_CUE = "leader";
+  private static final int MOST_STEPS = 30;
+
+  /** A step that follows an election this soon also states its delay. */
+  private static final long SOON_NANOS = 100_000_000;
+
+  private final List<String> lines = new ArrayList<>();
+  private String leader = "";
+
+  /** The invocation that begins or heals a fault, or an election, which has no fault. */
+  private record Step(long nanos, Entry line, @Nullable RecordedFault fault, boolean begins) {
+    List<String> cues() {
+      return Events.texts(
+          Events.fields(line), begins ? RecordedStretch.AWAIT : RecordedStretch.UNTIL);
+    }
+  }
+
+  private StretchSteps() {}
+
+  public static boolean isHeading(String line) {
+    return HEADING.matcher(line).lookingAt();
+  }
+
+  /** Whether a line of an explanation is the heading or a step of a stretch. */
+  public static boolean includes(String line) {
+    return isHeading(line) || STEP.matcher(line).lookingAt();
+  }
+
+  /** Leaves out the steps after {@code lastLine}, which cannot have caused the violation. */
+  static List<String> of(RecordedStretch stretch, List<Entry> history, long lastLine) {
+    StretchSteps text = new StretchSteps();
+    List<Step> steps = new ArrayList<>();
+    for (RecordedFault fault : stretch.faults()) {
+      steps.add(new Step(fault.begunNanos(), fault.asked, fault, true));
+      if (fault.ending != null) {
+        steps.add(new Step(fault.ending.time(), fault.ending, fault, false));
+      }
+    }
+    for (Entry seen : Events.of(history, Events.LEADER).toList()) {
+      if (seen.index() < stretch.first().index()) {
+        text.leader = seen.actor().toString();
+      } else if (seen.index() < stretch.nextLine()) {
+        steps.add(new Step(seen.time(), seen, null, false));
+      }
+    }
+    steps.sort(Comparator.comparingLong(Step::nanos));
+    text.lines.add(
+        ("Stretch %d, a chain of faults, ran around the violation. Its steps are circumstances"
+                + " until shrinking confirms them.")
+            .formatted(stretch.number()));
+    long cancelled =
+        Events.of(history, Events.PACE).mapToLong(Entry::index).min().orElse(Long.MAX_VALUE);
+    text.write(steps, cues(steps, cancelled), lastLine);
+    return text.lines;
+  }
+
+  /**
+   * The cues that precede each step. Those up to the wait for an election precede that election.
+   */
+  private static List<List<String>> cues(List<Step> steps, long cancelledLine) {
+    List<List<String>> all = new ArrayList<>();
+    int afterFault = 0;
+    for (Step step : steps) {
+      List<String> cues = step.line.index() < cancelledLine ? step.cues() : List.of();
+      if (step.fault != null && afterFault < all.size()) {
+        int early = cues.contains(ELECTION_CUE) ? cues.indexOf(ELECTION_CUE) + 1 : cues.size();
+        all.set(afterFault, cues.subList(0, early));
+        cues = cues.subList(early, cues.size());
+      }
+      all.add(cues);
+      afterFault = step.fault == null ? afterFault : all.size();
+    }
+    return all;
+  }
+
+  private void write(List<Step> steps, List<List<String>> cues, long lastLine) {
+    for (int at = 0; at < steps.size(); at++) {
+      Step step = steps.get(at);
+      List<String> done =
+          cues.get(at).stream().map(this::cue).filter(text -> !text.isEmpty()).toList();
+      if (!done.isEmpty()) {
+        lines.add(
+            lines.removeLast() + (at == 0 ? " First, Assay " : " Assay then ") + list(done) + ".");
+      }
+      if (step.line.index() > lastLine) {
+        return;
+      }
+      String start = String.format(Locale.ROOT, "Step %d, at %.1f ms: ", at + 1, step.nanos / 1e6);
+      if (at == MOST_STEPS) {
+        lines.add(start + "see history.jsonl for this step and the later ones.");
+        return;
+      }
+      long delay =
+          at > 0 && steps.get(at - 1).fault == null
+              ? step.nanos - steps.get(at - 1).nanos
+              : SOON_NANOS;
+      String soon = delay < SOON_NANOS ? Math.ceilDiv(delay, 1_000_000) + " ms later, " : "";
+      lines.add(start + soon + happened(step) + ".");
+    }
+  }
+
+  private String happened(Step step) {
+    RecordedFault fault = step.fault;
+    if (fault == null) {
+      leader = step.line.actor().toString();
+      String epoch = Events.epoch(step.line);
+      return leader + " was elected" + (epoch.isEmpty() ? "" : " in epoch " + epoch);
+    }
+    if (fault.isNothing() || fault.nodes.isEmpty()) {
+      return "the fault "
+          + fault.kind
+          + (step.begins ? " was requested, without a known effect" : " ended");
+    }
+    boolean proven = step.begins ? fault.proven != null : fault.isHealed();
+    return (step.begins ? injected(fault) : healed(fault)) + (proven ? "" : " (not proven)");
+  }
+
+  private String injected(RecordedFault fault) {
+    String nodes = (fault.nodes.equals(Set.of(leader)) ? "the leader " : "") + nodes(fault);
+    if (fault.is(FaultKind::cutsPeers)) {
+      boolean held = Boolean.TRUE.equals(Events.fields(fault.asked).get("hold"));
+      return isolates(fault)
+          ? nodes + was(fault) + "cut off"
+          : "the messages " + links(fault) + (held ? " were held back" : " were blocked");
+    }
+    if (fault.is(FaultKind.POWER_LOSS::equals)) {
+      return nodes + " lost power";
+    }
+    return switch (action(fault)) {
+      case "kill" -> nodes + was(fault) + "killed";
+      case "pause" -> nodes + was(fault) + "paused";
+      default -> "the fault " + fault.kind + " hit " + nodes;
+    };
+  }
+
+  private static String healed(RecordedFault fault) {
+    if (fault.is(FaultKind::cutsPeers)) {
+      long late =
+          fault.ended != null && Events.fields(fault.ended).get("delivered") instanceof Long count
+              ? count
+              : 0;
+      // Another cut may still cover some of the links.
+      String cut =
+          "the cut " + (isolates(fault) ? "around " + nodes(fault) : links(fault)) + " was healed";
+      return late == 0 ? cut : cut + ", which delivered " + count("" + late, "old message");
+    }
+    if (fault.is(kind -> kind.has(FaultKind.Trait.RESTARTS))) {
+      return nodes(fault) + was(fault) + "restarted";
+    }
+    return action(fault).equals("pause")
+        ? nodes(fault) + was(fault) + "resumed"
+        : "the fault " + fault.kind + " of " + nodes(fault) + " was healed";
+  }
+
+  private static String action(RecordedFault fault) {
+    return FaultKind.of(fault.kind).map(FaultKind::action).orElse("");
+  }
+
+  /** Whether the fault separates its nodes from all others, in both directions. */
+  private static boolean isolates(RecordedFault fault) {
+    return !Events.fields(fault.asked).containsKey("peers")
+        && fault.links.stream()
+            .allMatch(
+                link -> fault.links.contains(link.reversed()) && !fault.nodes.containsAll(link));
+  }
+
+  private static String links(RecordedFault fault) {
+    return list(
+        fault.links.stream()
+            .map(link ->
+                fault.links.contains(link.reversed())
+                    ? "between " + list(link.stream().sorted().toList())
+                    : "from " + String.join(" to ", link))
+            .distinct()
+            .sorted()
+            .toList());
+  }
+
+  /** Empty for a cue that only prepares others. A wait may have ended at its deadline. */
+  private String cue(String cue) {
+    String number = cue.substring(cue.indexOf(':') + 1);
+    return switch (cue.replaceFirst(":.*", "")) {
+      case ELECTION_CUE -> "waited for a leader";
+      case "messages" -> "waited for " + count(number, "message") + " between nodes";
+      case "time" -> number.equals("0") ? "" : "waited for " + number + " % of an election's time";
+      case "writes" -> "waited for " + count(number, "acknowledged write");
+      case "tail" ->
+          "tried " + count(number, "write") + " on " + (leader.isEmpty() ? "the leader" : leader);
+      case "reads" -> "waited for reads from the leader";
+      case "check" -> "waited for reads from all reachable nodes";
+      case "idle" -> "held the clients back";
+      case "readonly" -> "allowed only reads";
+      case "usual" -> "allowed all operations";
+      case "burst" -> "started a burst of writes";
+      default -> "";
+    };
+  }
+
+  private static String nodes(RecordedFault fault) {
+    return list(fault.nodes.stream().sorted().toList());
+  }
+
+  private static String was(RecordedFault fault) {
+    return fault.nodes.size() == 1 ? " was " : " were ";
+  }
+
+  private static String count(String number, String thing) {
+    return number + " " + thing + (number.equals("1") ? "" : "s");
+  }
+
+  private static String list(List<String> items) {
+    return items.size() < 2
+        ? String.join("", items)
+        : String.join(", ", items.subList(0, items.size() - 1)) + " and " + items.getLast();
+  }
+}
