@@ -16,6 +16,7 @@ public final class StretchSteps {
   private static final Pattern HEADING = Pattern.compile("Stretch \\d+, a chain of faults");
   private static final Pattern STEP = Pattern.compile("Step \\d+, at ");
   private static final String ELECTION_CUE = "leader";
+  private static final String CUT_SHORT = "cut short";
   private static final int MOST_STEPS = 30;
 
   /** A step that follows an election this soon also states its delay. */
@@ -65,20 +66,22 @@ public final class StretchSteps {
         ("Stretch %d, a chain of faults, ran around the violation. Its steps are circumstances"
                 + " until shrinking confirms them.")
             .formatted(stretch.number()));
-    long cancelled =
-        Events.of(history, Events.PACE).mapToLong(Entry::index).min().orElse(Long.MAX_VALUE);
-    text.write(steps, cues(steps, cancelled), lastLine);
+    text.write(steps, cues(steps, cutShortNanos(history)), lastLine);
     return text.lines;
   }
 
   /**
    * The cues that precede each step. Those up to the wait for an election precede that election.
    */
-  private static List<List<String>> cues(List<Step> steps, long cancelledLine) {
+  private static List<List<String>> cues(List<Step> steps, long cutShortNanos) {
     List<List<String>> all = new ArrayList<>();
     int afterFault = 0;
     for (Step step : steps) {
-      List<String> cues = step.line.index() < cancelledLine ? step.cues() : List.of();
+      List<String> cues = step.cues();
+      if (step.fault != null && step.line.time() >= cutShortNanos) {
+        all.add(all.contains(List.of(CUT_SHORT)) ? List.of() : List.of(CUT_SHORT));
+        continue;
+      }
       if (step.fault != null && afterFault < all.size()) {
         int early = cues.contains(ELECTION_CUE) ? cues.indexOf(ELECTION_CUE) + 1 : cues.size();
         all.set(afterFault, cues.subList(0, early));
@@ -88,6 +91,18 @@ public final class StretchSteps {
       afterFault = step.fault == null ? afterFault : all.size();
     }
     return all;
+  }
+
+  /** From this time on, faults were healed without waiting for their cues. */
+  private static long cutShortNanos(List<Entry> history) {
+    return Events.of(history, Events.PACE)
+        .mapToLong(pace ->
+            pace.time()
+                - (Events.fields(pace).get("cutShortMillis") instanceof Long millis
+                    ? millis * 1_000_000
+                    : 0))
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   private void write(List<Step> steps, List<List<String>> cues, long lastLine) {
@@ -198,6 +213,7 @@ public final class StretchSteps {
     String number = cue.substring(cue.indexOf(':') + 1);
     return switch (cue.replaceFirst(":.*", "")) {
       case ELECTION_CUE -> "waited for a leader";
+      case CUT_SHORT -> "cut the stretch short";
       case "messages" -> "waited for " + count(number, "message") + " between nodes";
       case "time" -> number.equals("0") ? "" : "waited for " + number + " % of an election's time";
       case "writes" -> "waited for " + count(number, "acknowledged write");

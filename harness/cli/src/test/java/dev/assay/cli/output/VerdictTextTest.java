@@ -2,16 +2,20 @@ package dev.assay.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.LeaderSeen;
 import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.define.RunRequest;
 import dev.assay.nemesis.FaultKinds;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -101,6 +105,31 @@ final class VerdictTextTest {
         .contains("; leaders seen: n1, n3\n");
   }
 
+  @Test
+  void aRunWithStretchesPrintsItsPaceAndCountsTheKindsThatTheyDidNotInject() {
+    RunSpec spec =
+        RunRequest.DEFAULTS.withFaultPolicy(
+            FaultPolicy.DEFAULT.withSwarm(List.of("kill", "pause")));
+    var kills = List.of(new FaultTally("kill", 1, 1, 1, 1));
+    RunResult run =
+        new RunResult(
+            new RunDescription(spec, List.of(), "", Map.of(), List.of(), Map.of()),
+            Backends.PROCESS,
+            true,
+            "",
+            new RunFiles(Path.of("run")),
+            new Judgement(
+                Verdict.VALID, "Fine.", List.of(), List.of(), List.of(), kills, List.of()),
+            1,
+            Optional.of(new StretchPace(2, 1_500, 1, 300, -1, "n1 died")));
+    assertThat(text(run))
+        .contains(
+            "pace: 2 stretches of faults and 1 election in 1.5 s",
+            "; an election took 300 ms; ended early: n1 died\n");
+    assertThat(run.unavailable()).containsOnlyKeys("pause");
+    assertThat(run.json()).containsKey("pace");
+  }
+
   private static Judgement worth(Worth worth) {
     return new Judgement(
         Verdict.VALID,
@@ -130,6 +159,10 @@ final class VerdictTextTest {
             new RunFiles(Path.of("run")),
             judgement,
             1);
+    return text(judged);
+  }
+
+  private static String text(RunResult judged) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     VerdictText.text(
         judged, new PrintStream(bytes, true, StandardCharsets.UTF_8), new Screen(false, false));

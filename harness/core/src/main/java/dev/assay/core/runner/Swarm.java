@@ -73,6 +73,7 @@ final class Swarm {
   private long lastStepNanos;
   private long changedNanos;
   private long endNanos = Long.MAX_VALUE;
+  private long cutShortNanos = Long.MAX_VALUE;
   private boolean calling;
   private boolean over;
   private boolean stuck;
@@ -167,6 +168,7 @@ final class Swarm {
         "electionMillis", leaders.election.measured() ? leaders.election.nanos() / MILLI : -1);
     value.put("restartMillis", restart.measured() ? restart.nanos() / MILLI : -1);
     value.put("obstacle", obstacle);
+    value.put("cutShortMillis", Math.ceilDiv(Math.max(0, turns.now() - cutShortNanos), MILLI));
     return value;
   }
 
@@ -223,6 +225,7 @@ final class Swarm {
             ? given.get(stretches % given.size())
             : source.draw(stretches + 1L, restart.nanos() > leaders.election.nanos());
     stretches++;
+    cutShortNanos = Long.MAX_VALUE;
     for (PlanStep step : PlanStep.of(stretch.faults())) {
       Stretch.cues(step).forEach(cue -> tasks.add(() -> await(cue)));
       tasks.add(() -> call(answered -> take(step, answered)));
@@ -241,7 +244,9 @@ final class Swarm {
   }
 
   private boolean mustEnd() {
-    return !obstacle.isEmpty() || turns.now() >= endNanos;
+    boolean must = !obstacle.isEmpty() || turns.now() >= endNanos;
+    cutShortNanos = must ? Math.min(cutShortNanos, turns.now()) : cutShortNanos;
+    return must;
   }
 
   private BooleanSupplier await(Cue cue) {

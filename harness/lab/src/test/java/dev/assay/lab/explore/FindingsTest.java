@@ -96,4 +96,21 @@ class FindingsTest {
                 "12:00:01.6 ERROR exiting with code 1"));
     assertThat(log.cause()).isEqualTo("other Exception epoch in is too old");
   }
+
+  @Test
+  void theCuesOfARemovedFaultMoveToTheNextStepOfItsOwnStretch() {
+    Script script = Script.of("set");
+    for (int stretch : List.of(1, 1, 2)) {
+      script =
+          script
+              .begin("kill", List.of("f1"))
+              .set("stretch", stretch)
+              .set("await", "tail:" + script.next())
+              .set("until", "leader")
+              .end();
+    }
+    assertThat(script.without(1).lines())
+        .contains(" await=tail:1+leader+tail:2 ", " await=tail:3 ");
+    assertThat(script.without(2).lines()).contains(" await=tail:1 ", " await=tail:3 ");
+  }
 }

@@ -3,6 +3,7 @@ package dev.assay.lab.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.lab.PlannedRun;
 import dev.assay.nemesis.FaultFit;
@@ -117,5 +118,30 @@ final class SuitePlanTest {
     return runs.stream()
         .flatMap(run -> run.spec().faults().stream())
         .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  @Test
+  void withoutFaultsOrATimeLimitARunWithStretchesPrecedesTheSameRuns() {
+    SuiteRequest limited = Requests.process(Profile.QUICK, List.of("set", "register"));
+    List<PlannedRun> runs = SuitePlan.of(unlimited(limited));
+    assertThat(runs.subList(1, runs.size())).isEqualTo(SuitePlan.of(limited));
+    RunSpec first = runs.getFirst().spec();
+    assertThat(first.workload()).isEqualTo("register");
+    assertThat(first.timeLimitMillis()).isEqualTo(30_000);
+    assertThat(first.faultPolicy().swarm()).isNotEmpty();
+    assertThat(
+            SuitePlan.of(unlimited(Requests.process(Profile.QUICK, List.of("register"), "kill"))))
+        .hasSize(1);
+  }
+
+  private static SuiteRequest unlimited(SuiteRequest of) {
+    return new SuiteRequest(
+        of.profile(),
+        of.base(),
+        of.systems(),
+        of.workloads(),
+        of.faults(),
+        1,
+        new FaultFit(FaultPolicy.DEFAULT, false));
   }
 }

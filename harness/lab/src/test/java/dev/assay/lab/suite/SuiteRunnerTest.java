@@ -144,4 +144,15 @@ final class SuiteRunnerTest {
   private static SuiteRun valid(PlannedRun run) {
     return Requests.ended(run, Requests.valid(), Waivers.NONE);
   }
+
+  @Test
+  void aRunThatIsTooLongForTheBudgetDoesNotBlockShorterOnes() throws Exception {
+    PlannedRun brief = Requests.planned("set", 1);
+    PlannedRun first = new PlannedRun(brief.spec().withTimeLimitMillis(30_000), List.of());
+    var runner =
+        new SuiteRunner(new Trials(1, Duration.ofSeconds(25), clock::get), new SuiteSizing() {});
+    assertThat(runner.run(List.of(first, brief), SuiteRunnerTest::valid, told::add))
+        .extracting(SuiteRun::status)
+        .containsExactly(Status.NOT_RUN, Status.VALID);
+  }
 }

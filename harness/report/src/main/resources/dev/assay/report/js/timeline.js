@@ -56,6 +56,11 @@ function timeline(canvas, data, operations, view) {
     if (healed < gutter || asked > width) {
       return;
     }
+    if (fault.proven && at.x(fault.healed) - asked < 1) {
+      pen.fillStyle = colours.fault;
+      pen.fillRect(asked, top, 2, tall);
+      return;
+    }
     hatch(pen, asked, top, healed - asked, tall, colours.fault, 5);
     pen.strokeStyle = colours.fault;
     pen.lineWidth = 1;

@@ -72,7 +72,18 @@ function drawFaultBands(pen, colours, faults, at, gutter, width, top, bottom) {
   pen.save();
   pen.globalAlpha = 0.1;
   pen.fillStyle = colours.fault;
+  // Faults that share a pixel would add up to a solid colour.
+  let painted = -Infinity;
   for (const fault of faults) {
+    const right = Math.ceil(at.x(fault.healed));
+    if (at.x(fault.healed) - at.x(fault.asked) < 3) {
+      const left = Math.max(gutter, painted, Math.floor(at.x(fault.asked)));
+      if (left < Math.min(right, width)) {
+        pen.fillRect(left, top, right - left, bottom - top);
+        painted = right;
+      }
+      continue;
+    }
     const band = (since, until, proven) => {
       const from = Math.max(gutter, at.x(since));
       const to = Math.min(width, at.x(until));

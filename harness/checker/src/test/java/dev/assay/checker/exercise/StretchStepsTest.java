@@ -1,0 +1,121 @@
+package dev.assay.checker.exercise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.verdict.Guarantee;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Which stretches a violation suspects, and how it describes them. */
+class StretchStepsTest {
+  private final List<Entry> history = new ArrayList<>();
+
+  private Entry line(EntryType type, Actor actor, String f, Object value) {
+    history.add(
+        Entry.line(history.size(), type, actor, f, value).withTime(history.size() * 1_000_000L));
+    return history.getLast();
+  }
+
+  private Entry evidence() {
+    return line(EntryType.EVENT, new Actor.Client(1), "seen", "x");
+  }
+
+  private void leader(String node) {
+    line(EntryType.EVENT, new Actor.Node(node), "leader", Map.of());
+  }
+
+  /** Injects a fault, and returns its heal. */
+  private Runnable inject(long stretch, String kind, String node, Map<String, Object> more) {
+    Map<String, Object> value = new HashMap<>(more);
+    value.putAll(
+        Map.of("fault", (long) history.size(), "stretch", stretch, "nodes", List.of(node)));
+    value.put("proven", true);
+    Consumer<String> step =
+        phase -> {
+          value.put("phase", phase);
+          line(EntryType.INVOKE, new Actor.Nemesis(), kind, Map.copyOf(value));
+          line(EntryType.INFO, new Actor.Nemesis(), kind, Map.copyOf(value));
+        };
+    step.accept("begin");
+    return () -> step.accept("end");
+  }
+
+  private Entry during(long stretch) {
+    Runnable heal = inject(stretch, "kill", "n1", Map.of("until", List.of("reads")));
+    Entry evidence = evidence();
+    heal.run();
+    return evidence;
+  }
+
+  private List<String> steps(Entry... evidence) {
+    Guarantee lost = Guarantee.invalid("durable", "lost", "Lost.", List.of(), List.of(evidence));
+    List<String> lines = Circumstance.sentences(lost, history);
+    assertThat(lines)
+        .allMatch(Circumstance::isSentence)
+        .first()
+        .asString()
+        .contains("until shrinking");
+    return lines.stream().skip(1).map(line -> line.replaceFirst(".*?: ", "")).toList();
+  }
+
+  private List<Long> suspects(Entry... evidence) {
+    return SuspectStretches.of(history, List.of(evidence));
+  }
+
+  @Test
+  void theStretchOfTheWriteIsSuspectedBeforeThatOfTheRead() {
+    Entry first = during(1);
+    Entry between = evidence();
+    Entry second = during(2);
+    Entry third = during(3);
+    assertThat(suspects()).containsExactly(3L);
+    Entry timed = during(0);
+    assertThat(suspects(between)).containsExactly(1L);
+    assertThat(suspects(between, second)).containsExactly(2L);
+    assertThat(suspects(first, third)).containsExactly(1L, 3L);
+    assertThat(suspects(first, timed)).containsExactly(1L, 2L);
+    assertThat(suspects(timed)).isEmpty();
+  }
+
+  @Test
+  void faultsWaitsAndElectionsAreListedInOrderUntilTheViolation() {
+    leader("n1");
+    Entry write = evidence();
+    Runnable deliver =
+        inject(
+            1,
+            "partition-oneway",
+            "n1",
+            Map.of("links", List.of(List.of("n1", "n3")), "hold", true, "delivered", 2L));
+    leader("n2");
+    Runnable restart =
+        inject(1, "power-loss", "n2", Map.of("await", List.of("tail:1", "leader", "writes:3")));
+    deliver.run();
+    Entry read = evidence();
+    restart.run();
+    assertThat(steps(write, read))
+        .containsExactly(
+            "the messages from n1 to n3 were held back. Assay then tried 1 write on n1 and waited"
+                + " for a leader.",
+            "n2 was elected. Assay then waited for 3 acknowledged writes.",
+            "1 ms later, the leader n2 lost power.",
+            "the cut from n1 to n3 was healed, which delivered 2 old messages.");
+  }
+
+  @Test
+  void onlyTheFailingRepetitionIsListedAndSkippedWaitsAreNot() {
+    during(4);
+    during(4);
+    Entry write = during(4);
+    line(EntryType.EVENT, new Actor.Nemesis(), "pace", Map.of("cutShortMillis", 3L));
+    assertThat(steps(write, evidence()))
+        .containsExactly("n1 was killed. Assay then cut the stretch short.", "n1 was restarted.");
+  }
+}
