@@ -67,10 +67,7 @@ public final class Run {
     // An invalid limit is reported before any file is written.
     var _ = listener.dataLimit();
     Backend hosting = asked.hosting();
-    UsageException.refuse(
-        asked.faults().plan().stream().anyMatch(Stretch::includes)
-            && !hosting.supports(Backend.Feature.STRETCHES),
-        "faults in stretches need --cluster process, namespace or docker");
+    requireSupported(asked, hosting);
     String version = UsageException.unlessGiven(() -> hosting.version(asked));
     TestDefinition test = hosting.prepare(asked, out, listener);
     Stopwatch clock = new Stopwatch();
@@ -86,16 +83,9 @@ public final class Run {
           KnownCauses.explained(
               check(test.workload(), history), run, history, test.system().server()::knownCause);
       sequel.explain(RunResult.evidence(judgement));
+      var pace = StretchPace.of(history);
       RunResult checked =
-          new RunResult(
-              run,
-              hosting,
-              seeded,
-              test.rerun(),
-              files,
-              judgement,
-              watch.millis(),
-              StretchPace.of(history));
+          new RunResult(run, hosting, seeded, test.rerun(), files, judgement, watch.millis(), pace);
       if (reportsValid || judgement.verdict() != Verdict.VALID) {
         checked.write(history);
       }
@@ -147,6 +137,13 @@ public final class Run {
   /** Checks a history with its workload's checkers. */
   public static Judgement check(Workload workload, List<Entry> history) {
     return Judge.judge(history, CheckRegistry.withRunChecks(workload.checkers()), Limits.DEFAULT);
+  }
+
+  private static void requireSupported(TestDefinition asked, Backend hosting) {
+    UsageException.refuse(
+        asked.faults().plan().stream().anyMatch(Stretch::includes)
+            && !hosting.supports(Backend.Feature.STRETCHES),
+        "faults in stretches need --cluster process, namespace or docker");
   }
 
   private static RunDescription describe(TestDefinition test, String version, Stopwatch clock) {

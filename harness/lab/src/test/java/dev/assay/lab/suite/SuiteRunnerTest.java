@@ -151,7 +151,12 @@ final class SuiteRunnerTest {
     PlannedRun first = new PlannedRun(brief.spec().withTimeLimitMillis(30_000), List.of());
     var runner =
         new SuiteRunner(new Trials(1, Duration.ofSeconds(25), clock::get), new SuiteSizing() {});
-    assertThat(runner.run(List.of(first, brief), SuiteRunnerTest::valid, told::add))
+    Trials.Trial<PlannedRun, SuiteRun> trial =
+        run -> {
+          clock.addAndGet(12 * SECOND);
+          return valid(run);
+        };
+    assertThat(runner.run(List.of(first, brief), trial, told::add))
         .extracting(SuiteRun::status)
         .containsExactly(Status.NOT_RUN, Status.VALID);
   }

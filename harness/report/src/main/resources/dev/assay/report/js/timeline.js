@@ -108,6 +108,11 @@ function timeline(canvas, data, operations, view) {
   function drawDown(down, top, tall) {
     const { pen, colours, at } = stage;
     const from = at.x(down.from);
+    if (down.provoked && at.x(down.to) - from < 1) {
+      pen.fillStyle = colours.down;
+      pen.fillRect(from, top, 1, tall);
+      return;
+    }
     const to = Math.max(from + 3, at.x(down.to));
     pen.fillStyle = colours.card;
     pen.fillRect(from, top - 1, to - from, tall + 2);
