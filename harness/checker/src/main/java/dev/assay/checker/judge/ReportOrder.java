@@ -77,14 +77,14 @@ public final class ReportOrder {
           lines.stream().allMatch(Circumstance::isSentence)
               ? null
               : explained.putIfAbsent(each.story(), each.name());
-      // The steps of a stretch make sense only together.
+      // Further steps of a stretch need its heading again.
       boolean newSteps =
           lines.stream()
               .anyMatch(line -> StretchSteps.includes(line) && !circumstances.contains(line));
       lines.removeIf(line ->
           Circumstance.isSentence(line)
               && !circumstances.add(line)
-              && !(newSteps && StretchSteps.includes(line)));
+              && !(newSteps && StretchSteps.isHeading(line)));
       all.add(
           new Guarantee(
               each.name(),
