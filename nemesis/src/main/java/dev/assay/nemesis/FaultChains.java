@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -55,8 +56,7 @@ final class FaultChains {
                 this::laggingFollower,
                 this::staleCandidate,
                 this::competingTails,
-                this::earlyReturn,
-                this::longAbsence));
+                this::earlyReturn));
     if (steps.can(Way.KILL) || steps.can(Way.POWER)) {
       chains.add(this::restartAfterWrite);
     }
@@ -167,8 +167,10 @@ final class FaultChains {
    */
   private void restartAfterWrite() {
     replace(way(), any("", "tail:2"));
-    steps.cue("usual writes:" + any(1, 3));
-    List<Integer> down = crashWhileWriting(voters);
+    boolean duringSync = random.nextBoolean();
+    steps.cue(duringSync ? "usual writes:2" : "writes:2");
+    List<Integer> down =
+        duringSync ? crashWhileWriting(voters) : steps.remove(prefer(Way.POWER, Way.KILL), voters);
     steps.cue("readonly");
     steps.remove(prefer(Way.CUT), LEADER);
     steps.heal(down);
@@ -236,7 +238,7 @@ final class FaultChains {
   }
 
   /** A follower misses enough writes to need a snapshot. It then leads, and all nodes crash. */
-  private void longAbsence() {
+  void longAbsence() {
     List<Integer> absent = steps.remove(prefer(Way.KILL, Way.CUT), "f1");
     steps.cue("keys:6 burst writes:" + any(400, 700) + " idle");
     steps.heal(absent);
@@ -298,8 +300,10 @@ final class FaultChains {
 
   /** If possible, cuts the power during a sync, which catches an acknowledgement sent before it. */
   private List<Integer> crashWhileWriting(List<String> roles) {
+    Map<String, Object> parameters = new TreeMap<>(Map.of(PlanStep.WAIT_MILLIS, 100L));
+    parameters.put(PlanStep.LOSE_ALL, random.nextInt(4) > 0);
     return steps.can(Way.POWER)
-        ? steps.inject(FaultKind.POWER_LOSS, roles, Map.of(PlanStep.WAIT_MILLIS, 100L))
+        ? steps.inject(FaultKind.POWER_LOSS, roles, parameters)
         : steps.remove(Way.KILL, roles);
   }
 

@@ -45,10 +45,12 @@ public record Stretches(List<String> kinds, int voters, Seed seed) implements St
     } else {
       List<Runnable> all = chains.common();
       int common = all.size();
+      // It takes as long as several others.
+      all.add(chains::longAbsence);
       all.addAll(chains.rare());
       Random order = Random.from(seed.fork("chains").fork((number - 2) / all.size()).random());
       Collections.shuffle(all.subList(0, common), order);
-      Collections.shuffle(all.subList(common, all.size()), order);
+      Collections.shuffle(all.subList(common + 1, all.size()), order);
       all.get((int) ((number - 2) % all.size())).run();
     }
     return steps.build();

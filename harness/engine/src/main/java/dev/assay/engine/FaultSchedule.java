@@ -70,6 +70,7 @@ public final class FaultSchedule {
           Map.entry(PlanStep.WAIT_MILLIS, "[1-9]\\d{0,4}"),
           Map.entry(PlanStep.WITH_NEXT, "true|false"),
           Map.entry(PlanStep.SUDDEN, "true|false"),
+          Map.entry(PlanStep.LOSE_ALL, "true|false"),
           Map.entry(Parameters.STRETCH, "[1-9]\\d{0,8}"),
           Map.entry(Stretch.AWAIT, Cue.FORM),
           Map.entry(Stretch.UNTIL, Cue.FORM),

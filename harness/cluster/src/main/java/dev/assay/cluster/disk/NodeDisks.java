@@ -64,6 +64,9 @@ public final class NodeDisks implements AutoCloseable {
         }
       }
     }
+    if (planned.stream().filter(actions()::contains).allMatch(ActionKind.POWER_LOSS::equals)) {
+      all.disks.values().forEach(disk -> disk.troubles().latency().makeInstant());
+    }
     return all;
   }
 
@@ -238,7 +241,7 @@ public final class NodeDisks implements AutoCloseable {
      */
     private static void delaySyncs(List<DiskTroubles> targets)
         throws IOException, InterruptedException {
-      if (targets.stream().anyMatch(disk -> disk.latency().busy())
+      if (targets.stream().anyMatch(disk -> disk.latency().isInstant())
           && targets.stream().noneMatch(disk -> disk.named().holds())) {
         // With a margin, since the wait may end late.
         targets.forEach(disk -> disk.latency().delayAll(LEAD_IN.multipliedBy(3)));
@@ -255,7 +258,9 @@ public final class NodeDisks implements AutoCloseable {
       boolean sudden = Boolean.TRUE.equals(action.parameters().get(PlanStep.SUDDEN));
       Evidence killed = sudden ? cutPower(action) : cutPowerInSync(action);
       Survivors survivors =
-          sudden ? Survivors.NONE : Survivors.random(new SplittableRandom(action.id()));
+          sudden || Boolean.TRUE.equals(action.parameters().get(PlanStep.LOSE_ALL))
+              ? Survivors.NONE
+              : Survivors.random(new SplittableRandom(action.id()));
       List<String> seen = new ArrayList<>();
       Map<String, Object> details = new TreeMap<>(killed.details());
       for (String name : action.nodes()) {

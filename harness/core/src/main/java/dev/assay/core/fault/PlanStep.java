@@ -48,6 +48,9 @@ public record PlanStep(PlannedFault fault, boolean begins, long atNanos) {
   /** If true, a power loss waits for nothing, and discards all unsynced data. */
   public static final String SUDDEN = "sudden";
 
+  /** True if a power loss discards all unsynced data, instead of a random part. */
+  public static final String LOSE_ALL = "loseAll";
+
   /** Whether a plan has faults, and this parameter is true for all of them. */
   public static boolean all(List<PlannedFault> plan, String parameter) {
     return !plan.isEmpty() && plan.stream().allMatch(fault -> fault.has(parameter));

@@ -15,7 +15,7 @@ final class CueWaits {
   private static final long MILLI = 1_000_000;
 
   /** Long enough to ask a node for its status and cut its links while a message travels. */
-  private static final long LAG_NANOS = 10 * MILLI;
+  private static final long LAG_NANOS = 8 * MILLI;
 
   /** An election may need several rounds. */
   private static final int MOST_ELECTIONS = 5;

@@ -181,11 +181,15 @@ final class MainPhase {
     }
   }
 
-  /** A node has died unprovoked, so that a stretch would leave no quorum. */
+  /** Notes that a node has died unprovoked. */
   void crashed(String node) {
     if (swarm != null) {
-      swarm.giveUp(node + " died unexpectedly");
+      swarm.crashed(node);
     }
+  }
+
+  boolean hasStretches() {
+    return swarm != null;
   }
 
   /** Lets the open operations complete, if the phase is running. */

@@ -20,7 +20,7 @@ final class Pace {
     if (samples.size() > MOST) {
       samples.remove();
     }
-    median = samples.stream().sorted().toList().get(samples.size() / 2);
+    median = samples.stream().sorted().toList().get((samples.size() - 1) / 2);
   }
 
   boolean measured() {

@@ -269,6 +269,7 @@ public final class Runner {
     }
     if (event.kind().equals(Events.DIED) && !event.provoked()) {
       main.crashed(event.node());
+      giveUpIfDead();
     }
     if (scripted && event.kind().equals(Events.DIED)) {
       if (!event.provoked()) {
@@ -393,7 +394,7 @@ public final class Runner {
 
   /** No node is restarted after healing. */
   private void giveUpIfDead() {
-    if (scripted
+    if ((scripted || main.hasStretches())
         && stage == Stage.RECOVERING
         && !NodeGroups.of(parts.cluster()).all().stream().allMatch(parts.cluster()::runs)) {
       // Leaves time to record the exit.
@@ -403,7 +404,7 @@ public final class Runner {
 
   private void giveUpRecovery() {
     if (stage == Stage.RECOVERING) {
-      mostWaitNanos = scripted ? UNHEALED_WAIT_NANOS : mostWaitNanos;
+      mostWaitNanos = scripted || main.hasStretches() ? UNHEALED_WAIT_NANOS : mostWaitNanos;
       recordProbeErrors();
       journal.event(Events.NOT_SERVING, watch.troubles(clients));
       watch.giveUpWaiting();

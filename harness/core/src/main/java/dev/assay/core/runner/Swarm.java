@@ -11,12 +11,12 @@ import dev.assay.core.fault.Traffic;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Generator;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -55,11 +55,10 @@ final class Swarm {
   private final Pace restart = new Pace(0);
   private final Set<String> proven = new TreeSet<>();
 
-  /** The faults that were injected, with their actual times, by id. */
-  private final Map<Integer, PlannedFault> taken = new TreeMap<>();
+  /** The faults of all stretches so far, with their ids in the history. */
+  private final List<PlannedFault> taken = new ArrayList<>();
 
-  /** The active faults, by their ids in the stretch. */
-  private final Map<Integer, PlannedFault> active = new TreeMap<>();
+  private final Set<Integer> active = new TreeSet<>();
 
   /** Each task starts something, and returns the test of whether that is over. */
   private final Deque<Supplier<BooleanSupplier>> tasks = new ArrayDeque<>();
@@ -70,7 +69,7 @@ final class Swarm {
   private int nextId;
   private int stretches;
   private long beganNanos;
-  private long lastStepNanos;
+
   private long changedNanos;
   private long endNanos = Long.MAX_VALUE;
   private long cutShortNanos = Long.MAX_VALUE;
@@ -140,22 +139,31 @@ final class Swarm {
   }
 
   /** Ends the current stretch early, and starts no other. */
-  void giveUp(String why) {
+  private void giveUp(String why) {
     obstacle = obstacle.isEmpty() ? why : obstacle;
+  }
+
+  /** A node has died unprovoked, so that a further fault would leave no quorum. */
+  void crashed(String node) {
+    giveUp(node + " died unexpectedly");
+    stuck = true;
   }
 
   boolean isOver() {
     return over;
   }
 
-  /** Whether the cluster did not serve within its recovery time after a stretch. */
+  /**
+   * Whether a node has crashed, or the cluster did not serve within its recovery time after a
+   * stretch.
+   */
   boolean isStuck() {
     return stuck;
   }
 
-  /** The faults that were injected, in a form that repeats them. */
+  /** The faults of the stretches that were begun, in a form that repeats them. */
   List<PlannedFault> taken() {
-    return List.copyOf(taken.values());
+    return List.copyOf(taken);
   }
 
   /** The value of the {@link Events#PACE} event. */
@@ -226,7 +234,10 @@ final class Swarm {
             : source.draw(stretches + 1L, restart.nanos() > leaders.election.nanos());
     stretches++;
     cutShortNanos = Long.MAX_VALUE;
-    for (PlanStep step : PlanStep.of(stretch.faults())) {
+    int first = taken.size();
+    long shift = elapsed / MILLI * MILLI - stretch.faults().getFirst().atNanos();
+    stretch.faults().forEach(fault -> taken.add(fault.at(nextId++, fault.atNanos() + shift)));
+    for (PlanStep step : PlanStep.of(taken.subList(first, taken.size()))) {
       Stretch.cues(step).forEach(cue -> tasks.add(() -> await(cue)));
       tasks.add(() -> call(answered -> take(step, answered)));
     }
@@ -270,7 +281,7 @@ final class Swarm {
       return () -> {
         boolean written = clients.writes() > before;
         clients.blind(!written && turns.now() - since > 2 * cues.patienceNanos());
-        stuck = !written && turns.now() - since > settings.recoveryNanos();
+        stuck |= !written && turns.now() - since > settings.recoveryNanos();
         if (stuck) {
           giveUp("the cluster acknowledged no write after all faults were healed");
         }
@@ -291,11 +302,8 @@ final class Swarm {
   }
 
   private void take(PlanStep step, Runnable answered) {
-    // A schedule orders steps by whole milliseconds.
-    lastStepNanos = Math.max(lastStepNanos + MILLI, (turns.now() - beganNanos) / MILLI * MILLI);
-    PlannedFault begun = active.remove(step.fault().id());
-    if (begun != null) {
-      heal(begun, answered);
+    if (active.remove(step.fault().id())) {
+      heal(step.fault(), answered);
     } else if (step.begins() && !mustEnd()) {
       inject(step.fault(), answered);
     } else {
@@ -303,24 +311,22 @@ final class Swarm {
     }
   }
 
-  private void inject(PlannedFault planned, Runnable answered) {
-    boolean ofProcess = FaultKind.named(planned.kind()).track() == FaultKind.Track.PROCESS;
+  private void inject(PlannedFault fault, Runnable answered) {
+    boolean ofProcess = FaultKind.named(fault.kind()).track() == FaultKind.Track.PROCESS;
     List<String> hit =
-        resolved(planned, PlanStep.ROLES).stream()
+        resolved(fault, PlanStep.ROLES).stream()
             .filter(node -> !ofProcess || reach.runs(node))
             .toList();
     if (hit.isEmpty()) {
       answered.run();
       return;
     }
-    PlannedFault fault = planned.at(nextId++, lastStepNanos);
-    active.put(planned.id(), fault);
-    taken.put(fault.id(), fault);
+    active.add(fault.id());
     PlannedFault cast =
         fault
             .with(Parameters.ORDER, Stream.concat(hit.stream(), nodes.stream()).distinct().toList())
             .with(Parameters.SIZE, (long) hit.size());
-    List<String> peers = resolved(planned, Stretch.PEERS);
+    List<String> peers = resolved(fault, Stretch.PEERS);
     faults.inject(
         peers.isEmpty() ? cast : cast.with(Stretch.PEERS, peers),
         answer -> {
@@ -340,10 +346,7 @@ final class Swarm {
 
   private void heal(PlannedFault fault, Runnable answered) {
     long since = turns.now();
-    long lasted = lastStepNanos - fault.atNanos();
-    taken.put(
-        fault.id(),
-        new PlannedFault(fault.id(), fault.kind(), fault.atNanos(), lasted, fault.parameters()));
+
     faults.heal(
         fault.id(),
         () -> {

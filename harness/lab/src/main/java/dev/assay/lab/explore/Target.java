@@ -156,7 +156,7 @@ public record Target(
             place.nodes(),
             place.concurrency(),
             rate(script),
-            watchesDisks() ? PlanStep.WATCH_DISKS + "=true\n" : "",
+            watchesDisks() && script.stretches().isEmpty() ? PlanStep.WATCH_DISKS + "=true\n" : "",
             script.duringStart() ? PlanStep.DURING_START + "=true\n" : "",
             script.lines());
   }
