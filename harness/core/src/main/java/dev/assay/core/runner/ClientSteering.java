@@ -164,6 +164,10 @@ final class ClientSteering implements Generator {
     return slots.stream().allMatch(slot -> checked(slot.node));
   }
 
+  boolean leaderAnswers() {
+    return answering.containsKey(leaders.leader());
+  }
+
   boolean checked(String node) {
     return !canRead()
         || !isReadable(node)
@@ -388,6 +392,8 @@ final class ClientSteering implements Generator {
     slot.answeredBy = answeredBy;
     if (ok) {
       answering.putIfAbsent(slot.node, entry.time());
+    } else if (!Boolean.TRUE.equals(entry.answered())) {
+      leaders.doubt();
     }
     slot.started = ok || (slot.started && entry.type() == EntryType.FAIL);
     slot.connected = entry.type() != EntryType.INFO && !reach.isDead(slot.node);

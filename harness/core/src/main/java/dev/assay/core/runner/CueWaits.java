@@ -30,6 +30,7 @@ final class CueWaits {
   private final ClientSteering clients;
   private final List<Link> links = new ArrayList<>();
   private long firstElectionNanos;
+  private long lagNanos;
 
   CueWaits(
       RunnerTasks turns,
@@ -76,7 +77,7 @@ final class CueWaits {
       }
       case READS -> {
         clients.mix(Cue.Kind.READONLY);
-        over = within(patienceNanos(), () -> clients.checked(leaders.leader()));
+        over = reads();
       }
       case CHECK -> {
         clients.mix(Cue.Kind.READONLY);
@@ -85,10 +86,10 @@ final class CueWaits {
       case IDLE, READONLY, USUAL -> clients.mix(cue.kind());
       case BURST -> {
         clients.mix(cue.kind());
-        traffic.lag(0);
+        lag(0);
       }
       case KEYS -> clients.keys(cue.number());
-      case LAG -> traffic.lag(LAG_NANOS);
+      case LAG -> lag(LAG_NANOS);
     }
     return over;
   }
@@ -103,6 +104,21 @@ final class CueWaits {
     return within(
         election.measured() ? Math.min(usual, 2 * mostNanos) : mostNanos,
         () -> leaders.isLed() || !reach.hasQuorum());
+  }
+
+  void lag(long nanos) {
+    lagNanos = nanos;
+    traffic.lag(nanos);
+  }
+
+  /** Only the first reads race with messages, so the others need no lag. */
+  private BooleanSupplier reads() {
+    BooleanSupplier read = within(patienceNanos(), () -> clients.checked(leaders.leader()));
+    return () -> {
+      boolean over = read.getAsBoolean();
+      traffic.lag(over || !clients.leaderAnswers() ? lagNanos : 0);
+      return over;
+    };
   }
 
   private BooleanSupplier campaign() {

@@ -178,6 +178,11 @@ final class LeaderWatch {
     }
   }
 
+  /** Asks the leader for its status soon, since a request has failed. */
+  void doubt() {
+    nodes.getFirst().askedNanos = turns.now() - CALM_NANOS;
+  }
+
   /** Notes an acknowledged write; {@code answeredBy} is its node, if the client named one. */
   void written(long invokedNanos, @Nullable String answeredBy) {
     if (!reportsRoles && lostNanos >= 0 && invokedNanos >= lostNanos) {

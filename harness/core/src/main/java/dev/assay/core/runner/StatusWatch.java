@@ -176,8 +176,9 @@ final class StatusWatch {
   void note(String node, NodeStatus status) {
     if (status.leads() && cluster.nodes().contains(node)) {
       noteLeader(new Leader(node, status.epoch()));
-    } else {
+    } else if (status.reachable() || !cluster.ours() || !cluster.runs(node)) {
       // Without epochs, only this distinguishes a node's second term from its first.
+      // A paused leader that wakes up is still in its first.
       leaders.remove(new Leader(node, -1));
     }
   }

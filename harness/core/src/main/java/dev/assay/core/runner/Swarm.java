@@ -212,11 +212,7 @@ final class Swarm {
       if (stretches > 0 && leaders.elections() == 0) {
         giveUp("no leader was elected within " + mostElectionNanos() / MILLI + " ms");
       }
-      // The first stretches prove most kinds, which then need no time in the calm stretch.
-      endNanos =
-          beganNanos
-              + Math.max(
-                  settings.timeLimitNanos() / 4, calm.startNanos(proven, leaders.election.nanos()));
+      planEnd();
     }
     boolean more =
         source != null
@@ -244,6 +240,16 @@ final class Swarm {
     settle();
   }
 
+  /** The first stretches prove most kinds, which then need no time in the calm stretch. */
+  private void planEnd() {
+    if (source != null) {
+      endNanos =
+          beganNanos
+              + Math.max(
+                  settings.timeLimitNanos() / 4, calm.startNanos(proven, leaders.election.nanos()));
+    }
+  }
+
   private long mostElectionNanos() {
     long claimed =
         settings.failoverMillis() > 0
@@ -268,7 +274,7 @@ final class Swarm {
   /** Reads from all nodes of the healed cluster, and waits until it acknowledges a write. */
   private void settle() {
     tasks.add(() -> {
-      traffic.lag(0);
+      cues.lag(0);
       clients.check();
       return await(new Cue(Cue.Kind.LEADER, 0));
     });
@@ -333,6 +339,7 @@ final class Swarm {
           reach.begun(fault, answer);
           if (Boolean.TRUE.equals(answer.get("proven"))) {
             proven.add(fault.kind());
+            planEnd();
           } else if (answer.containsKey(Events.BYPASS)) {
             giveUp("the nodes bypass the links that Assay can cut");
           }
