@@ -1,25 +1,63 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.microraft.*;
+import io.microraft.Ordered;
+import io.microraft.QueryPolicy;
+import io.microraft.RaftConfig;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNode;
+import io.microraft.RaftNodeStatus;
 import io.microraft.exception.CannotReplicateException;
 import io.microraft.exception.NotLeaderException;
 import io.microraft.model.impl.DefaultRaftModelFactory;
-import io.microraft.model.log.*;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.log.RaftGroupMembersView;
+import io.microraft.model.log.SnapshotChunk;
 import io.microraft.model.message.RaftMessage;
-import io.microraft.model.persistence.*;
+import io.microraft.model.persistence.RaftEndpointPersistentState;
+import io.microraft.model.persistence.RaftTermPersistentState;
 import io.microraft.persistence.RaftStoreSerializer;
 import io.microraft.report.RaftNodeReport;
 import io.microraft.statemachine.StateMachine;
 import io.microraft.store.sqlite.RaftSqliteStore;
 import io.microraft.transport.Transport;
-import java.io.*;
-import java.net.*;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.ObjectInputFilter;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.OutputStream;
+import java.io.Serializable;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.*;
-import java.util.concurrent.*;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.sqlite.SQLiteJDBCLoader;
@@ -54,19 +92,11 @@ public final class Server {
       if (!host.equals(self.host))
         links.put(new Member(host), new Link(new InetSocketAddress(host, peerPort)));
     }
-    // Heartbeats are configured in whole seconds, so these are the shortest stable values.
-    var config =
-        RaftConfig.newBuilder()
-            .setLeaderHeartbeatPeriodSecs(1)
-            .setLeaderHeartbeatTimeoutSecs(2)
-            .setLeaderElectionTimeoutMillis(200)
-            .setCommitCountToTakeSnapshot(500)
-            .build();
     var store = openStore(Path.of(args[0]).toAbsolutePath(), members);
     var builder =
         RaftNode.newBuilder()
             .setGroupId("kv")
-            .setConfig(config)
+            .setConfig(config())
             .setStore(store)
             .setTransport(new Network(links))
             .setStateMachine(new Values())
@@ -80,6 +110,16 @@ public final class Server {
     listen(self.host, peerPort, Server::servePeer);
     node.start().join();
     listen(self.host, Integer.parseInt(args[2]), Server::serveClient);
+  }
+
+  /** Heartbeats are configured in whole seconds, so these are the shortest stable values. */
+  static RaftConfig config() {
+    return RaftConfig.newBuilder()
+        .setLeaderHeartbeatPeriodSecs(1)
+        .setLeaderHeartbeatTimeoutSecs(2)
+        .setLeaderElectionTimeoutMillis(200)
+        .setCommitCountToTakeSnapshot(500)
+        .build();
   }
 
   static RaftSqliteStore openStore(Path data, List<RaftEndpoint> members) throws Exception {

@@ -44,13 +44,22 @@ final class TidyTest {
   /** Who may let time pass, and why waiting for a signal would not do. */
   private static final Map<String, String> PAUSES =
       Map.of(
-          "dev.assay.plugin.description.MonotonicClock", "the pause between two attempts",
-          "dev.assay.cluster.Deadline", "the pause between two looks at a state",
-          "dev.assay.cluster.proxy.Pump", "the delay of a link, which is time and nothing else",
-          "dev.assay.server.runtime.NodeLoop", "a rest, whose use is that no signal ends it",
-          "dev.assay.cluster.fault.ProxyBypass", "the interval between two samples of sockets",
-          "dev.assay.cluster.fault.Pause", "what the dice put between two faults of a test",
-          "dev.assay.cluster.process.FakeServer", "a server's traffic, one byte every 20 ms");
+          "dev.assay.plugin.description.MonotonicClock",
+          "the pause between two attempts",
+          "dev.assay.cluster.Deadline",
+          "the pause between two looks at a state",
+          "dev.assay.cluster.proxy.Pump",
+          "the delay of a link, which is time and nothing else",
+          "dev.assay.server.runtime.NodeLoop",
+          "a rest, whose use is that no signal ends it",
+          "dev.assay.cluster.fault.ProxyBypass",
+          "the interval between two samples of sockets",
+          ".Server",
+          "the keep-alives and reconnects of the MicroRaft example",
+          "dev.assay.cluster.fault.Pause",
+          "what the dice put between two faults of a test",
+          "dev.assay.cluster.process.FakeServer",
+          "a server's traffic, one byte every 20 ms");
 
   private static final Set<String> CLOCK_CALLS =
       Set.of(

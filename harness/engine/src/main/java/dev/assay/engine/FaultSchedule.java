@@ -276,6 +276,8 @@ public final class FaultSchedule {
         parameters.put(name, roles);
       }
     }
+    // Refuses a peer that the cluster lacks.
+    var _ = fault.texts(Stretch.PEERS).stream().flatMap(role -> resolved(role, groups)).toList();
     QualifiedName first = kinds(fault).toList().getFirst();
     String group = groups.canonical(first.group());
     require(

@@ -147,4 +147,25 @@ class FaultScheduleTest {
     assertThat(FaultSchedule.parse("s", "kill 1 1 roles=f1 roles=f1").kinds())
         .containsExactly("kill");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kill 1 1 roles=f1 stretch=0, valid value for stretch",
+    "kill 1 1 roles=f1 stretch=1 await=soon, valid value for await",
+    "kill 1 1 roles=f1 stretch=1 until=leader+writes, valid value for until",
+    "kill 1 1 roles=f1 await=leader, needs stretch=",
+    "kill 1 1 stretch=1, needs roles=",
+    "kill 1 1 roles=etcd:f1 stretch=1, main group",
+    "kill 1 1 roles=f1 stretch=1 serve=f2, cannot be combined",
+    "kill 1 1 roles=f1 stretch=1 hold=true, only with partitions",
+    "partition 1 1 roles=f1 stretch=1 overtake=true, needs hold=true",
+    "partition 1 1 roles=f1 stretch=1 peers=n4, only 3 nodes",
+    "kill 1 1 roles=f1 stretch=1; kill 5 1, all must have it",
+    "kill 1 1 roles=n1 stretch=1; duringStart=true, must not be set"
+  })
+  void aMalformedStretchIsRefused(String lines, String message) {
+    assertThatThrownBy(() -> onGroups(lines.replace(';', '\n')))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining(message);
+  }
 }

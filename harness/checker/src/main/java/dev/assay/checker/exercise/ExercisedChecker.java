@@ -36,6 +36,10 @@ public final class ExercisedChecker implements Checker {
     } catch (HistoryException e) {
       gaps.add("the history cannot be checked: " + e.getMessage());
     }
+    if (Events.of(history, Events.PACE)
+        .anyMatch(pace -> Boolean.TRUE.equals(Events.fields(pace).get("stuck")))) {
+      gaps.add("the run ended early, because the healed cluster acknowledged no write");
+    }
     List<FaultTally> faults = FaultTally.of(history);
     List<String> askedFor = FaultTally.kindsAskedFor(history);
     List<RecordedFault> recorded = RecordedFault.all(history);

@@ -42,6 +42,10 @@ final class ClientSteering implements Generator {
   private static final int MOST_SKIPPED = 20;
 
   final Pace latency = new Pace(5 * MILLI);
+  private final Pace writeLatency = new Pace(0);
+
+  /** The time to a new client's first answer. */
+  private final Pace startLatency = new Pace(2_000 * MILLI);
 
   private final LeaderWatch leaders;
   private final Reachability reach;
@@ -78,6 +82,10 @@ final class ClientSteering implements Generator {
   private static final class Slot {
     private final String node;
     private final boolean reader;
+
+    /** Whether it is its node's first client: the reader, or the only one. */
+    private final boolean first;
+
     private @Nullable Entry open;
 
     /** Whether its process has had an answer, and so has finished starting. */
@@ -90,7 +98,8 @@ final class ClientSteering implements Generator {
     private long seenWrites;
     private String answeredBy = "";
 
-    private Slot(String node, boolean reader) {
+    private Slot(String node, boolean reader, boolean first) {
+      this.first = first;
       this.node = node;
       this.reader = reader;
     }
@@ -109,7 +118,7 @@ final class ClientSteering implements Generator {
     this.gapNanos = spec.rate() > 0 ? Math.round(1e9 / spec.rate()) : 0;
     for (int slot = 0; slot < spec.concurrency(); slot++) {
       boolean reader = keyed && slot < nodes.size() && slot + nodes.size() < spec.concurrency();
-      slots.add(new Slot(nodes.get(slot % nodes.size()), reader));
+      slots.add(new Slot(nodes.get(slot % nodes.size()), reader, slot < nodes.size()));
     }
   }
 
@@ -203,14 +212,20 @@ final class ClientSteering implements Generator {
               : nowNanos
                   - (dropped ? Objects.requireNonNull(since) : Math.max(open.time(), changedNanos));
       if (open != null
-          && waited > (dropped || astray ? limit : patienceNanos)
-          && slot.started
-          && leaders.isLed()
+          && waited > (dropped || astray ? limit : patienceNanos) + extraNanos(slot, open)
+          && (leaders.isLed() || !leaders.reportsRoles())
           && serves(slot.node)) {
         blocked.add(open.op());
       }
     }
     return blocked;
+  }
+
+  /** More time for a client that is starting, and for a write, the longer none has succeeded. */
+  private long extraNanos(Slot slot, Entry open) {
+    long fruitless = blind || !leaders.isLed() ? open.time() - quotaNanos : 0;
+    return (slot.started ? 0 : 3 * startLatency.nanos())
+        + (open.f().equals(READ) ? 0 : Math.max(2 * writeLatency.nanos(), fruitless));
   }
 
   private boolean serves(String node) {
@@ -263,7 +278,7 @@ final class ClientSteering implements Generator {
     }
     if (!serves(slot.node)) {
       boolean behind =
-          slot.reader && slot.seenWrites < writes && (!redirects || leaders.claims(slot.node));
+          slot.first && slot.seenWrites < writes && (!redirects || leaders.claims(slot.node));
       slot.seenWrites = writes;
       return behind && canRead() && leaders.isLed() ? new Operation(READ, lastWritten, null) : null;
     }
@@ -292,7 +307,7 @@ final class ClientSteering implements Generator {
         blind
             || !leaders.reportsRoles()
             || leaders.claims(slot.node)
-            || answering.containsKey(slot.reader || !keyed ? leaders.leader() : slot.node);
+            || answering.containsKey(slot.first || !keyed ? leaders.leader() : slot.node);
     if (mix == Cue.Kind.IDLE || !known) {
       return null;
     }
@@ -386,6 +401,8 @@ final class ClientSteering implements Generator {
     }
     if (ok && slot.started) {
       latency.add(entry.time() - invoked.time());
+    } else if (ok) {
+      startLatency.add(entry.time() - invoked.time());
     }
     slot.checking = false;
     String answeredBy = Objects.requireNonNullElse(entry.answeredBy(), "");
@@ -404,6 +421,7 @@ final class ClientSteering implements Generator {
       }
     } else if (ok) {
       writes++;
+      writeLatency.add(entry.time() - invoked.time());
       newWrites += invoked.time() >= quotaNanos ? 1 : 0;
       lastWritten = keyed ? entry.key() : null;
       leaders.written(invoked.time(), entry.answeredBy());

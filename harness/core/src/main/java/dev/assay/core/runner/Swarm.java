@@ -176,6 +176,7 @@ final class Swarm {
         "electionMillis", leaders.election.measured() ? leaders.election.nanos() / MILLI : -1);
     value.put("restartMillis", restart.measured() ? restart.nanos() / MILLI : -1);
     value.put("obstacle", obstacle);
+    value.put("stuck", stuck);
     value.put("cutShortMillis", Math.ceilDiv(Math.max(0, turns.now() - cutShortNanos), MILLI));
     return value;
   }

@@ -9,6 +9,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.runner.Steerable;
 import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.Sharding;
@@ -24,10 +25,12 @@ import dev.assay.engine.system.Systems;
 import dev.assay.nemesis.DefaultFaults;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
+import dev.assay.nemesis.Stretches;
 import dev.assay.plugin.OwnServer;
 import dev.assay.plugin.OwnSystem;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.plugin.description.Description;
+import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -200,10 +203,14 @@ final class RequestResolver {
     FaultPolicy earlier = base.faultPolicy();
     boolean sameTimes = request.from != null && !request.faultTimes.paced();
     if (sameCluster() && sameTimes && limit == null) {
+      boolean suited = Workloads.of(spec.workload()).filter(Steerable::suitsStretches).isPresent();
       // A repeated run keeps its fault timing even if shrinking has left no room for it.
       return spec.withFaultPolicy(
           new FaultPolicy(
-              earlier.duration(), earlier.interval(), means.usual().keepsData(), earlier.swarm()));
+              earlier.duration(),
+              earlier.interval(),
+              means.usual().keepsData(),
+              suited ? Stretches.kinds(spec, earlier.swarm()) : List.of()));
     }
     FaultPolicy asked =
         earlier.swarm().isEmpty() ? request.faultTimes.over(earlier) : request.faultTimes;

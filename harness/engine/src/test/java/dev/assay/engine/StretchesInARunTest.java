@@ -1,0 +1,357 @@
+package dev.assay.engine;
+
+import static dev.assay.engine.ElectingCluster.MILLI;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.Limits;
+import dev.assay.checker.exercise.FailoverCoverage;
+import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.fault.Parameters;
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.judge.Judge;
+import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.fault.PlanStep;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Stretch;
+import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.runner.Runner;
+import dev.assay.core.runner.RunnerSettings;
+import dev.assay.core.spi.Workload;
+import dev.assay.engine.backend.Backend;
+import dev.assay.engine.backend.Backends;
+import dev.assay.engine.backend.Stage;
+import dev.assay.engine.define.RunRequest;
+import dev.assay.nemesis.FaultFit;
+import dev.assay.workloads.Workloads;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stretches, runner, nemesis and checkers together, on virtual time. */
+class StretchesInARunTest {
+  private static final String KINDS = "kill kill-leader partition-leader partition-one pause";
+  private static final long LIMIT_MILLIS = 20_000;
+  private static final Workload REGISTER = Workloads.named("register");
+
+  /** Shared by the tests that only read it. */
+  private static final Trial USUAL = new Trial(3).run();
+
+  private static final class Trial implements Stage {
+    private final ElectingCluster cluster;
+    private final List<Entry> history = new ArrayList<>();
+    private List<PlannedFault> plan = List.of();
+    private String kinds = KINDS;
+    private int clients = 10;
+    private double rate = 200;
+    private long seed = 1;
+    private long failoverMillis = 8_000;
+    private boolean interrupts;
+
+    Trial(int nodes) {
+      cluster = new ElectingCluster(nodes);
+    }
+
+    /** Replays the plan, if one is set. */
+    Trial run() {
+      List<String> words = List.of(kinds.split(" "));
+      Backend backend = Backends.named("process");
+      RunSpec asked =
+          RunRequest.DEFAULTS
+              .withNodes(cluster.nodes().size())
+              .withFaults(words)
+              .withClients(clients, rate, LIMIT_MILLIS)
+              .withSeed(seed);
+      RunSpec spec = backend.fitted(FaultFit.NONE, asked, words, FaultPolicy.DEFAULT);
+      boolean replay = !plan.isEmpty();
+      try {
+        plan =
+            Run.drive(
+                this,
+                spec,
+                replay ? plan : backend.plan(spec, NodeGroups.of(cluster.nodes())),
+                replay,
+                history::add);
+      } catch (IOException | InterruptedException e) {
+        throw new AssertionError(e);
+      }
+      return this;
+    }
+
+    @Override
+    public Stage.Parts parts() {
+      return new Stage.Parts(
+          cluster.driver,
+          cluster,
+          REGISTER,
+          (_, node) -> cluster.client(node),
+          RunnerSettings.of(LIMIT_MILLIS, 30_000, 20_000, failoverMillis),
+          true);
+    }
+
+    @Override
+    public void execute(Runner runner) {
+      var end = runner.start();
+      if (interrupts) {
+        assertThat(cluster.driver.runUntil(() -> cluster.faults.size() > 1, LIMIT_MILLIS * MILLI))
+            .isTrue();
+        runner.cancel();
+      }
+      assertThat(cluster.driver.runUntil(end::isDone, 200_000 * MILLI)).isTrue();
+      assertThat(end).isCompleted();
+    }
+
+    Entry pace() {
+      return Events.of(history, Events.PACE).findFirst().orElseThrow();
+    }
+
+    long pace(String name) {
+      return (Long) Objects.requireNonNull(Events.fields(pace()).get(name));
+    }
+
+    String obstacle() {
+      return String.valueOf(Events.fields(pace()).get("obstacle"));
+    }
+
+    long electionsPerMinute() {
+      return 60_000 * pace("elections") / pace("millis");
+    }
+
+    List<Entry> duringStretches() {
+      return history.subList(0, history.indexOf(pace()));
+    }
+
+    Stream<Entry> ofClients(EntryType type) {
+      return duringStretches().stream()
+          .filter(line -> line.actor() instanceof Actor.Client && line.type() == type);
+    }
+
+    Judgement judgement() {
+      return Run.check(REGISTER, history);
+    }
+
+    void assertValid() {
+      Judgement judgement = judgement();
+      assertThat(judgement.verdict())
+          .as("%s %s", judgement.reason(), pace().value())
+          .isEqualTo(Verdict.VALID);
+      assertThat(cluster.faults).isEmpty();
+      assertThat(FaultTally.of(history))
+          .allMatch(tally -> tally.proven() > 0 && tally.healed() == tally.proven())
+          .extracting(FaultTally::kind)
+          .containsExactlyInAnyOrder(kinds.split(" "));
+    }
+  }
+
+  @Test
+  void thePaceFollowsTheElectionTime() {
+    Trial slow = new Trial(3);
+    slow.cluster.electionMillis = 1_000;
+    slow.failoverMillis = 1_500;
+    slow.run();
+    System.out.println(
+        "PACE "
+            + USUAL.electionsPerMinute()
+            + " "
+            + USUAL.pace().value()
+            + slow.electionsPerMinute()
+            + USUAL.cluster.reignMillis
+            + USUAL.cluster.firstReadMillis);
+    assertThat(USUAL.pace("electionMillis")).isBetween(195L, 250L);
+    assertThat(slow.pace("electionMillis")).isBetween(995L, 1_100L);
+    assertThat(USUAL.electionsPerMinute())
+        .isGreaterThan(100)
+        .isGreaterThan(2 * slow.electionsPerMinute());
+  }
+
+  @Test
+  void someLeadersAreRemovedOrReadWithinMillisecondsOfTheirElection() {
+    assertThat(USUAL.cluster.reignMillis).anyMatch(millis -> millis <= 10);
+    assertThat(USUAL.cluster.firstReadMillis)
+        .filteredOn(millis -> millis <= 10)
+        .hasSizeGreaterThan(5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 10", "3, 3", "9, 10"})
+  void aDeposedLeaderThatAnswersReadsIsCaught(int nodes, int clients) {
+    Trial trial = new Trial(nodes);
+    trial.clients = clients;
+    trial.cluster.readsWithoutQuorum = true;
+    assertThat(
+            Judge.judge(trial.run().duringStretches(), REGISTER.checkers(), Limits.DEFAULT)
+                .verdict())
+        .isEqualTo(Verdict.INVALID);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, 0, 10, " + KINDS,
+    "3, 0, 3, kill",
+    "4, 0, 10, partition partition-oneway partition-bridge delay",
+    "5, 0, 10, power-loss kill-all restart pause-leader",
+    "5, 2, 10, " + KINDS,
+    "9, 0, 10, " + KINDS
+  })
+  void aCorrectClusterIsValidAndEveryNodeIsReadInMostStretches(
+      int nodes, int observers, int clients, String kinds) {
+    Trial trial = new Trial(nodes);
+    trial.cluster.observers = observers;
+    trial.clients = clients;
+    trial.kinds = kinds;
+    trial.seed = nodes;
+    trial.run().assertValid();
+    assertThat(trial.obstacle()).isEmpty();
+    Map<String, Set<Long>> read = new TreeMap<>();
+    long stretch = 0;
+    for (Entry line : trial.duringStretches()) {
+      if (Events.fields(line).get(Parameters.STRETCH) instanceof Long number) {
+        stretch = number;
+      } else if (line.type() == EntryType.OK && line.f().equals("read")) {
+        read.computeIfAbsent(String.valueOf(line.node()), _ -> new TreeSet<>()).add(stretch);
+      }
+    }
+    assertThat(read.values().stream().map(Set::size))
+        .hasSize(nodes)
+        .allMatch(count -> count > trial.pace("stretches") * 2 / 3);
+  }
+
+  @Test
+  void requestsThatNodesDropNeverBlockAllClients() {
+    assertThat(USUAL.ofClients(EntryType.INFO)).isNotEmpty();
+    long[] answers = USUAL.ofClients(EntryType.OK).mapToLong(Entry::time).toArray();
+    for (int at = 1; at < answers.length; at++) {
+      assertThat(answers[at] - answers[at - 1]).isLessThan(2_500 * MILLI);
+    }
+  }
+
+  @Test
+  void theCalmStretchAloneTestsFailoverWithinTheTimeLimit() {
+    FailoverCoverage coverage = new FailoverCoverage();
+    long calm = USUAL.pace().index();
+    USUAL.history.stream()
+        .filter(line -> line.index() > calm || line.type() == EntryType.EVENT)
+        .forEach(coverage::accept);
+    assertThat(coverage.untested()).isEmpty();
+    long lastRequest =
+        USUAL.history.stream()
+            .takeWhile(line -> !line.f().equals(Events.HEALED))
+            .filter(line -> line.actor() instanceof Actor.Client && line.type() == EntryType.INVOKE)
+            .mapToLong(Entry::time)
+            .max()
+            .orElseThrow();
+    assertThat(lastRequest / MILLI).isLessThan(LIMIT_MILLIS + 1_000);
+  }
+
+  @Test
+  void aServerThatNeverFailsOverIsInvalid() {
+    Trial trial = new Trial(3);
+    trial.kinds = "partition-leader";
+    trial.cluster.electionMillis = 1_000_000;
+    assertThat(trial.run().judgement().guarantees())
+        .extracting(Guarantee::anomaly)
+        .contains("no-progress");
+  }
+
+  @Test
+  void aSlowServerFollowsTheTimedPlan() {
+    Trial trial = new Trial(3);
+    trial.cluster.electionMillis = 9_000;
+    trial.failoverMillis = 20_000;
+    trial.run().assertValid();
+    assertThat(trial.obstacle()).contains("no leader was elected");
+    assertThat(trial.pace("stretches")).isEqualTo(1);
+  }
+
+  @Test
+  void aClusterWhoseTrafficCannotBeObservedFollowsTheTimedPlan() {
+    Trial trial = new Trial(3);
+    trial.cluster.trafficError = "no packet queue";
+    trial.run().assertValid();
+    assertThat(trial.plan).noneMatch(Stretch::includes);
+  }
+
+  @Test
+  void writesThatTakeLongerThanAnElectionAreAwaited() {
+    Trial trial = new Trial(3);
+    trial.cluster.writeMillis = 500;
+    trial.run().assertValid();
+    assertThat(trial.obstacle()).isEmpty();
+  }
+
+  @Test
+  void aServerThatReportsNoRolesStillLosesManyLeaders() {
+    Trial trial = new Trial(3);
+    trial.cluster.reportsRoles = false;
+    trial.kinds = "kill partition-one pause";
+    trial.run().assertValid();
+    System.out.println("PACE noroles " + trial.pace().value() + trial.cluster.reignMillis);
+    assertThat(trial.obstacle()).isEmpty();
+    assertThat(trial.pace("elections")).isGreaterThan(10);
+  }
+
+  @Test
+  void aRunThatEndsBecauseNoWriteSucceedsIsNotValid() {
+    Trial trial = new Trial(3);
+    trial.kinds = "partition-leader";
+    trial.cluster.readOnlyFromMillis = 5_000;
+    assertThat(trial.run().judgement().guarantees())
+        .anyMatch(each ->
+            each.verdict() == Verdict.UNKNOWN && each.reason().contains("acknowledged no write"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 50})
+  void theRateHoldsOnAverage(int rate) {
+    Trial trial = new Trial(3);
+    trial.rate = rate;
+    trial.run().assertValid();
+    long allowed = rate * trial.pace().time() / (1_000 * MILLI);
+    assertThat(trial.ofClients(EntryType.INVOKE).count()).isBetween(allowed / 3, allowed + 2);
+    assertThat(trial.obstacle()).isEmpty();
+  }
+
+  @Test
+  void theRecordedPlanRepeatsTheSameFaults() {
+    Trial again = new Trial(3);
+    again.plan = USUAL.plan;
+    again.run().assertValid();
+    assertThat(again.plan).isEqualTo(USUAL.plan);
+    assertThat(steps(again)).hasSizeGreaterThan(50).isEqualTo(steps(USUAL));
+  }
+
+  private static List<String> steps(Trial trial) {
+    return trial.duringStretches().stream()
+        .filter(line -> line.actor() instanceof Actor.Nemesis && line.type() == EntryType.INVOKE)
+        .map(line ->
+            line.f()
+                + Stream.of("phase", PlanStep.ROLES, Stretch.AWAIT, Stretch.UNTIL)
+                    .map(name -> String.valueOf(Events.fields(line).get(name)))
+                    .toList())
+        .toList();
+  }
+
+  @Test
+  void anInterruptHealsTheFaultsOfAStretch() {
+    Trial trial = new Trial(3);
+    trial.interrupts = true;
+    assertThat(trial.run().cluster.faults).isEmpty();
+    assertThat(trial.cluster.driver.now() - trial.pace().time()).isLessThan(100 * MILLI);
+  }
+}
