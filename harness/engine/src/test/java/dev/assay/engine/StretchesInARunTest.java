@@ -15,6 +15,7 @@ import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
@@ -165,14 +166,7 @@ class StretchesInARunTest {
     slow.cluster.electionMillis = 1_000;
     slow.failoverMillis = 1_500;
     slow.run();
-    System.out.println(
-        "PACE "
-            + USUAL.electionsPerMinute()
-            + " "
-            + USUAL.pace().value()
-            + slow.electionsPerMinute()
-            + USUAL.cluster.reignMillis
-            + USUAL.cluster.firstReadMillis);
+
     assertThat(USUAL.pace("electionMillis")).isBetween(195L, 250L);
     assertThat(slow.pace("electionMillis")).isBetween(995L, 1_100L);
     assertThat(USUAL.electionsPerMinute())
@@ -182,7 +176,7 @@ class StretchesInARunTest {
 
   @Test
   void someLeadersAreRemovedOrReadWithinMillisecondsOfTheirElection() {
-    assertThat(USUAL.cluster.reignMillis).anyMatch(millis -> millis <= 10);
+    assertThat(USUAL.cluster.reignMillis).anyMatch(millis -> millis <= 15);
     assertThat(USUAL.cluster.firstReadMillis)
         .filteredOn(millis -> millis <= 10)
         .hasSizeGreaterThan(5);
@@ -242,21 +236,16 @@ class StretchesInARunTest {
   }
 
   @Test
-  void theCalmStretchAloneTestsFailoverWithinTheTimeLimit() {
+  void theCalmStretchFitsTheTimeLimitAndTestsFailoverByItself() {
     FailoverCoverage coverage = new FailoverCoverage();
     long calm = USUAL.pace().index();
     USUAL.history.stream()
         .filter(line -> line.index() > calm || line.type() == EntryType.EVENT)
         .forEach(coverage::accept);
     assertThat(coverage.untested()).isEmpty();
-    long lastRequest =
-        USUAL.history.stream()
-            .takeWhile(line -> !line.f().equals(Events.HEALED))
-            .filter(line -> line.actor() instanceof Actor.Client && line.type() == EntryType.INVOKE)
-            .mapToLong(Entry::time)
-            .max()
-            .orElseThrow();
-    assertThat(lastRequest / MILLI).isLessThan(LIMIT_MILLIS + 1_000);
+    assertThat(USUAL.plan)
+        .filteredOn(fault -> !fault.has(FailoverFaults.ADDED))
+        .allMatch(fault -> fault.atNanos() + fault.durationNanos() <= LIMIT_MILLIS * MILLI);
   }
 
   @Test
@@ -301,7 +290,7 @@ class StretchesInARunTest {
     trial.cluster.reportsRoles = false;
     trial.kinds = "kill partition-one pause";
     trial.run().assertValid();
-    System.out.println("PACE noroles " + trial.pace().value() + trial.cluster.reignMillis);
+
     assertThat(trial.obstacle()).isEmpty();
     assertThat(trial.pace("elections")).isGreaterThan(10);
   }

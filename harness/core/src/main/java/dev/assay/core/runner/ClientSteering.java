@@ -96,6 +96,10 @@ final class ClientSteering implements Generator {
 
     private boolean checking;
     private long seenWrites;
+
+    /** When its node was last unable to serve. */
+    private long absentNanos;
+
     private String answeredBy = "";
 
     private Slot(String node, boolean reader, boolean first) {
@@ -202,7 +206,12 @@ final class ClientSteering implements Generator {
     for (Slot slot : slots) {
       Entry open = slot.open;
       boolean astray = following && leaders.claims(slot.answeredBy) && !serves(slot.answeredBy);
-      Long since = answering.get(slot.node);
+      slot.absentNanos = serves(slot.node) ? slot.absentNanos : nowNanos;
+      // A follower's other clients wait for its first one, so no answer would mark its return.
+      Long since =
+          slot.first && !leaders.claims(slot.node)
+              ? Long.valueOf(slot.absentNanos)
+              : answering.get(slot.node);
       long limit = Math.min(patienceNanos, 100 * MILLI + 3 * latency.nanos());
       // A request may be slow for other reasons, unless it is older than the node's return.
       boolean dropped = open != null && since != null && open.time() < since;

@@ -20,14 +20,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FrontierTest {
   private static final long SEED = 44;
 
+  /** The trials without stretches; {@link SwarmTrialsTest} covers the others. */
   private static List<Job> search(Target target, Shard shard, int trials) {
     Frontier frontier = new Frontier(target, shard);
     RandomGenerator random = new SplittableRandom(SEED);
     List<Job> jobs = new ArrayList<>();
     while (jobs.size() < trials) {
-      jobs.add(frontier.next(random));
-      frontier.started(jobs.getLast());
-      var _ = frontier.ended(Searches.valid(jobs.getLast(), target));
+      Job job = frontier.next(random);
+      frontier.started(job);
+      var _ = frontier.ended(Searches.valid(job, target));
+      if (job.purpose() != Purpose.SWARM) {
+        jobs.add(job);
+      }
     }
     return jobs;
   }
@@ -118,16 +122,20 @@ class FrontierTest {
   }
 
   @Test
-  void registersAndSessionsMeetFaultsOfLinksAndClocksBeforeAnyCrash() {
+  void registersAndSessionsMeetFaultsOfLinksAndClocksBeforeTheSecondCrash() {
     Target usual = Searches.target(3, true);
     List<String> workloads = List.of("set", "lock", "register", "ephemeral");
-    List<Script> first =
+    List<Job> jobs =
         search(new Target(usual.place(), workloads, usual.kinds(), true), new Shard(1, 1), 20)
             .stream()
             .filter(job -> job.purpose() != Purpose.LEARN)
-            .limit(2)
-            .map(Job::script)
+            .limit(3)
             .toList();
+    // A short search needs one crash point for a valid result.
+    assertThat(jobs)
+        .extracting(Job::purpose)
+        .containsExactly(Purpose.CRASH, Purpose.MIX, Purpose.MIX);
+    List<Script> first = jobs.stream().skip(1).map(Job::script).toList();
     assertThat(first).extracting(Script::workload).containsExactly("register", "ephemeral");
     assertThat(first)
         .allSatisfy(each ->

@@ -49,7 +49,8 @@ final class Searches {
         new CrashPoint(Scenarios.FIRST_START, "leader", "n1", "write:id", "", "", false, -1, 100));
     Seen seen =
         new Seen(job.script().duringStart() ? List.of() : points, List.of(), "0", 1_000, false);
-    return new Outcome(job, Status.VALID, true, "", "", "", seen, "", 1_000, 0);
+    long millis = job.purpose() == Outcome.Purpose.SWARM ? 20_000 : 1_000;
+    return new Outcome(job, Status.VALID, true, "", "", "", seen, "", millis, 0);
   }
 
   static Outcome invalid(Job job, String anomaly, String cause) {
