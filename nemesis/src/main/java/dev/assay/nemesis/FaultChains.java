@@ -220,27 +220,26 @@ final class FaultChains {
 
   /** The bytes of a connection arrive after those of its successor; datagrams also arrive twice. */
   private void oldConnection() {
-    boolean inbound = random.nextInt(3) == 0;
+    boolean inbound = random.nextInt(4) == 0;
+    steps.cue("writes:1 time:5");
+    out = steps.remove(prefer(Way.CUT), "f2");
+    // Without a lag, the next message is most likely that of the write.
+    steps.cue("burst idle");
     List<Integer> old = steps.holdConnections(inbound, "f1");
-    steps.cue("writes:3");
-    if (random.nextInt(3) == 0) {
+    steps.cue("resent");
+    if (random.nextInt(4) == 0) {
       steps.heal(steps.remove(Way.KILL, inbound ? "f1" : LEADER));
-    } else {
-      steps.cue("time:150");
     }
-    steps.cue("leader writes:3");
-    out = steps.remove(Way.CUT, "f2");
-    steps.cue("writes:2");
+    steps.cue("lag leader writes:2");
     steps.heal(old);
-    steps.cue("time:" + any(1, 3));
     replace(prefer(Way.CUT), "readonly");
     steps.cue("reads");
   }
 
   /** A follower misses enough writes to need a snapshot. It then leads, and all nodes crash. */
-  void longAbsence() {
+  void longAbsence(int writes) {
     List<Integer> absent = steps.remove(prefer(Way.KILL, Way.CUT), "f1");
-    steps.cue("keys:6 burst writes:" + any(400, 700) + " idle");
+    steps.cue("keys:6 burst writes:" + writes + " idle");
     steps.heal(absent);
     handOver("f2");
     steps.heal(steps.remove(prefer(Way.POWER, Way.KILL), all));

@@ -95,7 +95,7 @@ final class StretchBuilder {
     return inject(FaultKind.PARTITION_ONEWAY, List.of(role), parameters);
   }
 
-  /** Holds one direction of the existing connections between the leader and a peer. */
+  /** Holds one direction of the next active connection between the leader and a peer. */
   List<Integer> holdConnections(boolean inbound, String peer) {
     Map<String, Object> parameters = new TreeMap<>(Map.of(Parameters.INBOUND, inbound));
     parameters.put(Stretch.PEERS, List.of(peer));

@@ -104,7 +104,8 @@ final class ExploreIT {
 
   @Test
   void aSearchThatOnlyLearnedIsUnknownAndIsResumedWhereItStopped() throws Exception {
-    String explore = "explore --faults mixed --time-budget 1s --parallel 1 --shard 1/2 --seed 7";
+    String explore =
+        "explore --faults mixed --time-budget 1s --parallel 1 --shard 1/2 --seed 7 --workload lock";
     assertThat(assay(2, explore))
         .contains("learn catch-up from the log", "log lines and role changes");
     Path search = only("part-1-of-2");

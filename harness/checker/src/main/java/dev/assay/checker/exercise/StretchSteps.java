@@ -214,6 +214,7 @@ public final class StretchSteps {
     return switch (cue.replaceFirst(":.*", "")) {
       case ELECTION_CUE -> "waited for a leader";
       case CUT_SHORT -> "cut the stretch short";
+      case "resent" -> "waited for the leader to send its entries again";
       case "campaign" -> "waited for the followers to campaign";
       case "messages" -> "waited for " + count(number, "message") + " between nodes";
       case "time" -> number.equals("0") ? "" : "waited for " + number + " % of an election's time";

@@ -48,8 +48,12 @@ final class PacketGate {
   private record Kept(QueuedPacket packet, boolean message, @Nullable Hold chooser, boolean copy) {}
 
   private static final class Active {
-    private final Recent<Long, Boolean> newFlows = new Recent<>();
+
     private final SplittableRandom random;
+
+    /** The connection that an overtaking hold covers; -1 until a message arrives. */
+    private long flow = -1;
+
     private int copies;
     private long dropped;
 
@@ -136,8 +140,8 @@ final class PacketGate {
       pass(packet);
       return;
     }
-    if (content.opens()) {
-      holds.values().forEach(active -> active.newFlows.put(packet.flow(), true));
+    if (message && content.tcp()) {
+      holds.values().forEach(active -> active.flow = active.flow < 0 ? packet.flow() : active.flow);
     }
     if (content.acknowledges()) {
       acknowledged.put(packet.flow(), content.acknowledged());
@@ -194,7 +198,7 @@ final class PacketGate {
   private void acknowledge(Kept entry) {
     IpPacket content = entry.packet().content();
     if (content.acknowledges()
-        && holds.keySet().stream().noneMatch(hold -> sealed(hold) && covers(hold, entry))) {
+        && holds.keySet().stream().noneMatch(hold -> sealed() && covers(hold, entry))) {
       var _ = send(content.withoutData());
     }
   }
@@ -208,12 +212,12 @@ final class PacketGate {
     if (PacketRules.isProbe(content)) {
       return tests(hold, content);
     }
-    if (content.control() && !sealed(hold)) {
+    if (content.control() && !sealed()) {
       return false;
     }
     return !hold.overtake()
         || (content.tcp()
-            ? !active(hold).newFlows.has(entry.packet().flow())
+            ? active(hold).flow == entry.packet().flow()
             : hold.equals(entry.chooser()));
   }
 
@@ -221,10 +225,9 @@ final class PacketGate {
     return PacketRules.testsHold(content) && content.firstInt() == hold.token();
   }
 
-  /** Whether the hold's connections are held in the other direction too, and so need no ACKs. */
-  private boolean sealed(Hold hold) {
-    return reverseHolds.stream()
-        .anyMatch(other -> !other.overtake() || (hold.overtake() && other.token() >= hold.token()));
+  /** Whether all connections are held in the other direction too, and so need no ACKs. */
+  private boolean sealed() {
+    return reverseHolds.stream().anyMatch(other -> !other.overtake());
   }
 
   private Active active(Hold hold) {

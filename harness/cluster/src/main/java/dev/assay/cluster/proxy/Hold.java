@@ -5,7 +5,7 @@ package dev.assay.cluster.proxy;
  *
  * @param token identifies this injection, and its test messages
  * @param fault the id of the fault, which seeds the choice of datagrams
- * @param overtake whether new connections and some datagrams pass
+ * @param overtake whether it covers only the connection of the next message, and some datagrams
  */
 public record Hold(int token, int fault, boolean overtake) {
   /** What became of the servers' messages when a hold ended. */

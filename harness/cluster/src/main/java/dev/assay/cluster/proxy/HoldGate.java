@@ -18,6 +18,10 @@ public final class HoldGate {
 
   private final Set<Hold> active = new HashSet<>();
   private final Set<Lane> lanes = new HashSet<>();
+
+  /** The overtaking holds that have not met a message yet. */
+  private final Set<Hold> unattached = new HashSet<>();
+
   private boolean observed;
   private long lagNanos;
   private long sent;
@@ -50,13 +54,18 @@ public final class HoldGate {
   }
 
   public synchronized void begin(Hold hold) {
-    lanes.stream().filter(lane -> !lane.test).forEach(lane -> lane.holds.add(hold));
+    if (hold.overtake()) {
+      unattached.add(hold);
+    } else {
+      lanes.stream().filter(lane -> !lane.test).forEach(lane -> lane.holds.add(hold));
+    }
     active.add(hold);
   }
 
   /** Ends a hold, and wakes the pumps. */
   public synchronized Hold.Outcome end(Hold hold) {
     active.remove(hold);
+    unattached.remove(hold);
     long now = MonotonicClock.nanos();
     long held = 0;
     long released = 0;
@@ -133,6 +142,8 @@ public final class HoldGate {
         if (!test) {
           used = true;
           sent++;
+          holds.addAll(unattached);
+          unattached.clear();
           due.add(dueNanos + (observed ? lagNanos : 0));
         }
       }

@@ -192,6 +192,19 @@ abstract class HoldScenarios {
   }
 
   @Test
+  void onlyTheConnectionOfTheNextMessageIsOvertaken() throws Exception {
+    Ends other = connect();
+    FaultAction hold = inject(action(1, true, AB));
+    Ends next = accept(dial());
+    send(next.a(), 1);
+    send(other.a(), 2);
+    assertThat(read(other.b())).isEqualTo(2);
+    assertSilent(next.b());
+    heal(hold);
+    assertThat(read(next.b())).isEqualTo(1);
+  }
+
+  @Test
   void aHoldOfUnusedLinksIsUnprovenButInEffect() throws Exception {
     assertThat(faults.inject(action(1, false, AB)).proven()).isFalse();
     Ends ends = accept(dial());

@@ -9,7 +9,7 @@ import java.util.Locale;
 public record Cue(Kind kind, int number) {
   /** The pattern of a cue's text. */
   public static final String FORM =
-      "leader|campaign|reads|check|idle|readonly|usual|burst|lag|"
+      "leader|campaign|resent|reads|check|idle|readonly|usual|burst|lag|"
           + "(messages|time|writes|tail|keys):\\d{1,4}";
 
   public enum Kind {
@@ -23,6 +23,8 @@ public record Cue(Kind kind, int number) {
     TIME,
     /** Waits for N acknowledged writes. If the mix has none, exactly these are sent. */
     WRITES,
+    /** Waits for one acknowledged write, long enough for the leader to give up a connection. */
+    RESENT,
     /** Sends N writes to the latest leader, even if it is cut off, and awaits no answer. */
     TAIL,
     /** Waits until the leader has answered reads of the latest keys. */

@@ -14,7 +14,10 @@ public interface Traffic {
    */
   String HOLD = "hold";
 
-  /** With {@link #HOLD}: new connections and later datagrams overtake the held data. */
+  /**
+   * With {@link #HOLD}: holds only the connection of the next message, and some datagrams. The
+   * others overtake them.
+   */
   String OVERTAKE = "overtake";
 
   /** Starts to observe, and then calls {@code done} with an empty string, or with the error. */

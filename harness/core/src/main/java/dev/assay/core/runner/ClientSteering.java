@@ -38,6 +38,9 @@ final class ClientSteering implements Generator {
   /** The rate holds on average: its unused share of this period may be spent at once. */
   private static final long SAVED_NANOS = 5_000 * MILLI;
 
+  /** The time for a returning follower to hear from its leader. */
+  private static final long RETURN_NANOS = 20 * MILLI;
+
   /** Reads are dropped from the workload's mix at most this often in a row. */
   private static final int MOST_SKIPPED = 20;
 
@@ -177,6 +180,14 @@ final class ClientSteering implements Generator {
     return slots.stream().allMatch(slot -> checked(slot.node));
   }
 
+  /** Whether every client has started, and has no request open from before this time. */
+  boolean ready(long sinceNanos) {
+    return !keyed
+        || slots.stream()
+            .allMatch(
+                slot -> slot.started && (slot.open == null || slot.open.time() >= sinceNanos));
+  }
+
   boolean leaderAnswers() {
     return answering.containsKey(leaders.leader());
   }
@@ -206,7 +217,10 @@ final class ClientSteering implements Generator {
     for (Slot slot : slots) {
       Entry open = slot.open;
       boolean astray = following && leaders.claims(slot.answeredBy) && !serves(slot.answeredBy);
-      slot.absentNanos = serves(slot.node) ? slot.absentNanos : nowNanos;
+      if (!serves(slot.node)) {
+        slot.absentNanos = nowNanos;
+        answering.remove(slot.node);
+      }
       // A follower's other clients wait for its first one, so no answer would mark its return.
       Long since =
           slot.first && !leaders.claims(slot.node)
@@ -275,9 +289,7 @@ final class ClientSteering implements Generator {
   }
 
   private @Nullable Operation choose(Slot slot, Context context) {
-    if (!serves(slot.node)) {
-      answering.remove(slot.node);
-    }
+
     if (reach.isDead(slot.node)) {
       return slot.connected && canRead() ? new Operation(READ, lastWritten, null) : null;
     }
@@ -316,18 +328,18 @@ final class ClientSteering implements Generator {
         blind
             || !leaders.reportsRoles()
             || leaders.claims(slot.node)
-            || answering.containsKey(slot.first || !keyed ? leaders.leader() : slot.node);
+            || (answering.containsKey(slot.first || !keyed ? leaders.leader() : slot.node)
+                && context.nowNanos() - slot.absentNanos > RETURN_NANOS);
     if (mix == Cue.Kind.IDLE || !known) {
       return null;
     }
-    if (!slot.started
-        && canRead()
-        && mix
-            == Cue.Kind
-                .USUAL) { // Starts the client now rather than at the moment when it is needed.
+    if (!slot.started && canRead() && mix == Cue.Kind.USUAL) {
+      // Starts the client now rather than at the moment when it is needed.
       return new Operation(READ, lastWritten, null);
     }
-    return slot.reader || mix == Cue.Kind.READONLY ? read(slot, context) : usual(slot, context);
+    return (slot.reader && mix != Cue.Kind.BURST) || mix == Cue.Kind.READONLY
+        ? read(slot, context)
+        : usual(slot, context);
   }
 
   private @Nullable Operation read(Slot slot, Context context) {
@@ -434,6 +446,11 @@ final class ClientSteering implements Generator {
       newWrites += invoked.time() >= quotaNanos ? 1 : 0;
       lastWritten = keyed ? entry.key() : null;
       leaders.written(invoked.time(), entry.answeredBy());
+      List<String> rivals = leaders.claimants().stream().filter(this::serves).toList();
+      String key = lastWritten;
+      if (key != null && rivals.size() > 1) {
+        rivals.forEach(node -> unread.add(node, key));
+      }
     }
   }
 }

@@ -20,8 +20,11 @@ final class CueWaits {
   /** An election may need several rounds. */
   private static final int MOST_ELECTIONS = 5;
 
-  /** A burst ends after this long, however few writes the server has acknowledged. */
-  private static final long MOST_WRITING_NANOS = 2_500 * MILLI;
+  /** The time allowed per write, however few the server acknowledges. */
+  private static final long WRITE_NANOS = 5 * MILLI;
+
+  /** A usual timeout of requests between nodes, with a margin. */
+  private static final long RESEND_NANOS = 2_500 * MILLI;
 
   private final RunnerTasks turns;
   private final Traffic traffic;
@@ -66,7 +69,14 @@ final class CueWaits {
       case WRITES -> {
         clients.quota(cue.number(), turns.now());
         over =
-            within(MOST_WRITING_NANOS + patienceNanos(), counted(clients::writes, cue.number(), 2));
+            within(
+                Math.max(RESEND_NANOS, cue.number() * WRITE_NANOS) + patienceNanos(),
+                counted(clients::writes, cue.number(), 2));
+      }
+      case RESENT -> {
+        clients.quota(1, turns.now());
+        over =
+            within(RESEND_NANOS + patienceNanos(), () -> clients.writes() > 0 || !leaders.isLed());
       }
       case TAIL -> {
         clients.tail(cue.number());

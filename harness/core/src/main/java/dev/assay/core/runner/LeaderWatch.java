@@ -101,6 +101,10 @@ final class LeaderWatch {
     return nodes.stream().anyMatch(node -> node.claims && node.name.equals(name));
   }
 
+  List<String> claimants() {
+    return nodes.stream().filter(node -> node.claims).map(node -> node.name).toList();
+  }
+
   /** The number of elections since the first leader was found. */
   int elections() {
     return Math.max(0, elections - 1);

@@ -292,7 +292,11 @@ final class Swarm {
         if (stuck) {
           giveUp("the cluster acknowledged no write after all faults were healed");
         }
-        return written || !obstacle.isEmpty();
+        boolean ready =
+            clients.ready(since)
+                || turns.now() - since > cues.patienceNanos()
+                || turns.now() >= endNanos;
+        return (written && ready) || !obstacle.isEmpty();
       };
     });
   }

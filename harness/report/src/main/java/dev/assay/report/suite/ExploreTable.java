@@ -106,6 +106,8 @@ public record ExploreTable(
       reason = Wording.count(findings.size(), "finding") + " in ";
     } else if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
       reason = "No trial passed, except learning trials, which only list crash points" + MORE_TIME;
+    } else if (passed.stream().allMatch(each -> each.purpose().equals("swarm"))) {
+      reason = "Only trials of stretches passed, so no crash point was tested" + MORE_TIME;
     } else if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
       reason = "No node reached a crash point that a trial was waiting for" + MORE_TIME;
     } else if (2 * passed.size() < trials.size()) {
