@@ -237,10 +237,27 @@ final class FaultChains {
   }
 
   /** A follower misses enough writes to need a snapshot. It then leads, and all nodes crash. */
-  void longAbsence(int writes) {
-    List<Integer> absent = steps.remove(prefer(Way.KILL, Way.CUT), "f1");
-    steps.cue("keys:6 burst writes:" + writes + " idle");
+  void longAbsence(boolean first) {
+    // It takes as long as several other chains, so only later rounds vary it.
+    int variant = first ? 0 : random.nextInt(4);
+    List<Integer> absent = variant == 1 ? steps.hold("f1", false) : List.of();
+    absent =
+        absent.isEmpty()
+            ? steps.remove(prefer(variant == 2 ? Way.CUT : Way.KILL, Way.CUT), "f1")
+            : absent;
+    steps.cue("keys:6 burst writes:" + (first ? 700 : any(500, 700, 1_500)) + " idle");
     steps.heal(absent);
+    if (variant > 1) {
+      // The catch-up is interrupted, and may be repeated.
+      steps.cue("lag " + messages());
+      List<Integer> late =
+          random.nextBoolean() ? steps.remove(Way.CUT, "f1") : steps.hold("f1", false);
+      List<Integer> cut = steps.remove(Way.CUT, LEADER);
+      steps.cue("campaign");
+      steps.heal(cut);
+      steps.cue("leader usual writes:5");
+      steps.heal(late);
+    }
     handOver("f2");
     steps.heal(steps.remove(prefer(Way.POWER, Way.KILL), all));
   }

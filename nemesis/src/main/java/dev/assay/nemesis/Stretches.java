@@ -45,9 +45,7 @@ public record Stretches(List<String> kinds, int voters, Seed seed) implements St
     } else {
       List<Runnable> all = chains.common();
       int common = all.size();
-      // It takes as long as several others, so only later rounds outlast large snapshot intervals.
-      int writes = number < 16 ? 700 : 300 << random.nextInt(4);
-      all.add(() -> chains.longAbsence(writes));
+      all.add(() -> chains.longAbsence(number == common + 2));
       all.addAll(chains.rare());
       Random order = Random.from(seed.fork("chains").fork((number - 2) / all.size()).random());
       Collections.shuffle(all.subList(0, common), order);

@@ -36,7 +36,8 @@ public enum MeasurementMode {
   List<String> arguments(Mutant mutant) {
     return switch (this) {
       case NONE -> List.of("run", "--faults", "none", "--time-limit", "10s");
-      case RUN -> List.of("run");
+      // Stopping at the first violation does not change the verdict.
+      case RUN -> List.of("run", "--stop-early");
       case EXPLORE ->
           List.of("explore", "--time-budget", minutes(mutant) + "m", "--max-findings", "1");
     };
