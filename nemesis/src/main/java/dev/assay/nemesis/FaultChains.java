@@ -141,7 +141,7 @@ final class FaultChains {
     if (steps.inject(FaultKind.PARTITION_BRIDGE, List.of(LEADER), Map.of()).isEmpty()) {
       out = steps.remove(Way.CUT, "f1");
     }
-    steps.cue("campaign");
+    steps.cue(any("campaign", "campaign", "campaign time:60"));
     steps.heal(cut);
     steps.heal(out);
     steps.cue("time:15 leader usual writes:8 check");
@@ -273,7 +273,7 @@ final class FaultChains {
   }
 
   /** Removes each leader at a random moment, and may disturb the next election. */
-  private void randomRounds() {
+  void randomRounds() {
     List<String> moments =
         subset(
             List.of(
@@ -287,7 +287,7 @@ final class FaultChains {
                 "writes:5"));
     boolean restarts = random.nextInt(3) == 0;
     steps.cue(any("", "readonly", "usual"));
-    for (int round = 3 + random.nextInt(3); round > 0; round--) {
+    for (int round = 6 + random.nextInt(5); round > 0; round--) {
       if (random.nextInt(4) == 0) {
         steps.heal(out);
       }

@@ -46,10 +46,11 @@ public record Stretches(List<String> kinds, int voters, Seed seed) implements St
       List<Runnable> all = chains.common();
       int common = all.size();
       all.add(() -> chains.longAbsence(number == common + 2));
+      all.add(chains::randomRounds);
       all.addAll(chains.rare());
       Random order = Random.from(seed.fork("chains").fork((number - 2) / all.size()).random());
       Collections.shuffle(all.subList(0, common), order);
-      Collections.shuffle(all.subList(common + 1, all.size()), order);
+      Collections.shuffle(all.subList(common + 2, all.size()), order);
       all.get((int) ((number - 2) % all.size())).run();
     }
     return steps.build();

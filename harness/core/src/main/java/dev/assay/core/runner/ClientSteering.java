@@ -38,9 +38,6 @@ final class ClientSteering implements Generator {
   /** The rate holds on average: its unused share of this period may be spent at once. */
   private static final long SAVED_NANOS = 5_000 * MILLI;
 
-  /** The time for a returning follower to hear from its leader. */
-  private static final long RETURN_NANOS = 20 * MILLI;
-
   /** Reads are dropped from the workload's mix at most this often in a row. */
   private static final int MOST_SKIPPED = 20;
 
@@ -180,10 +177,11 @@ final class ClientSteering implements Generator {
     return slots.stream().allMatch(slot -> checked(slot.node));
   }
 
-  /** Whether every client has started, and has no request open from before this time. */
+  /** Whether every writer has started, and has no request open from before this time. */
   boolean ready(long sinceNanos) {
     return !keyed
         || slots.stream()
+            .filter(slot -> !slot.reader)
             .allMatch(
                 slot -> slot.started && (slot.open == null || slot.open.time() >= sinceNanos));
   }
@@ -329,7 +327,7 @@ final class ClientSteering implements Generator {
             || !leaders.reportsRoles()
             || leaders.claims(slot.node)
             || (answering.containsKey(slot.first || !keyed ? leaders.leader() : slot.node)
-                && context.nowNanos() - slot.absentNanos > RETURN_NANOS);
+                && context.nowNanos() - slot.absentNanos > leaders.election.nanos() / 4);
     if (mix == Cue.Kind.IDLE || !known) {
       return null;
     }

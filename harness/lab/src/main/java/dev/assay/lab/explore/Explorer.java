@@ -98,6 +98,7 @@ public final class Explorer {
         findings.distinct().stream().filter(each -> each.confirmed).count() >= mostFindings;
     boolean late = loop.elapsedNanos() / 1e6 > 0.9 * loop.budget().toMillis();
     Seed own = seed.fork(started);
+    frontier.timeLeft(loop.budget().toMillis() - loop.elapsedNanos() / 1_000_000);
     boolean due =
         late || findings.distinct().size() >= mostFindings || followUpMillis < allMillis / 10;
     Job job =

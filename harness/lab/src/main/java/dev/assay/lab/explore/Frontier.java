@@ -112,6 +112,10 @@ final class Frontier {
     return withPairs(Purpose.VARY, mutations.vary(mutations.any(kept)));
   }
 
+  void timeLeft(long millis) {
+    swarm.timeLeft(millis);
+  }
+
   private long spent(Purpose purpose) {
     return spentMillis.getOrDefault(purpose, 0L);
   }

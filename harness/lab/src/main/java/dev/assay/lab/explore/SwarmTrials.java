@@ -23,6 +23,7 @@ final class SwarmTrials {
   private final Target target;
   private final Stretches source;
   private long drawn = 1;
+  private long leftMillis = Long.MAX_VALUE;
   private long finished;
   private long spentMillis;
   private int trials;
@@ -45,6 +46,11 @@ final class SwarmTrials {
     return !source.kinds().isEmpty() && failures < 3 && own <= share;
   }
 
+  /** Shortens the next trial to about this time. */
+  void timeLeft(long millis) {
+    leftMillis = millis;
+  }
+
   boolean hasRun() {
     return trials > 0;
   }
@@ -60,8 +66,8 @@ final class SwarmTrials {
         finished == 0
             ? FIRST_STRETCHES
             : Math.clamp(
-                TRIAL_MILLIS * finished / Math.max(1, spentMillis),
-                FIRST_STRETCHES,
+                Math.min(TRIAL_MILLIS, leftMillis) * finished / Math.max(1, spentMillis),
+                leftMillis < TRIAL_MILLIS ? 1 : FIRST_STRETCHES,
                 MOST_STRETCHES);
     for (int more = 1; more <= count; more++) {
       script = script.plus(source.draw(drawn + more, false));
