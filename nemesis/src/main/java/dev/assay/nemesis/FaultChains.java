@@ -29,6 +29,7 @@ final class FaultChains {
   private final List<Way> ways;
   private final List<String> all = new ArrayList<>(List.of(LEADER));
   private final List<String> voters;
+  private final boolean slowRestarts;
 
   /** The faults that keep the former leader out. */
   private List<Integer> out = List.of();
@@ -36,6 +37,7 @@ final class FaultChains {
   FaultChains(StretchBuilder steps, int nodes, boolean slowRestarts, RandomGenerator random) {
     this.steps = steps;
     this.random = random;
+    this.slowRestarts = slowRestarts;
     IntStream.range(1, nodes).forEach(rank -> all.add("f" + rank));
     int needed = Math.min(nodes, nodes / 2 + 2);
     this.voters = List.copyOf(all.subList(Math.min(2, needed), needed));
@@ -103,7 +105,7 @@ final class FaultChains {
     steps.cue("writes:1");
     replace(prefer(Way.CUT), "tail:2");
     replace(prefer(Way.CUT), "tail:" + any(1, 2));
-    steps.cue(any("reads", "messages:4", messages()) + " idle");
+    steps.cue(any("time:25", "time:25", "time:25", "time:15 reads", messages()) + " idle");
     replace(prefer(Way.CUT), "readonly");
     steps.cue("reads writes:1");
     replace(prefer(Way.CUT), "");
@@ -115,7 +117,16 @@ final class FaultChains {
     steps.cue("writes:1");
     replace(prefer(Way.CUT), "tail:9");
     steps.cue("writes:1");
-    replace(prefer(Way.CUT), any("", "campaign"));
+    List<Integer> former = out;
+    out = steps.remove(prefer(Way.CUT), LEADER);
+    if (!slowRestarts && random.nextBoolean()) {
+      // The voter forgets which of its entries are committed.
+      steps.heal(steps.remove(crash(), voters));
+    } else {
+      steps.cue(any("", "campaign"));
+    }
+    steps.heal(former);
+    steps.cue("leader");
     steps.cue("reads writes:1");
     replace(way(), "");
     steps.cue("reads");
@@ -125,8 +136,13 @@ final class FaultChains {
   private void earlyReturn() {
     steps.cue("writes:1");
     replace(prefer(Way.CUT), "tail:2");
-    steps.cue(any("tail:1", "messages:1", "tail:1 messages:1", "writes:2"));
+    steps.cue(any("messages:1", "messages:1", "messages:1", "writes:1", "writes:2"));
+    // The voter does not learn yet that these entries are committed.
+    List<Integer> commits = steps.hold(LEADER, false);
     steps.heal(out);
+    steps.cue("time:5");
+    steps.heal(commits);
+    steps.cue("leader");
     steps.cue("writes:1");
     replace(prefer(Way.CUT), "readonly");
     steps.cue("reads");
@@ -136,15 +152,18 @@ final class FaultChains {
    * Two candidates cannot reach each other, and ask the third node for its vote at the same time.
    */
   private void rivals() {
-    steps.cue("writes:1 time:10");
-    List<Integer> cut = steps.remove(Way.CUT, LEADER);
-    if (steps.inject(FaultKind.PARTITION_BRIDGE, List.of(LEADER), Map.of()).isEmpty()) {
-      out = steps.remove(Way.CUT, "f1");
+    // Without pre-votes, the terms are equal only at first. With them, the leader must give up.
+    for (String moment : List.of("campaign", "campaign time:70")) {
+      steps.cue("leader idle writes:1 time:10");
+      List<Integer> cut = steps.remove(Way.CUT, LEADER);
+      List<Integer> bridge = steps.inject(FaultKind.PARTITION_BRIDGE, List.of(LEADER), Map.of());
+      out = bridge.isEmpty() ? steps.remove(Way.CUT, "f1") : List.of();
+      steps.cue(moment);
+      steps.heal(cut);
+      steps.heal(out);
+      steps.cue("time:15 leader usual writes:8 check");
+      steps.heal(bridge);
     }
-    steps.cue(any("campaign", "campaign", "campaign time:60"));
-    steps.heal(cut);
-    steps.heal(out);
-    steps.cue("time:15 leader usual writes:8 check");
   }
 
   /** The voter restarts right after its vote, and meets a candidate that missed the election. */
