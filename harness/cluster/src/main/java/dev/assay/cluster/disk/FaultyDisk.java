@@ -18,10 +18,12 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.cryptomator.jfuse.api.DirFiller;
 import org.cryptomator.jfuse.api.Errno;
 import org.cryptomator.jfuse.api.FileInfo;
@@ -207,7 +209,23 @@ final class FaultyDisk implements FuseOperations {
 
   @Override
   public int rmdir(String path) {
-    return change(path, done(() -> names.removeFolder(name(path))));
+    return change(path, done(() -> removeFolder(name(path))));
+  }
+
+  /**
+   * A close reaches libfuse late, so even a file that was closed and deleted may be hidden here.
+   */
+  private void removeFolder(String folder) throws IOException {
+    List<String> left;
+    try (Stream<Path> files = Files.list(names.path(folder))) {
+      left = files.map(file -> folder + "/" + file.getFileName()).toList();
+    }
+    if (left.stream().allMatch(FileNames::isHidden)) {
+      for (String hidden : left) {
+        names.remove(hidden);
+      }
+    }
+    names.removeFolder(folder);
   }
 
   /**
@@ -408,7 +426,7 @@ final class FaultyDisk implements FuseOperations {
       try (var folder = Files.newDirectoryStream(file(path))) {
         for (Path each : folder) {
           String file = each.getFileName().toString();
-          if (!file.equals(PROBE)) {
+          if (!file.equals(PROBE) && !FileNames.isHidden(file)) {
             filler.fill(file);
           }
         }

@@ -84,4 +84,18 @@ final class NodeDiskTest {
     disk.lose(1);
     assertThat(disk.files()).containsExactly("log");
   }
+
+  @Test
+  void aDeletedFileThatIsStillOpenLeavesItsFolderEmpty(@TempDir Path folder) throws IOException {
+    UnmountedDisk disk = UnmountedDisk.in(folder);
+    FaultyDisk calls = disk.disk().calls();
+    assertThat(calls.mkdir("/wal", 0700)).isZero();
+    disk.create("wal/test");
+    assertThat(calls.rmdir("/wal")).isNegative();
+    disk.rename("wal/test", "wal/" + HIDDEN);
+    assertThat(disk.list("wal")).containsExactly(".", "..");
+    assertThat(calls.rmdir("/wal")).isZero();
+    disk.lose(1);
+    assertThat(disk.files()).isEmpty();
+  }
 }

@@ -10,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.cryptomator.jfuse.api.DirFiller;
 import org.cryptomator.jfuse.api.Errno;
 import org.cryptomator.jfuse.api.FileInfo;
 import org.cryptomator.jfuse.api.Stat;
@@ -192,6 +194,14 @@ public final class UnmountedDisk implements DiskAccess {
 
   public void remove(String name) throws IOException {
     answer(calls.unlink("/" + name));
+  }
+
+  /** A folder's entries, as the node sees them. */
+  List<String> list(String folder) throws IOException {
+    List<String> names = new ArrayList<>();
+    DirFiller filler = (name, _, _, _) -> names.add(name) ? 0 : 1;
+    answer(calls.readdir("/" + folder, filler, 0, new Opened(0), 0));
+    return names;
   }
 
   public List<String> files() throws IOException {
