@@ -91,7 +91,9 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
             .allMatch(kind ->
                 QualifiedName.isUnqualified(kind)
                     && !FaultKind.named(kind).has(FaultKind.Trait.NAMED_ONLY));
-    if (asked.paced() || !plain || spec.timeLimitMillis() < Stretches.LEAST_RUN_MILLIS) {
+    // A seeded bug has its own plan, and power losses alone find most under a steady load.
+    boolean aimed = !spec.bug().isEmpty() || possible.equals(List.of(FaultKind.POWER_LOSS.word()));
+    if (asked.paced() || !plain || aimed || spec.timeLimitMillis() < Stretches.LEAST_RUN_MILLIS) {
       return spec;
     }
     List<String> named = Shortlist.named(words, spec.faults());

@@ -177,7 +177,12 @@ class FaultFitTest {
     assertThat(fitted.faultPolicy().swarm()).containsExactly("kill", "pause");
     FaultPolicy times = new FaultPolicy(new TimeRange(1_000, 1_000), TimeRange.NONE, true);
     assertThat(new FaultFit(times, true).withStretches(spec, kinds, kinds)).isEqualTo(spec);
-    assertThat(List.of(spec.withNodes(2), spec.withNodes(7), spec.withTimeLimitMillis(5_000)))
+    assertThat(
+            List.of(
+                spec.withNodes(2),
+                spec.withNodes(7),
+                spec.withBug("quorum-short"),
+                spec.withTimeLimitMillis(5_000)))
         .allMatch(each -> FaultFit.NONE.withStretches(each, kinds, kinds).equals(each));
   }
 }
