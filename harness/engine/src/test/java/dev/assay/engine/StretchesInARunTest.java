@@ -322,11 +322,17 @@ class StretchesInARunTest {
     again.plan = USUAL.plan;
     again.run().assertValid();
     assertThat(again.plan).isEqualTo(USUAL.plan);
-    assertThat(steps(again)).hasSizeGreaterThan(50).isEqualTo(steps(USUAL));
+    // The time limit may have cut the last stretch short; a replay completes it.
+    long last = Stretch.of(USUAL.plan).getLast().number();
+    assertThat(steps(again, last - 1)).hasSizeGreaterThan(50).isEqualTo(steps(USUAL, last - 1));
+    assertThat(steps(again, last)).containsSubsequence(steps(USUAL, last));
   }
 
-  private static List<String> steps(Trial trial) {
+  private static List<String> steps(Trial trial, long lastStretch) {
     return trial.duringStretches().stream()
+        .filter(line ->
+            Events.fields(line).get(Parameters.STRETCH) instanceof Long number
+                && number <= lastStretch)
         .filter(line -> line.actor() instanceof Actor.Nemesis && line.type() == EntryType.INVOKE)
         .map(line ->
             line.f()
