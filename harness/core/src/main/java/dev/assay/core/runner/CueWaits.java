@@ -66,13 +66,7 @@ final class CueWaits {
       case MESSAGES -> over = counted(new Hops(), cue.number(), leaders.isLed() ? 1 : 2);
       case CAMPAIGN -> over = campaign();
       case TIME -> over = within(leaders.election.nanos() * cue.number() / 100, () -> false);
-      case WRITES -> {
-        clients.quota(cue.number(), turns.now());
-        over =
-            within(
-                Math.max(RESEND_NANOS, cue.number() * WRITE_NANOS) + patienceNanos(),
-                counted(clients::writes, cue.number(), 2));
-      }
+      case WRITES -> over = writes(cue.number());
       case RESENT -> {
         clients.quota(1, turns.now());
         over =
@@ -114,6 +108,13 @@ final class CueWaits {
     return within(
         election.measured() ? Math.min(usual, 2 * mostNanos) : mostNanos,
         () -> leaders.isLed() || !reach.hasQuorum());
+  }
+
+  private BooleanSupplier writes(int count) {
+    clients.quota(count, turns.now());
+    return within(
+        Math.max(RESEND_NANOS, count * WRITE_NANOS) + patienceNanos(),
+        counted(clients::writes, count, 2));
   }
 
   void lag(long nanos) {

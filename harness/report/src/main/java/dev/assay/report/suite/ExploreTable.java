@@ -99,22 +99,12 @@ public record ExploreTable(
       int roleSequences,
       List<Trial> trials) {
     List<Trial> passed = trials.stream().filter(Trial::passed).toList();
-    Verdict verdict = Verdict.UNKNOWN;
-    String reason;
+    String gap = gap(trials, passed, points);
+    Verdict verdict = gap.isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
+    String reason = gap.isEmpty() ? "No finding in " : gap;
     if (!findings.isEmpty()) {
-      verdict = findings.stream().anyMatch(Finding::sure) ? Verdict.INVALID : verdict;
+      verdict = findings.stream().anyMatch(Finding::sure) ? Verdict.INVALID : Verdict.UNKNOWN;
       reason = Wording.count(findings.size(), "finding") + " in ";
-    } else if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
-      reason = "No trial passed, except learning trials, which only list crash points" + MORE_TIME;
-    } else if (passed.stream().allMatch(each -> each.purpose().equals("swarm"))) {
-      reason = "Only trials of stretches passed, so no crash point was tested" + MORE_TIME;
-    } else if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
-      reason = "No node reached a crash point that a trial was waiting for" + MORE_TIME;
-    } else if (2 * passed.size() < trials.size()) {
-      reason = "Most trials were inconclusive, or had an unproven fault. The search ran ";
-    } else {
-      verdict = Verdict.VALID;
-      reason = "No finding in ";
     }
     return new ExploreTable(
         system,
@@ -135,6 +125,22 @@ public record ExploreTable(
     List<Long> known =
         trials.stream().flatMap(trial -> Stream.ofNullable(trial.ownMillis())).sorted().toList();
     return known.isEmpty() ? null : known.get(known.size() / 2);
+  }
+
+  /** Why a search without findings has tested too little; else empty. */
+  private static String gap(List<Trial> trials, List<Trial> passed, List<Point> points) {
+    if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
+      return "No trial passed, except learning trials, which only list crash points" + MORE_TIME;
+    }
+    if (passed.stream().allMatch(each -> each.purpose().equals("swarm"))) {
+      return "Only trials of stretches passed, so no crash point was tested" + MORE_TIME;
+    }
+    if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
+      return "No node reached a crash point that a trial was waiting for" + MORE_TIME;
+    }
+    return 2 * passed.size() < trials.size()
+        ? "Most trials were inconclusive, or had an unproven fault. The search ran "
+        : "";
   }
 
   private static String done(int trials, int passed, List<Point> points) {
