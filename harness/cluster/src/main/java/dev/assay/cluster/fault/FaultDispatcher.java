@@ -37,6 +37,8 @@ public final class FaultDispatcher implements AutoCloseable {
   private final ExecutorService threads = Parallel.pool("fault");
   private final Map<Integer, CompletableFuture<Evidence>> injections = new ConcurrentHashMap<>();
 
+  private final Set<Integer> holds = ConcurrentHashMap.newKeySet();
+
   /** After a failed heal no fault starts, not even a queued one or a rolling restart's. */
   private volatile boolean healFailed;
 
@@ -70,6 +72,9 @@ public final class FaultDispatcher implements AutoCloseable {
   public void inject(FaultAction action, Consumer<Evidence> done) {
     CompletableFuture<Evidence> injected = new CompletableFuture<>();
     injections.put(action.id(), injected);
+    if (Boolean.TRUE.equals(action.parameters().get(Traffic.HOLD))) {
+      holds.add(action.id());
+    }
     FaultFamily family = family(action);
     execute(
         () -> injected.complete(healFailed ? HALTED : evidence(action, family::inject)),
@@ -78,7 +83,9 @@ public final class FaultDispatcher implements AutoCloseable {
   }
 
   /** Heals a fault, waiting for its injection if that is still in progress. */
-  public void heal(FaultAction action, Consumer<Evidence> done) {
+  public void heal(FaultAction fault, Consumer<Evidence> done) {
+    holds.remove(fault.id());
+    FaultAction action = holds.isEmpty() ? fault : NodeFaults.whileHeld(fault);
     FaultFamily family = family(action);
     CompletableFuture<Evidence> injected = injections.remove(action.id());
     Runnable healing =

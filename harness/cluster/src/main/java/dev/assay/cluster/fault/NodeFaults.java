@@ -46,6 +46,11 @@ public final class NodeFaults implements FaultFamily {
   /** How long to wait for nodes that another fault holds down, or that fail to start. */
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
+  private static final String HELD = "linksHeld";
+
+  /** A hold ends only after the restart, so a node that needs a quorum to respond never would. */
+  private static final Duration HELD_START = Duration.ofSeconds(1);
+
   private static final Duration BETWEEN_STARTS = Duration.ofMillis(200);
   private static final Duration SIGNAL_LIMIT = Duration.ofSeconds(5);
 
@@ -296,6 +301,13 @@ public final class NodeFaults implements FaultFamily {
     }
   }
 
+  /** Marks an action that is healed while links are held, so that its nodes may lack a quorum. */
+  static FaultAction whileHeld(FaultAction action) {
+    Map<String, Object> parameters = new TreeMap<>(action.parameters());
+    parameters.put(HELD, true);
+    return new FaultAction(action.id(), action.kind(), action.nodes(), action.links(), parameters);
+  }
+
   /** Starts those of an action's nodes that nothing else holds down. */
   public Evidence restart(FaultAction action) throws IOException, InterruptedException {
     List<String> seen = new ArrayList<>();
@@ -303,10 +315,15 @@ public final class NodeFaults implements FaultFamily {
     long began = MonotonicClock.nanos();
     Map<FaultyNode, Life> started = begin(action, seen, details);
     boolean proven = details.isEmpty();
+    Deadline held = Deadline.in(HELD_START);
     for (Map.Entry<FaultyNode, Life> start : started.entrySet()) {
       FaultyNode node = start.getKey();
       Life life = start.getValue();
-      NodeHealth.Started came = NodeHealth.started(node, life, majority.apply(node), stalled);
+      Deadline.Condition quorum =
+          () ->
+              !(action.parameters().containsKey(HELD) && held.passed())
+                  && majority.apply(node).holds();
+      NodeHealth.Started came = NodeHealth.started(node, life, quorum, stalled);
       long millis = (MonotonicClock.nanos() - began) / 1_000_000;
       String what = node.name() + " was restarted as pid " + life.pid();
       proven &= came != NodeHealth.Started.NOT || endedAgain(node, life);

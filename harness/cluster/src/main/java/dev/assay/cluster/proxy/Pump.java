@@ -19,7 +19,7 @@ final class Pump {
   private static final int QUEUE_BYTES = 4 << 20;
   private static final int TIMED_OUT = -2;
   private static final int END = -1;
-  private static final Duration HELD_READS = Duration.ofMillis(2);
+  private static final Duration HELD_READS = Duration.ofMillis(20);
 
   /** A longer lag is looked at again after this time, since it may have been removed. */
   private static final long LAG_STEP_NANOS = 20_000_000;
