@@ -197,4 +197,14 @@ class NodeFaultsTest {
     assertThat(cut.proof()).startsWith("n1 has only one log file, wal,");
     assertThat(cut.wasSkipped()).isTrue();
   }
+
+  @Test
+  void aRestartDuringAHoldDoesNotWaitForAQuorum() throws Exception {
+    FaultAction kill = on(1, ActionKind.KILL, "n1");
+    assertThat(faults.inject(kill).proven()).isTrue();
+    node("n1").awaitQuorum();
+    Evidence healed = faults.heal(NodeFaults.whileHeld(kill));
+    assertThat(healed.proven()).as(healed.proof()).isTrue();
+    assertThat(healed.proof()).contains("cannot respond until");
+  }
 }

@@ -38,6 +38,8 @@ final class PretendedNode implements FaultyNode {
     failing = count;
   }
 
+  private final Always system = new Always();
+
   void end(int status) {
     life.end(status);
   }
@@ -49,7 +51,12 @@ final class PretendedNode implements FaultyNode {
 
   @Override
   public ServerDefinition server() {
-    return FakeSystem.server(new Always());
+    return FakeSystem.server(system);
+  }
+
+  /** From now on, it acts as a server that waits for its quorum before it responds. */
+  void awaitQuorum() {
+    system.silent = true;
   }
 
   @Override
@@ -135,8 +142,15 @@ final class PretendedNode implements FaultyNode {
     }
   }
 
-  /** A system whose nodes always answer. */
+  /** A system whose nodes always answer, unless it is silent. */
   static final class Always implements SystemUnderTest {
+    private boolean silent;
+
+    @Override
+    public boolean answersAlone() {
+      return !silent;
+    }
+
     @Override
     public String name() {
       return "always";
@@ -154,7 +168,7 @@ final class PretendedNode implements FaultyNode {
 
     @Override
     public long recoveryMillis() {
-      return 1_000;
+      return silent ? 60_000 : 1_000;
     }
 
     @Override
@@ -164,7 +178,7 @@ final class PretendedNode implements FaultyNode {
 
     @Override
     public NodeStatus status(NodePlan plan) {
-      return new NodeStatus(true, "leader", 1, "");
+      return new NodeStatus(!silent, "leader", 1, "");
     }
 
     @Override

@@ -172,7 +172,9 @@ final class LeaderWatch {
         lostNanos >= 0
             && turns.now() - lostNanos > election.nanos()
             && reach.reachesQuorum(node.name);
-    boolean fresh = status.leads() && (!node.claims || status.epoch() > node.epoch || lasting);
+    // A new leader may report its epoch a moment after its role.
+    boolean again = status.epoch() > node.epoch && !(led && node.name.equals(leader()));
+    boolean fresh = status.leads() && (!node.claims || again || lasting);
     node.claims = status.leads();
     node.epoch = status.epoch();
     if (fresh) {
