@@ -63,6 +63,9 @@ final class ScreenIT {
   void coloursCanBeDisabled() throws Exception {
     assertThat(onATerminal(Map.of("NO_COLOR", "1"), "")).contains(": valid (1 operations");
     assertThat(onATerminal(Map.of("TERM", "dumb"), "")).contains(": valid (1 operations");
-    assertThat(onATerminal(Map.of(), " --json")).startsWith("{\"file\":").doesNotContain("\033");
+    // A check that takes over a second reports its progress on the standard error.
+    assertThat(onATerminal(Map.of(), " --json 2>/dev/null"))
+        .startsWith("{\"file\":")
+        .doesNotContain("\033");
   }
 }
