@@ -114,12 +114,11 @@ final class FaultChains {
 
   /** A former leader with a long uncommitted tail meets a node that has fewer but newer entries. */
   private void staleCandidate() {
-    steps.cue("writes:1");
-    replace(prefer(Way.CUT), "tail:9");
+    replaceAheadOfVoter("tail:9");
     steps.cue("writes:1");
     List<Integer> former = out;
     out = steps.remove(prefer(Way.CUT), LEADER);
-    if (!slowRestarts && random.nextBoolean()) {
+    if (!slowRestarts && random.nextInt(4) == 0) {
       // The voter forgets which of its entries are committed.
       steps.heal(steps.remove(crash(), voters));
     } else {
@@ -127,23 +126,20 @@ final class FaultChains {
     }
     steps.heal(former);
     steps.cue("leader");
+    // Another election would hide a leader that cannot commit.
     steps.cue("reads writes:1");
-    replace(way(), "");
-    steps.cue("reads");
   }
 
   /** A former leader's requests arrive while its successor is replicating its first entries. */
   private void earlyReturn() {
-    steps.cue("writes:1");
-    replace(prefer(Way.CUT), "tail:2");
-    steps.cue(any("messages:1", "messages:1", "messages:1", "writes:1", "writes:2"));
+    replaceAheadOfVoter("tail:2");
+    steps.cue(any("messages:3", "writes:1", "writes:1", "writes:2"));
     // The voter does not learn yet that these entries are committed.
     List<Integer> commits = steps.hold(LEADER, false);
     steps.heal(out);
     steps.cue("time:5");
     steps.heal(commits);
-    steps.cue("leader");
-    steps.cue("writes:1");
+    steps.cue("leader time:15 check writes:1");
     replace(prefer(Way.CUT), "readonly");
     steps.cue("reads");
   }
@@ -331,6 +327,16 @@ final class FaultChains {
     steps.cue(cues);
     steps.heal(former);
     steps.cue("leader");
+  }
+
+  /**
+   * Like {@link #replace}, but the voter lacks the latest write. The new leader's first append is
+   * refused, so its first writes reach the voter before the news of any commit in its term.
+   */
+  private void replaceAheadOfVoter(String cues) {
+    out = steps.remove(Way.CUT, "f2");
+    steps.cue("writes:1");
+    replace(prefer(Way.CUT), cues);
   }
 
   /** If possible, cuts the power during a sync, which catches an acknowledgement sent before it. */

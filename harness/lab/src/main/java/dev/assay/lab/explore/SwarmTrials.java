@@ -55,13 +55,15 @@ final class SwarmTrials {
     return trials > 0;
   }
 
-  /** Each trial begins with the stretch that measures an election. */
+  /** Each trial begins with its own variant of the stretch that measures an election. */
   Job next() {
     List<String> suited = target.stretchWorkloads();
     String usual = suited.contains("register") ? "register" : suited.getFirst();
     Script script =
         Script.of(trials % 4 < 3 ? usual : suited.get(trials / 4 % suited.size()))
-            .plus(source.draw(1, false));
+            .plus(
+                new Stretches(source.kinds(), source.voters(), source.seed().fork(trials))
+                    .draw(1, false));
     int count =
         finished == 0
             ? FIRST_STRETCHES
