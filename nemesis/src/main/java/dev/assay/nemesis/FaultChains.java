@@ -65,6 +65,9 @@ final class FaultChains {
     if (steps.can(Way.CUT)) {
       chains.add(this::rivals);
     }
+    if (steps.can(FaultKind.PARTITION_ONEWAY)) {
+      chains.add(this::renewedLease);
+    }
     return chains;
   }
 
@@ -72,7 +75,7 @@ final class FaultChains {
   List<Runnable> rare() {
     List<Runnable> chains = new ArrayList<>(List.of(this::deposedLeader, this::randomRounds));
     if (steps.can(Way.KILL) || steps.can(Way.POWER)) {
-      chains.addAll(List.of(this::restartAfterVote, this::outage));
+      chains.addAll(List.of(this::restartAfterVote, this::restartAfterRepair, this::outage));
     }
     if (steps.can(FaultKind.PARTITION_ONEWAY)) {
       chains.addAll(List.of(this::lateReplies, this::lateVotes, this::oldConnection));
@@ -88,6 +91,19 @@ final class FaultChains {
     steps.cue("readonly leader reads writes:1 writes:1");
     steps.heal(paused);
     steps.cue("writes:1");
+  }
+
+  /** Late replies keep a leader that checks its quorum from stepping down before it is replaced. */
+  private void renewedLease() {
+    steps.cue("writes:1");
+    List<Integer> replies = steps.hold(LEADER, true);
+    steps.cue("tail:1 time:3");
+    steps.hold(LEADER, false);
+    steps.cue("time:" + any(50, 60, 70));
+    steps.heal(replies);
+    steps.cue("time:5");
+    steps.hold(LEADER, true);
+    steps.cue("readonly leader writes:1 writes:1 reads writes:1");
   }
 
   /** The leader is lost after it has sent to only some followers. The others campaign first. */
@@ -190,6 +206,20 @@ final class FaultChains {
     steps.remove(prefer(Way.CUT), LEADER);
     steps.heal(down);
     steps.heal(out);
+    steps.cue("leader reads writes:1");
+  }
+
+  /** A former leader replaces its uncommitted tail, restarts, and leads again. */
+  private void restartAfterRepair() {
+    replace(prefer(Way.CUT), "tail:3");
+    steps.cue("writes:2");
+    steps.heal(out);
+    List<Integer> behind = steps.remove(prefer(Way.CUT), "f2");
+    steps.cue("leader writes:1 leader writes:1");
+    steps.remove(prefer(Way.CUT), LEADER);
+    steps.heal(steps.remove(crash(), "f1"));
+    steps.cue("readonly");
+    steps.heal(behind);
     steps.cue("leader reads writes:1");
   }
 

@@ -93,8 +93,13 @@ final class ExploreIT {
                     + " --seed 1"))
         .contains(
             "finding 1: survives: node-exits (fatal the boot counter is empty)",
-            "confirmed by a replay");
+            "shown by 5 of 5 replays on identical data",
+            "just before n1 could write boots");
     Path search = only("explore-*");
+    Path finding = search.resolve("finding-1");
+    assertThat(finding.resolve("data/n1/boots")).isEmptyFile();
+    assertThat(assay(1, "run --replay " + finding)).contains("the boot counter is empty");
+    assertThat(assay(64, "run --nodes 3 --replay " + finding)).contains("--nodes 1");
     assertThat(search.resolve("junit.xml")).content().contains("failures=\"1\"");
     assertThat(search.resolve("explore.html")).content().contains("write:boots");
     assertThat(

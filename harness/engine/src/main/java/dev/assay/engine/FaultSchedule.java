@@ -45,6 +45,8 @@ public final class FaultSchedule {
       Map.of(
           "workload",
           "[a-z-]+",
+          "state",
+          "\\S+",
           "nodes",
           "[1-9]",
           "concurrency",
@@ -141,6 +143,9 @@ public final class FaultSchedule {
         steps.stream().noneMatch(Stretch::includes)
             || (steps.stream().allMatch(Stretch::includes) && !isSet(PlanStep.DURING_START)),
         "if one fault has stretch=, all must have it, and duringStart must not be set");
+    require(
+        !keys.containsKey("state") || keys.size() + steps.size() == 1,
+        "state= must be the only line");
   }
 
   /** Validates a step, and adds a fixed default for each parameter that its kind needs. */

@@ -59,8 +59,9 @@ public final class KnownCauses {
     long last = violated.evidence().stream().mapToLong(Entry::index).max().orElse(Long.MAX_VALUE);
     return history.stream()
         .filter(entry -> entry.actor() instanceof Actor.Nemesis && entry.index() <= last)
-        .filter(entry -> entry.type() == EntryType.INVOKE)
-        .map(Entry::f)
+        .filter(entry -> entry.type() == EntryType.INVOKE || entry.f().equals(Events.CRASH))
+        .map(entry ->
+            entry.type() == EntryType.INVOKE ? entry.f() : "" + Events.fields(entry).get("kind"))
         .collect(Collectors.toSet());
   }
 }

@@ -7,7 +7,8 @@ import dev.assay.checker.history.History;
 import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
-import dev.assay.checker.verdict.Verdict;
+import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Executes one run on any backend, checks its history and writes its files. */
 public final class Run {
@@ -49,44 +51,48 @@ public final class Run {
   /** A run's result with its history. */
   public record Checked(RunResult result, List<Entry> history) {}
 
-  /** Like {@link TestDefinition#run}, for a caller that deletes valid runs: they get no reports. */
-  public static Checked trial(TestDefinition test, Path out, RunListener listener)
+  /**
+   * Like {@link TestDefinition#run}, but writes no reports, since the caller deletes most runs. If
+   * it {@code records}, each node's folder gets a journal of its disk.
+   */
+  public static Checked trial(TestDefinition test, Path out, RunListener listener, boolean records)
       throws IOException, InterruptedException {
-    return execute(test, out, listener, false);
+    return execute(test, out, listener, false, records);
   }
 
   static RunResult execute(TestDefinition asked, Path out, RunListener listener)
       throws IOException, InterruptedException {
-    return execute(asked, out, listener, true).result();
+    return execute(asked, out, listener, true, false).result();
   }
 
   private static Checked execute(
-      TestDefinition asked, Path out, RunListener listener, boolean reportsValid)
+      TestDefinition asked, Path out, RunListener listener, boolean reports, boolean records)
       throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
-    // An invalid limit is reported before any file is written.
-    var _ = listener.dataLimit();
+
     Backend hosting = asked.hosting();
-    requireSupported(asked, hosting);
+    requireSupported(asked, hosting, listener);
     String version = UsageException.unlessGiven(() -> hosting.version(asked));
     TestDefinition test = hosting.prepare(asked, out, listener);
-    Stopwatch clock = new Stopwatch();
+    Stopwatch clock = clock(test.state());
     RunDescription run = describe(test, version, clock);
-    boolean seeded = run.plan().equals(hosting.plan(run.spec(), test.nodeGroups()));
+    boolean seeded =
+        test.state() == null && run.plan().equals(hosting.plan(run.spec(), test.nodeGroups()));
     RunFiles files = RunFiles.create(out, run.spec(), run.faultWords(), clock.began());
     try {
       writeDescription(run, files);
+      if (records || test.state() != null) {
+        CrashState.prepareDisks(test.state(), files, run.spec().nodeNames(), clock);
+      }
       Backend.Sequel sequel = hosting.record(new Recording(test, run, files, clock, listener));
       files.requireWritable();
       List<Entry> history = History.read(files.history()).entries();
-      Judgement judgement =
-          KnownCauses.explained(
-              check(test.workload(), history), run, history, test.system().server()::knownCause);
+      Judgement judgement = explained(test, run, history);
       sequel.explain(RunResult.evidence(judgement));
       var pace = StretchPace.of(history);
       RunResult checked =
           new RunResult(run, hosting, seeded, test.rerun(), files, judgement, watch.millis(), pace);
-      if (reportsValid || judgement.verdict() != Verdict.VALID) {
+      if (reports) {
         checked.write(history);
       }
       sequel.cleanUp(judgement.verdict());
@@ -139,7 +145,24 @@ public final class Run {
     return Judge.judge(history, CheckRegistry.withRunChecks(workload.checkers()), Limits.DEFAULT);
   }
 
-  private static void requireSupported(TestDefinition asked, Backend hosting) {
+  private static Judgement explained(TestDefinition test, RunDescription run, List<Entry> history) {
+    return KnownCauses.explained(
+        check(test.workload(), history), run, history, test.system().server()::knownCause);
+  }
+
+  /** After a crash, the history's time goes on from there. */
+  private static Stopwatch clock(@Nullable CrashState state) {
+    long nanos = state == null ? 0 : state.history().getLast().time();
+    Stopwatch now = new Stopwatch();
+    return new Stopwatch(now.began().minusNanos(nanos), now.beganNanos() - nanos);
+  }
+
+  private static void requireSupported(TestDefinition asked, Backend hosting, RunListener listener)
+      throws EnvironmentException {
+    // An invalid limit is reported before any file is written.
+    var _ = listener.dataLimit();
+    String noDisks = asked.state() == null ? "" : NodeDisk.lack(false);
+    EnvironmentException.refuse(!noDisks.isEmpty(), "cannot replay a crash state: " + noDisks);
     UsageException.refuse(
         asked.faults().plan().stream().anyMatch(Stretch::includes)
             && !hosting.supports(Backend.Feature.STRETCHES),

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that one run needs. A system's definition has state, so a test runs only once.
@@ -22,6 +23,7 @@ import java.util.TreeMap;
  * @param system the servers with their launchers and claims, and the clients
  * @param rerun for a system that exists only in this process, the command that repeats the run if
  *     the seed is appended; otherwise empty
+ * @param state the crash state on which the nodes start; null if they start without data
  */
 public record TestDefinition(
     RunSpec spec,
@@ -29,7 +31,18 @@ public record TestDefinition(
     Backend hosting,
     Workload workload,
     Faults faults,
-    String rerun) {
+    String rerun,
+    @Nullable CrashState state) {
+  public TestDefinition(
+      RunSpec spec,
+      SystemDefinition system,
+      Backend hosting,
+      Workload workload,
+      Faults faults,
+      String rerun) {
+    this(spec, system, hosting, workload, faults, rerun, null);
+  }
+
   /**
    * The fault plan.
    *
@@ -87,7 +100,14 @@ public record TestDefinition(
   }
 
   public TestDefinition with(SystemDefinition other) {
-    return new TestDefinition(spec, other, hosting, workload, faults, rerun);
+    return new TestDefinition(spec, other, hosting, workload, faults, rerun, state);
+  }
+
+  /** The test that recovers from a crash state instead of injecting faults. */
+  public TestDefinition on(CrashState crash) {
+    crash.requireFits(spec);
+    Faults none = new Faults(List.of("none"), List.of(), true);
+    return new TestDefinition(spec, system, hosting, workload, none, rerun, crash);
   }
 
   /**

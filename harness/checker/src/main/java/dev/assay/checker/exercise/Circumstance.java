@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -30,6 +31,8 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
   private static final int MOST_CHANGES = 3;
   private static final String BEFORE = "Shortly before: ";
   private static final String DURING = "Meanwhile: ";
+  private static final String CRASH = "Crash: ";
+  private static final String UNSYNCED = "Not yet synced on ";
 
   /** A counterexample's circumstances in time order; if there are many, only the nearest. */
   public static List<Circumstance> of(List<Entry> history, List<Entry> evidence) {
@@ -68,12 +71,31 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
         all.isEmpty() ? 0 : RecordedStretch.all(RecordedFault.all(history)).getLast().nextLine();
     long begin = evidence.stream().mapToLong(Entry::time).min().orElse(0);
     since(line, history, evidence).forEach(each -> all.add(each.sentence(begin)));
+    all.addAll(ofCrashes(history));
+    return all;
+  }
+
+  /** Where each computed crash was, and what the disks had not synced then. */
+  public static List<String> ofCrashes(List<Entry> history) {
+    List<String> all = new ArrayList<>();
+    for (Entry crash : Events.crashes(history)) {
+      Map<?, ?> fields = Events.fields(crash);
+      all.add(
+          "%s%s, at %s. Restarted first: %s."
+              .formatted(
+                  CRASH,
+                  fields.get("text"),
+                  crash.moment(),
+                  String.join(", ", Events.texts(fields, "first"))));
+      Events.texts(fields, "unsynced").forEach(line -> all.add(UNSYNCED + line + "."));
+    }
     return all;
   }
 
   /** Whether a line of an explanation is one of {@link #sentences}. */
   public static boolean isSentence(String line) {
-    return line.startsWith(BEFORE) || line.startsWith(DURING) || StretchSteps.includes(line);
+    return Stream.of(BEFORE, DURING, CRASH, UNSYNCED).anyMatch(line::startsWith)
+        || StretchSteps.includes(line);
   }
 
   private String sentence(long beginNanos) {

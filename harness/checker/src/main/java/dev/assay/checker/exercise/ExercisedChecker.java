@@ -4,6 +4,7 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
@@ -30,6 +31,9 @@ public final class ExercisedChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
+    if (!Events.crashes(history).isEmpty()) {
+      return List.of(afterCrash(history));
+    }
     List<String> gaps = new ArrayList<>();
     try {
       gaps.addAll(operationGaps(history));
@@ -59,6 +63,20 @@ public final class ExercisedChecker implements Checker {
       return List.of(unknown(gaps, missed).followedBy(notes));
     }
     return List.of(valid(history, faults, notes));
+  }
+
+  /** A crash may precede every operation, so only what follows it counts. */
+  private static Guarantee afterCrash(List<Entry> history) {
+    long finalPhase = Events.finalPhase(history);
+    List<String> unread = new ArrayList<>(Events.texts(Events.run(history), "nodes"));
+    history.stream()
+        .filter(each -> each.index() > finalPhase && each.type() == EntryType.OK)
+        .forEach(each -> unread.remove(each.node()));
+    return unread.isEmpty()
+        ? Guarantee.valid(NAME, "Every node was read after the crash.", Map.of())
+        : unknown(
+            List.of("no read after the crash succeeded on " + String.join(", ", unread)),
+            Optional.empty());
   }
 
   private static Guarantee valid(List<Entry> history, List<FaultTally> faults, List<String> notes) {

@@ -44,7 +44,7 @@ public record Worth(
   /** The estimate for a valid run on a measured kind of cluster; otherwise empty. */
   static Optional<Worth> of(List<Entry> history, Verdict verdict, List<OperationTally> operations) {
     boolean asMeasured = MEASURED.contains(String.valueOf(Events.run(history).get("cluster")));
-    if (verdict != Verdict.VALID || !asMeasured) {
+    if (verdict != Verdict.VALID || !asMeasured || !Events.crashes(history).isEmpty()) {
       return Optional.empty();
     }
     Worth measured = SeededRuns.measured().worth(density(operations));

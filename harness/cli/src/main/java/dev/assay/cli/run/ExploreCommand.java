@@ -3,6 +3,7 @@ package dev.assay.cli.run;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.ExploreProgress;
 import dev.assay.cli.output.Subcommand;
+import dev.assay.core.run.RunSpec;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
@@ -12,6 +13,7 @@ import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.explore.ExploreFiles;
 import dev.assay.lab.explore.Explorer;
+import dev.assay.lab.explore.Lanes;
 import dev.assay.lab.explore.Target;
 import dev.assay.report.suite.ExploreTable;
 import dev.assay.report.suite.Part;
@@ -73,18 +75,31 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     Shard.requireSeed(shard, seed);
     Long earlier = resume == null ? null : ExploreFiles.seed(resume);
     long from = givenOrRandom(seed == null ? earlier : seed);
-    Target explored = Target.of(target.request(system).place().withSeed(from), workloads, faults);
-    return explore(explored, from, atOnce);
+    RunSpec place = target.request(system).place().withSeed(from);
+    boolean movable =
+        target.cluster == null && (resume == null || ExploreFiles.usedNamespaces(resume));
+    Target explored =
+        movable
+            ? Target.preferringStates(place, workloads, faults)
+            : Target.of(place, workloads, faults);
+    return explore(
+        explored,
+        from,
+        parallel != null || target.sharesMachines() ? Lanes.exactly(atOnce) : Lanes.ofMachine());
   }
 
-  private int explore(Target explored, long from, int atOnce)
+  private String command(Target explored) {
+    return explored
+        .command()
+        .option("--cluster", "process".equals(target.cluster) ? "process" : "")
+        .option("--workload", String.join(",", workloads))
+        .option("--faults", String.join(",", faults), "all")
+        .toString();
+  }
+
+  private int explore(Target explored, long from, Lanes lanes)
       throws IOException, InterruptedException {
-    String command =
-        explored
-            .command()
-            .option("--workload", String.join(",", workloads))
-            .option("--faults", String.join(",", faults), "all")
-            .toString();
+    String command = command(explored);
     PartFile part =
         new PartFile(
             out,
@@ -104,10 +119,10 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
             command + (shard == null ? "" : " --shard " + shard.index() + "/" + shard.parts()));
     Explorer explorer = new Explorer(explored, part.shard(), files);
     notice("explore " + folder + ", seed " + from);
-    Trials trials = new Trials(atOnce, budget);
+    Trials trials = new Trials(lanes.most(), budget);
     try (Interruption _ = trials.cancelOnInterrupt()) {
       ExploreTable table =
-          explorer.run(trials, mostFindings, new ExploreProgress(dataLimit()), _ -> {});
+          explorer.run(trials, lanes, mostFindings, new ExploreProgress(dataLimit()), _ -> {});
       print(table, files.page());
       int code = ExitCode.of(table.overall());
       part.write(
@@ -140,6 +155,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
               each.again()));
       text.printf("%nfinding %d: %s%n", each.number(), TerminalText.line(each.name()));
       text.printf("  %s%n", TerminalText.line(each.reason()));
+      each.crash().forEach(line -> text.printf("  %s%n", TerminalText.line(line)));
       text.printf(
           "  found after %d s by the trial run named \"%s\"; %s%n  again: %s%n",
           each.foundMillis() / 1_000, each.foundBy(), each.state(), each.again());

@@ -4,6 +4,7 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
+import dev.assay.engine.CrashState;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.RunResult;
@@ -110,6 +111,13 @@ public final class RunCommand extends Subcommand.WithNodeData {
         "--schedule sets the faults and their times: omit --replay, --faults, --time-limit,"
             + " --fault-duration and --fault-interval");
     FaultSchedule file = FaultSchedule.read(schedule);
+    if (file.get("state").isPresent()) {
+      replay = schedule.resolveSibling(file.get("state").get());
+      UsageException.refuse(
+          !Files.isDirectory(replay) || CrashState.in(replay).isEmpty(),
+          "%s needs the crash state %s: keep that folder beside it".formatted(schedule, replay));
+      return requested();
+    }
     faults = file.kinds().isEmpty() ? List.of("none") : file.kinds();
     workloads = workloads.isEmpty() ? file.get("workload").stream().toList() : workloads;
     target.nodes = given(target.nodes, file.get("nodes").map(Integer::valueOf));

@@ -110,10 +110,14 @@ final class TargetOptions {
     return request;
   }
 
+  boolean sharesMachines() {
+    return hosts != null || !own().faultCommands().isEmpty();
+  }
+
   /** The number of concurrent runs: one on shared machines, where runs would break each other. */
   int parallel(@Nullable Integer asked, int usual) {
     boolean commands = !own().faultCommands().isEmpty();
-    if (commands || hosts != null) {
+    if (sharesMachines()) {
       UsageException.refuse(
           asked != null && asked != 1,
           (commands ? "with fault commands" : "with --hosts")

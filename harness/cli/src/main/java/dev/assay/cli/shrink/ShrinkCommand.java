@@ -9,6 +9,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.fault.Stretch;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import dev.assay.engine.CrashState;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.RunResult;
@@ -49,6 +50,9 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
   public Integer call() throws IOException, InterruptedException {
     DataLimit dataLimit = dataLimit();
     int _ = UsageException.within("--tries", tries, 1, MOST_TRIES);
+    UsageException.refuse(
+        CrashState.in(run).isPresent(),
+        run + " has a crash state, and no faults to remove: use run --replay");
     RecordedRun recorded = RecordedRun.read(run);
     Shrinking shrinking = Shrinking.of(recorded.hosting());
     Trials trials = new Trials(shrinking.parallelRuns(), budget);

@@ -1,26 +1,28 @@
 package dev.assay.cluster.disk;
 
+import dev.assay.cluster.disk.DiskCall.Kind;
 import dev.assay.cluster.disk.DiskTroubles.Call;
 import dev.assay.cluster.disk.NodeDisk.DiskPower;
+import dev.assay.core.spi.Operation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -44,6 +46,10 @@ final class FaultyDisk implements FuseOperations {
   private static final Logger LOG = LoggerFactory.getLogger(FaultyDisk.class);
   private static final int CREATE_AND_TRUNCATE = 0x200;
   private static final int SYNCED_WRITES = 0x1000;
+  private static final int ACCESS_MODE = 3;
+  private static final int KEEP_SIZE = 1;
+  private final DiskJournal journal;
+  private final Path mount;
   private final Errno errno;
   private final FileNames names;
   private final DiskTroubles troubles;
@@ -51,16 +57,28 @@ final class FaultyDisk implements FuseOperations {
   private final Map<Long, OpenFile> handles = new HashMap<>();
 
   /** The hidden paths of open files, by their former paths, until those are looked up again. */
-  private final Map<String, String> justHidden = new HashMap<>();
+  private final Map<String, Hidden> justHidden = new HashMap<>();
 
   private long lastHandle;
+  private int lastFile;
   private boolean used;
+
+  /** {@code position} is that of the deletion in the journal. */
+  private record Hidden(String path, long position) {}
 
   private interface Deed {
     int run() throws IOException;
   }
 
-  FaultyDisk(Errno errno, FileNames names, DiskTroubles troubles, DiskPower power) {
+  FaultyDisk(
+      Errno errno,
+      FileNames names,
+      DiskTroubles troubles,
+      DiskPower power,
+      DiskJournal journal,
+      Path mount) {
+    this.journal = journal;
+    this.mount = mount;
     this.errno = errno;
     this.names = names;
     this.troubles = troubles;
@@ -77,6 +95,8 @@ final class FaultyDisk implements FuseOperations {
     return EnumSet.of(
         Operation.GET_ATTR,
         Operation.MKDIR,
+        Operation.SYMLINK,
+        Operation.READLINK,
         Operation.UNLINK,
         Operation.RMDIR,
         Operation.RENAME,
@@ -113,6 +133,14 @@ final class FaultyDisk implements FuseOperations {
     };
   }
 
+  /** Like {@link #done(FileNames.Change)}, and records the call. */
+  private Deed done(DiskCall call, FileNames.Change change) {
+    return done(() -> {
+      change.run();
+      journal.add(call);
+    });
+  }
+
   private synchronized int attempt(Deed deed) {
     try {
       return deed.run();
@@ -126,6 +154,7 @@ final class FaultyDisk implements FuseOperations {
       return -errno.enotdir();
     } catch (IOException | RuntimeException e) {
       LOG.warn("a node's file operation failed in Assay's FUSE file system; returning EIO", e);
+      journal.end();
       return -errno.eio();
     }
   }
@@ -148,6 +177,7 @@ final class FaultyDisk implements FuseOperations {
 
   /** Simulates a power loss. No file may be open. */
   synchronized FileNames.Loss lose(Survivors survivors) throws IOException {
+    journal.end();
     return names.lose(survivors);
   }
 
@@ -169,6 +199,7 @@ final class FaultyDisk implements FuseOperations {
 
   /** Damages a file of a stopped node. */
   synchronized void damage(String name, Consumer<FileDamages> damage) throws IOException {
+    journal.end();
     damage.accept(names.file(name).damages());
   }
 
@@ -193,23 +224,29 @@ final class FaultyDisk implements FuseOperations {
   public int mkdir(String path, int mode) {
     return change(
         path,
-        done(() -> {
-          names.makeFolder(name(path));
-          FileAttributes.mode(file(path), mode);
-        }));
+        done(
+            DiskCall.of(Kind.MAKE_FOLDER, name(path), 0, mode),
+            () -> {
+              names.makeFolder(name(path));
+              FileAttributes.mode(file(path), mode);
+            }));
   }
 
   @Override
   public int unlink(String path) {
     synchronized (this) {
-      justHidden.values().remove(path);
+      justHidden.values().removeIf(hidden -> hidden.path().equals(path));
     }
-    return change(NamedCalls.DELETE, path, done(() -> names.remove(name(path))));
+    return change(
+        NamedCalls.DELETE,
+        path,
+        done(DiskCall.of(Kind.DELETE, name(path)), () -> names.remove(name(path))));
   }
 
   @Override
   public int rmdir(String path) {
-    return change(path, done(() -> removeFolder(name(path))));
+    return change(
+        path, done(DiskCall.of(Kind.DELETE_FOLDER, name(path)), () -> removeFolder(name(path))));
   }
 
   /**
@@ -235,10 +272,10 @@ final class FaultyDisk implements FuseOperations {
    */
   @Override
   public int rename(String from, String to, int flags) {
-    String hidden;
+    Hidden hidden;
     synchronized (this) {
       hidden = justHidden.remove(to);
-      if (hidden != null && attempt(done(() -> names.rename(name(hidden), name(to)))) != 0) {
+      if (hidden != null && attempt(done(() -> unhide(hidden, to))) != 0) {
         return -errno.eio();
       }
     }
@@ -247,19 +284,59 @@ final class FaultyDisk implements FuseOperations {
         : change(from, () -> -errno.einval());
   }
 
-  private void replace(String from, String to, @Nullable String hidden) throws IOException {
+  private void unhide(Hidden hidden, String path) throws IOException {
+    names.rename(name(hidden.path()), name(path));
+    journal.cancel(hidden.position());
+  }
+
+  /** The journal knows no hidden names, since a crash frees those files. */
+  private void replace(String from, String to, @Nullable Hidden hidden) throws IOException {
     if (hidden != null) {
-      names.rename(name(to), name(hidden));
+      names.rename(name(to), name(hidden.path()));
     }
     names.rename(name(from), name(to));
     if (FileNames.isHidden(to)) {
-      justHidden.put(from, to);
+      justHidden.put(from, new Hidden(to, journal.position()));
+      journal.add(DiskCall.of(Kind.DELETE, name(from)));
+    } else {
+      journal.add(DiskCall.of(Kind.RENAME, name(from), name(to)));
     }
   }
 
   @Override
+  public int link(String path, String existing) {
+    DiskCall call = DiskCall.of(Kind.LINK, name(existing), name(path));
+    return change(path, done(call, () -> names.link(name(path), name(existing))));
+  }
+
+  /** A link into this disk is recorded as relative, since a state is started in another folder. */
+  @Override
+  public int symlink(String target, String path) {
+    String portable =
+        target.startsWith(mount + "/")
+            ? mount.resolve(name(path)).resolveSibling("").relativize(Path.of(target)).toString()
+            : target;
+    DiskCall call = DiskCall.of(Kind.SYMLINK, name(path), portable.isEmpty() ? "." : portable);
+    return change(path, done(call, () -> names.symlink(name(path), target)));
+  }
+
+  @Override
+  public int readlink(String path, ByteBuffer to, long size) {
+    return attempt(
+        done(() -> {
+          byte[] target =
+              Files.readSymbolicLink(file(path)).toString().getBytes(StandardCharsets.UTF_8);
+          to.put(target, 0, (int) Math.min(target.length, size - 1)).put((byte) 0);
+        }));
+  }
+
+  @Override
   public int chmod(String path, int mode, @Nullable FileInfo info) {
-    return change(path, done(() -> FileAttributes.mode(file(path), mode)));
+    return change(
+        path,
+        done(
+            DiskCall.of(Kind.MODE, name(path), 0, mode),
+            () -> FileAttributes.mode(file(path), mode)));
   }
 
   @Override
@@ -273,7 +350,7 @@ final class FaultyDisk implements FuseOperations {
     return change(
         path,
         done(() -> {
-          if (!mtime.isUtimeOmit() && !mtime.isUtimeNow()) {
+          if (!mtime.isUtimeOmit() && !mtime.isUtimeNow() && !Files.isSymbolicLink(file(path))) {
             Files.setLastModifiedTime(file(path), FileTime.from(mtime.get()));
           }
         }));
@@ -281,19 +358,45 @@ final class FaultyDisk implements FuseOperations {
 
   @Override
   public int truncate(String path, long size, @Nullable FileInfo info) {
+    return change(NamedCalls.TRUNCATE, path, done(() -> resize(path, size)));
+  }
+
+  /** {@code fallocate} up to {@code end}. It cannot punch holes, and reserves no space. */
+  int allocate(String path, int mode, long end) {
+    if (mode != 0) {
+      return mode == KEEP_SIZE ? change(path, () -> 0) : -errno.enotsup();
+    }
     return change(
         NamedCalls.TRUNCATE,
         path,
         done(() -> {
-          try (FileChannel channel = open(path)) {
-            new OpenFile(channel, names.file(name(path)), false).resize(size);
+          if (end > names.shownSize(name(path), Files.size(file(path)))) {
+            resize(path, end);
           }
         }));
   }
 
+  private void resize(String path, long size) throws IOException {
+    try (FileChannel channel = open(path)) {
+      UnsyncedBlocks file = numbered(path);
+      new OpenFile(channel, file, false).resize(size);
+      journal.add(DiskCall.of(Kind.RESIZE, name(path), file.number, size));
+    }
+  }
+
+  private UnsyncedBlocks numbered(String path) throws IOException {
+    UnsyncedBlocks file = names.file(name(path));
+    if (file.number == 0) {
+      file.number = ++lastFile;
+      journal.add(DiskCall.of(Kind.OPEN, name(path), file.number, 0));
+    }
+    return file;
+  }
+
   private FileChannel open(String path, StandardOpenOption... more) throws IOException {
-    Set<StandardOpenOption> options = EnumSet.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
-    options.addAll(Set.of(more));
+    Set<OpenOption> options = new HashSet<>(Set.of(more));
+    options.addAll(
+        Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
     return FileChannel.open(file(path), options);
   }
 
@@ -303,11 +406,10 @@ final class FaultyDisk implements FuseOperations {
     Deed deed =
         () -> {
           FileChannel channel = open(path);
-          UnsyncedBlocks file =
-              path.equals(PROBE_PATH) ? new UnsyncedBlocks(0) : names.file(name(path));
-          OpenFile handle = handle(channel, file, path, info);
+          UnsyncedBlocks file = path.equals(PROBE_PATH) ? new UnsyncedBlocks(0) : numbered(path);
+          register(channel, file, path, info);
           if (cuts) {
-            handle.resize(0);
+            resize(path, 0);
           }
           return 0;
         };
@@ -324,18 +426,19 @@ final class FaultyDisk implements FuseOperations {
           UnsyncedBlocks file = names.created(name(path));
           used = true;
           FileAttributes.mode(file(path), mode);
-          var _ = handle(channel, file, path, info);
+          file.number = ++lastFile;
+          journal.add(DiskCall.of(Kind.CREATE, name(path), file.number, mode));
+          register(channel, file, path, info);
           return 0;
         });
   }
 
-  private OpenFile handle(FileChannel channel, UnsyncedBlocks file, String path, FileInfo info) {
+  private void register(FileChannel channel, UnsyncedBlocks file, String path, FileInfo info) {
 
     OpenFile handle = new OpenFile(channel, file, path.equals(PROBE_PATH));
     lastHandle++;
     handles.put(lastHandle, handle);
     info.setFh(lastHandle);
-    return handle;
   }
 
   private OpenFile handle(FileInfo info) throws IOException {
@@ -353,18 +456,32 @@ final class FaultyDisk implements FuseOperations {
 
   @Override
   public int write(String path, ByteBuffer from, long size, long offset, FileInfo info) {
-    int written =
-        change(
-            NamedCalls.WRITE,
-            path,
-            () -> handle(info).write(from, size, offset) ? (int) size : -DiskTroubles.ENOSPC);
+    int written = change(NamedCalls.WRITE, path, () -> store(path, from, (int) size, offset, info));
     // These flags include the call's own RWF_DSYNC. No fsync follows an asynchronous direct write.
     if (written < 0 || (info.getFlags() & SYNCED_WRITES) == 0) {
       return written;
     }
     boolean synced =
-        power.staysOn(troubles.latency().next()) && attempt(() -> sync(handle(info))) == 0;
+        power.staysOn(troubles.latency().next()) && attempt(() -> sync(path, handle(info))) == 0;
     return synced ? written : -DiskTroubles.EIO;
+  }
+
+  private int store(String path, ByteBuffer from, int size, long offset, FileInfo info)
+      throws IOException {
+    OpenFile handle = handle(info);
+    if (!handle.write(from, size, offset)) {
+      return -DiskTroubles.ENOSPC;
+    }
+    if (journal.isOpen() && !handle.probe()) {
+      // The kernel's own write-back has none of the flags with which the file was opened.
+      if ((info.getFlags() & ACCESS_MODE) == 0) {
+        journal.add(DiskCall.of(Kind.MAPPED, name(path)));
+      }
+      byte[] data = new byte[size];
+      from.get(from.position(), data);
+      journal.add(new DiskCall(Kind.WRITE, name(path), handle.file().number, offset, data));
+    }
+    return size;
   }
 
   /** Waits for the duration of a sync; returns false if the power fails meanwhile. */
@@ -372,7 +489,7 @@ final class FaultyDisk implements FuseOperations {
     return power.staysOn(troubles.slowNanos() + (probe ? 0 : troubles.latency().next()));
   }
 
-  private int sync(OpenFile handle) throws IOException {
+  private int sync(String path, OpenFile handle) throws IOException {
     if (handle.probe()) {
       return 0;
     }
@@ -380,6 +497,7 @@ final class FaultyDisk implements FuseOperations {
     if (refused == 0) {
       handle.file().synced(handle.channel().size());
       names.synced();
+      journal.add(DiskCall.of(Kind.SYNC, name(path), handle.file().number, 0));
     }
     return -refused;
   }
@@ -388,13 +506,14 @@ final class FaultyDisk implements FuseOperations {
   @Override
   public int fsync(String path, int dataOnly, FileInfo info) {
     boolean goesOn = passes(NamedCalls.SYNC, path) && awaitSync(path.equals(PROBE_PATH));
-    return goesOn ? attempt(() -> sync(handle(info))) : -DiskTroubles.EIO;
+    return goesOn ? attempt(() -> sync(path, handle(info))) : -DiskTroubles.EIO;
   }
 
   @Override
   public int fsyncdir(@Nullable String path, int dataOnly, FileInfo info) {
     int refused = awaitSync(false) ? troubles.ask(Call.SYNC) : DiskTroubles.EIO;
-    return refused != 0 ? -refused : attempt(done(names::synced));
+    DiskCall call = DiskCall.of(Kind.SYNC_FOLDER, path == null ? "" : name(path));
+    return refused != 0 ? -refused : attempt(done(call, names::synced));
   }
 
   @Override
@@ -442,126 +561,5 @@ final class FaultyDisk implements FuseOperations {
       FileAttributes.room(names.path(""), full, stat);
       return 0;
     });
-  }
-
-  /** An open file. A {@code probe} is the harness's. */
-  record OpenFile(FileChannel channel, UnsyncedBlocks file, boolean probe) {
-    /** Bounds the copies of old blocks that unsynced writes require. */
-    private static final long MOST_KEPT = 512L << 20;
-
-    /** The file size as the node sees it. */
-    private long shown() throws IOException {
-      return file.damages().size(channel.size());
-    }
-
-    /** Fills the buffer up to the end of the file, and returns the number of bytes read. */
-    int read(ByteBuffer to, long size, long offset) throws IOException {
-      long most = Math.clamp(shown() - offset, 0, Math.min(size, to.remaining()));
-      ByteBuffer part = to.slice(to.position(), (int) most);
-      UnsyncedBlocks.fill(channel, part, offset);
-      file.damages().show(part, offset);
-      return part.position();
-    }
-
-    /** Writes all the bytes, or returns false if there is no room. */
-    boolean write(ByteBuffer from, long size, long offset) throws IOException {
-      ByteBuffer part = from.slice(from.position(), (int) size);
-      if (offset + size > shown()) {
-        goOnFromShownEnd();
-      }
-      file.aboutToWrite(channel, offset, size);
-      if (file.kept() > MOST_KEPT) {
-        return false;
-      }
-      while (part.hasRemaining()) {
-        channel.write(part, offset + part.position());
-      }
-      file.damages().written(offset, size);
-      return true;
-    }
-
-    /** Drops the bytes that a truncation hides, lest they reappear when the file grows. */
-    private void goOnFromShownEnd() throws IOException {
-      long end = shown();
-      if (end < channel.size()) {
-        file.aboutToResize(channel, end);
-        channel.truncate(end);
-        file.damages().resized(end);
-      }
-    }
-
-    void resize(long size) throws IOException {
-      if (size == shown() && size < channel.size()) {
-        return;
-      }
-      goOnFromShownEnd();
-      file.damages().resized(size);
-      file.aboutToResize(channel, size);
-      if (size < channel.size()) {
-        channel.truncate(size);
-      } else if (size > channel.size()) {
-        channel.write(ByteBuffer.allocate(1), size - 1);
-      }
-    }
-  }
-
-  /** Translates the host's file attributes to and from libfuse's structures. */
-  static final class FileAttributes {
-    /** Without setuid and setgid, since the backing files may be root's. */
-    private static final int PERMISSIONS = 01777;
-
-    /** Not {@code unix:*}, which also looks up the names of the owner and the group. */
-    private static final String NAMES =
-        "unix:mode,uid,gid,nlink,size,lastAccessTime,lastModifiedTime,ctime";
-
-    private static final long BLOCK = 4096;
-    private static final int NAME_MAX = 255;
-
-    private FileAttributes() {}
-
-    static void read(Path file, Stat stat) throws IOException {
-      Map<String, Object> found = Files.readAttributes(file, NAMES, LinkOption.NOFOLLOW_LINKS);
-      stat.setMode(number(found, "mode"));
-      stat.setUid(number(found, "uid"));
-      stat.setGid(number(found, "gid"));
-      stat.setNLink((short) number(found, "nlink"));
-      stat.setSize((long) Objects.requireNonNull(found.get("size")));
-      stat.aTime().set(time(found, "lastAccessTime"));
-      stat.mTime().set(time(found, "lastModifiedTime"));
-      stat.cTime().set(time(found, "ctime"));
-    }
-
-    private static int number(Map<String, Object> found, String name) {
-      return (int) Objects.requireNonNull(found.get(name));
-    }
-
-    private static Instant time(Map<String, Object> found, String name) {
-      return ((FileTime) Objects.requireNonNull(found.get(name))).toInstant();
-    }
-
-    static void mode(Path file, int mode) throws IOException {
-      Files.setAttribute(file, "unix:mode", mode & PERMISSIONS);
-    }
-
-    /** A negative id leaves that attribute unchanged. */
-    static void owner(Path file, int uid, int gid) throws IOException {
-      if (uid >= 0) {
-        Files.setAttribute(file, "unix:uid", uid);
-      }
-      if (gid >= 0) {
-        Files.setAttribute(file, "unix:gid", gid);
-      }
-    }
-
-    static void room(Path folder, boolean full, Statvfs stat) throws IOException {
-      FileStore store = Files.getFileStore(folder);
-      long free = full ? 0 : store.getUsableSpace() / BLOCK;
-      stat.setBsize(BLOCK);
-      stat.setFrsize(BLOCK);
-      stat.setBlocks(store.getTotalSpace() / BLOCK);
-      stat.setBfree(free);
-      stat.setBavail(free);
-      stat.setNameMax(NAME_MAX);
-    }
   }
 }

@@ -80,11 +80,29 @@ final class FileNames {
   UnsyncedBlocks created(String name) {
     UnsyncedBlocks file = new UnsyncedBlocks(0);
     files.put(name, file);
+    undoCreation(name);
+    return file;
+  }
+
+  /** Gives a file a second name. */
+  void link(String name, String existing) throws IOException {
+    Files.createLink(path(name), path(existing));
+    if (!Files.isSymbolicLink(path(name))) {
+      files.put(name, file(existing));
+    }
+    undoCreation(name);
+  }
+
+  void symlink(String name, String target) throws IOException {
+    Files.createSymbolicLink(path(name), Path.of(target));
+    undoCreation(name);
+  }
+
+  private void undoCreation(String name) {
     undos.push(() -> {
       files.remove(name);
       Files.deleteIfExists(path(name));
     });
-    return file;
   }
 
   void makeFolder(String name) throws IOException {
@@ -117,7 +135,7 @@ final class FileNames {
 
   /** Moves a file or a folder, replacing an existing file. */
   void rename(String from, String to) throws IOException {
-    if (Files.isRegularFile(path(to))) {
+    if (Files.isRegularFile(path(to)) || Files.isSymbolicLink(path(to))) {
       remove(to);
     }
     Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
@@ -138,8 +156,9 @@ final class FileNames {
     files.putAll(moved);
   }
 
-  /** Makes all name changes durable. */
+  /** Makes all name changes and truncations durable. */
   void synced() throws IOException {
+    files.values().forEach(UnsyncedBlocks::commit);
     undos.clear();
     held.clear();
     for (Path file : gone) {

@@ -27,7 +27,7 @@ final class NamedCalls {
 
   static final String DELETE = "delete";
 
-  private static final List<String> CALLS = List.of(CREATE, WRITE, SYNC, RENAME, TRUNCATE, DELETE);
+  static final List<String> CALLS = List.of(CREATE, WRITE, SYNC, RENAME, TRUNCATE, DELETE);
 
   /** The longest that a call is held, even if its fault never ends. */
   private static final Duration MOST_HELD = Duration.ofSeconds(30);

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -51,6 +52,7 @@ public final class NodeDisk implements AutoCloseable {
   private final FileNames names;
   private final DiskTroubles troubles = new DiskTroubles();
   private final DiskPower power = new DiskPower();
+  private final DiskJournal journal;
   private final FaultyDisk disk;
   private final DiskAccess access;
 
@@ -66,9 +68,13 @@ public final class NodeDisk implements AutoCloseable {
     // A node of another user must reach these files only through the mount.
     Files.setAttribute(backing, "unix:mode", 0700);
     this.names = new FileNames(root, Files.createDirectories(backing.resolve("removed")));
+    this.journal = new DiskJournal(folder);
+    if (journal.isOpen()) {
+      DiskImage.read(folder.resolve(DiskJournal.FILE)).restore(names);
+    }
     Files.createFile(root.resolve(FaultyDisk.PROBE));
     troubles.named().logTo(new CallLog(folder));
-    this.disk = new FaultyDisk(errno, names, troubles, power);
+    this.disk = new FaultyDisk(errno, names, troubles, power, journal, mount);
     this.access = opening.open(disk, mount);
   }
 
@@ -117,6 +123,7 @@ public final class NodeDisk implements AutoCloseable {
         builder.errno(),
         (disk, mount) -> {
           Fuse fuse = builder.build(disk);
+          new ExtraOperations(disk).addTo(fuse);
           try {
             fuse.mount("assay", mount, "-o" + options + more);
           } catch (FuseMountFailedException e) {
@@ -128,6 +135,14 @@ public final class NodeDisk implements AutoCloseable {
 
   DiskTroubles troubles() {
     return troubles;
+  }
+
+  /**
+   * While this is set, calls are the harness's: no fault waits for them, and none is a crash point.
+   */
+  void configuring(boolean harness) {
+    troubles.named().ignore(harness);
+    journal.ofNode(!harness);
   }
 
   DiskPower power() {
@@ -164,7 +179,7 @@ public final class NodeDisk implements AutoCloseable {
   List<String> files() throws IOException {
     Path root = names.path("");
     try (Stream<Path> tree = Files.walk(root)) {
-      return tree.filter(Files::isRegularFile)
+      return tree.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
           .map(file -> root.relativize(file).toString())
           .filter(name -> !name.equals(FaultyDisk.PROBE))
           .sorted()
@@ -190,6 +205,7 @@ public final class NodeDisk implements AutoCloseable {
   /** Unmounts the disk after its last use, leaving the data where the node saw it. */
   @Override
   public void close() {
+    journal.end();
     try {
       access.close();
       putBack(mount);

@@ -72,13 +72,12 @@ public final class NodeDisks implements AutoCloseable {
 
   /** Writes a node's configuration, hidden from the faults that wait for a named call. */
   public <T> T configuring(String node, Supplier<T> writes) {
-    Optional<NamedCalls> calls =
-        Optional.ofNullable(disks.get(node)).map(disk -> disk.troubles().named());
-    calls.ifPresent(each -> each.ignore(true));
+    Optional<NodeDisk> disk = Optional.ofNullable(disks.get(node));
+    disk.ifPresent(each -> each.configuring(true));
     try {
       return writes.get();
     } finally {
-      calls.ifPresent(each -> each.ignore(false));
+      disk.ifPresent(each -> each.configuring(false));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.assay.cluster.disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -25,9 +26,24 @@ final class UnsyncedBlocks {
   private long kept;
   private boolean dirty;
 
+  /** The smallest and the latest size that truncations have set since the last commit, or -1. */
+  private long lowest = -1;
+
+  private long resized = -1;
+
+  /** A committed truncation has extended the file with zeros to this size. */
+  private long extended;
+
+  /** The file has only ever had zeros from here on, as when it is preallocated. */
+  long dataEnd;
+
+  /** Its number in the disk's journal; 0 until it is first opened. */
+  int number;
+
   UnsyncedBlocks(long durable) {
     this.durable = durable;
     this.settled = durable;
+    this.dataEnd = durable;
   }
 
   /** The length of the file's durable prefix. */
@@ -60,12 +76,40 @@ final class UnsyncedBlocks {
   void aboutToWrite(FileChannel file, long offset, long length) throws IOException {
     dirty = true;
     keep(file, offset, Math.min(offset + length, durable));
+    dataEnd = Math.max(dataEnd, offset + length);
   }
 
   /** Must be called before the file is truncated or extended. */
   void aboutToResize(FileChannel file, long size) throws IOException {
     dirty = true;
-    keep(file, size, durable);
+    keep(file, size, Math.min(durable, dataEnd));
+    lowest = lowest < 0 ? size : Math.min(lowest, size);
+    resized = size;
+  }
+
+  /** Makes the truncations durable, as a sync of any file does on a journaling file system. */
+  void commit() {
+    if (resized < 0) {
+      return;
+    }
+    durable = Math.min(durable, lowest);
+    settled = Math.min(settled, durable);
+    extended = resized;
+    blocks.keySet().removeIf(block -> block * BLOCK >= durable);
+    blocks.computeIfPresent(
+        durable / BLOCK, (_, bytes) -> Arrays.copyOf(bytes, (int) (durable % BLOCK)));
+    kept = blocks.values().stream().mapToLong(bytes -> bytes.length).sum();
+    lowest = -1;
+    resized = -1;
+  }
+
+  private void clean() {
+    blocks.clear();
+    kept = 0;
+    dirty = false;
+    lowest = -1;
+    resized = -1;
+    extended = 0;
   }
 
   private void keep(FileChannel file, long from, long to) throws IOException {
@@ -90,14 +134,12 @@ final class UnsyncedBlocks {
 
   /** Marks the whole file as durable. */
   void synced(long size) {
-    blocks.clear();
-    kept = 0;
+    clean();
     if (size > durable) {
       settled = durable;
     }
     durable = size;
     settled = Math.min(settled, size);
-    dirty = false;
     damages.synced();
   }
 
@@ -111,7 +153,7 @@ final class UnsyncedBlocks {
     }
     long size = file.size();
     long appended = Math.max(0, size - durable);
-    long survives = survivors.sectors(appended / SECTOR) * SECTOR;
+    long survives = resized >= 0 ? 0 : survivors.sectors(appended / SECTOR) * SECTOR;
     long lost = appended - survives + kept();
     file.truncate(durable + survives);
     for (Map.Entry<Long, byte[]> block : blocks.entrySet()) {
@@ -120,10 +162,12 @@ final class UnsyncedBlocks {
         file.write(bytes, block.getKey() * BLOCK + bytes.position());
       }
     }
-    blocks.clear();
-    kept = 0;
+    long least = Math.max(durable, extended);
+    if (file.size() < least) {
+      file.write(ByteBuffer.allocate(1), least - 1);
+    }
+    clean();
     durable = file.size();
-    dirty = false;
     damages.lost();
     return lost;
   }

@@ -8,6 +8,9 @@
  * file; a file's data becomes durable only at its own sync. As on real disks, some whole sectors of
  * appended data may survive.
  *
+ * <p>For the explorer, a disk also writes a {@code DiskJournal}, from which {@code DiskModel}
+ * computes the state after a crash at any earlier instant.
+ *
  * <p>A node that received an error may exit and is excused; healing restarts it in any case. A
  * fault is unproven if the node has created no file on the disk, since the server may keep its data
  * elsewhere. If a harness is killed, the reaper unmounts the disk and moves the data to the mount

@@ -1,6 +1,8 @@
 package dev.assay.cluster.linux;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -63,10 +65,44 @@ public final class SocketTable {
     return sockets("self", true, LISTENING).stream().anyMatch(socket -> socket.receives(address));
   }
 
-  /** Whether a TCP port is open in the network namespace of a process. */
+  /**
+   * Whether a TCP port is open in the network namespace of a process. Reading a table to its end
+   * takes milliseconds even if it is empty, since the kernel scans the hash table of all
+   * namespaces.
+   */
   public static boolean listens(long pid, int port) throws IOException {
-    return sockets(Long.toString(pid), true, LISTENING).stream()
-        .anyMatch(socket -> socket.local().getPort() == port);
+    Path net = Path.of("/proc", Long.toString(pid), "net");
+    for (String family : List.of("", "6")) {
+      Path counts = net.resolve("sockstat" + family);
+      if (Files.exists(counts)
+          && KernelText.lines(counts).stream()
+              .noneMatch(line -> line.matches("TCP6?: inuse 0\\b.*"))
+          && hasListener(net.resolve("tcp" + family), port)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Listeners come first, and the small buffer keeps the kernel from going on after them. */
+  private static boolean hasListener(Path table, int port) throws IOException {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(table), 16)) {
+      StringBuilder line = new StringBuilder();
+      for (int next = in.read(); next >= 0; next = in.read()) {
+        line.append((char) next);
+        if (next == '\n') {
+          String[] row = line.toString().strip().split(" +", INODE);
+          line.setLength(0);
+          if (row[0].endsWith(":")) {
+            boolean listening = 1 << Integer.parseInt(row[STATE], 16) == LISTENING;
+            if (!listening || address(row[LOCAL]).getPort() == port) {
+              return listening;
+            }
+          }
+        }
+      }
+      return false;
+    }
   }
 
   private static Set<Pair> pairs(String process, Predicate<KernelSocket.Inet> which)

@@ -19,6 +19,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.Membership;
+import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -112,21 +113,55 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
 
   @Override
   public final void start(Consumer<String> done) {
-    dispatcher.execute(() -> done.accept(started()), () -> done.accept(FaultDispatcher.CLOSED));
+    dispatcher.execute(
+        () -> done.accept(attempt(this::startGroups)), () -> done.accept(FaultDispatcher.CLOSED));
   }
 
-  private String started() {
-    try {
-      for (List<String> names :
-          Stream.concat(otherGroups().values().stream(), Stream.of(nodes())).toList()) {
-        List<FaultyNode> group = names.stream().<FaultyNode>map(this::node).toList();
-        startAll(group);
-        String problem = NodeHealth.awaitStart(group);
-        if (!problem.isEmpty()) {
-          return problem;
-        }
+  @Override
+  public final void resume(List<String> names, Consumer<String> done) {
+    dispatcher.execute(
+        () -> done.accept(attempt(() -> restart(names))),
+        () -> done.accept(FaultDispatcher.CLOSED));
+  }
+
+  /** Returns the problem, or the empty string. */
+  private interface Start {
+    String run() throws IOException, InterruptedException;
+  }
+
+  private String startGroups() throws IOException, InterruptedException {
+    for (List<String> names :
+        Stream.concat(otherGroups().values().stream(), Stream.of(nodes())).toList()) {
+      List<FaultyNode> group = names.stream().<FaultyNode>map(this::node).toList();
+      startAll(group);
+      String problem = NodeHealth.awaitStart(group);
+      if (!problem.isEmpty()) {
+        return problem;
       }
-      return "";
+    }
+    return "";
+  }
+
+  private String restart(List<String> names) throws IOException, InterruptedException {
+    startAll(
+        names.stream()
+            .<FaultyNode>map(this::node)
+            .filter(node -> node.latest().isEmpty())
+            .toList());
+    var bootstrap = topology.main().server().ability(Abilities.Bootstrap.class);
+    if (bootstrap.isPresent()) {
+      bootstrap
+          .get()
+          .reconnect(
+              nodes().stream().map(name -> node(name).statusPlan()).toList(),
+              () -> names.stream().allMatch(this::runs));
+    }
+    return "";
+  }
+
+  private static String attempt(Start start) {
+    try {
+      return start.run();
     } catch (IOException e) {
       return String.valueOf(e.getMessage());
     } catch (InterruptedException _) {

@@ -2,7 +2,6 @@ package dev.assay.cluster.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.cluster.disk.FaultyDisk.OpenFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -32,6 +31,9 @@ class PowerLossTest {
   private static final class Modelled {
     private byte[] content = new byte[0];
     private byte[] durable = new byte[0];
+
+    /** The durable content after the truncations that the next sync of any file commits. */
+    private byte[] resized = new byte[0];
   }
 
   private final Map<String, Modelled> now = new TreeMap<>();
@@ -87,16 +89,20 @@ class PowerLossTest {
           int size = dice.nextInt(10_000);
           open.resize(size);
           file.content = Arrays.copyOf(file.content, size);
+          file.resized = Arrays.copyOf(file.resized, size);
         }
-        case 3, 4 -> {
-          file.durable = file.content;
-          names.file(name).synced(channel.size());
-          names.synced();
-          durable = new TreeMap<>(now);
-        }
+        case 3, 4 -> sync(open, file);
         default -> write(open, file, dice);
       }
     }
+  }
+
+  private void sync(OpenFile open, Modelled file) throws IOException {
+    file.resized = file.content;
+    now.values().forEach(each -> each.durable = each.resized);
+    open.file().synced(open.channel().size());
+    names.synced();
+    durable = new TreeMap<>(now);
   }
 
   private static void write(OpenFile open, Modelled file, SplittableRandom dice)
@@ -131,6 +137,7 @@ class PowerLossTest {
           names.lose(Survivors.NONE);
           now.clear();
           durable.values().forEach(file -> file.content = file.durable);
+          durable.values().forEach(file -> file.resized = file.durable);
           now.putAll(durable);
           Map<String, byte[]> found = found();
           assertThat(found.keySet()).as("world %d, step %d", world, step).isEqualTo(now.keySet());

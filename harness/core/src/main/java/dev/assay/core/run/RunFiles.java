@@ -189,6 +189,11 @@ public record RunFiles(Path folder) {
     return folder.resolve("dropped-data.txt");
   }
 
+  /** Exists only if the run started on a computed crash state. */
+  public Path state() {
+    return folder.resolve("state");
+  }
+
   /** Holds one folder for each node. */
   public Path nodes() {
     return folder.resolve("nodes");

@@ -26,6 +26,13 @@ final class Journal {
     this.sink = sink;
   }
 
+  /** Copies an entry of the history that this one continues. */
+  void copy(Entry earlier) {
+    nextOperation = Math.max(nextOperation, earlier.op() + 1);
+    lastTime = earlier.time();
+    var _ = write(earlier.withIndex(nextIndex));
+  }
+
   long nextOperation() {
     return nextOperation++;
   }

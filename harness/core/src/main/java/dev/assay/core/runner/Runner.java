@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Final phase: event {@code phase final}. New processes read every node; event {@code end}.
  * </ul>
  */
-public final class Runner {
+public final class Runner implements Execution {
   private static final long LOOK_NANOS = 50_000_000;
 
   /** The limit for the recovery, and for the final reads, once they can no longer succeed. */
@@ -180,15 +180,12 @@ public final class Runner {
     return main.plan();
   }
 
-  /** The longest that the main phase may last after its time limit. */
+  @Override
   public long mostOvertimeNanos() {
     return main.mostOvertimeNanos();
   }
 
-  /**
-   * Starts the run; call once. The result completes exceptionally on a harness bug, or with an
-   * {@code OutputException} if the history cannot be written.
-   */
+  @Override
   public CompletableFuture<RunCompletion> start() {
     turns.soon(this::begin);
     return ended;
@@ -198,11 +195,12 @@ public final class Runner {
    * Aborts the run: records open operations as unknown and heals active faults, leaving a complete
    * history up to this point. A second call skips the wait for healing. Thread-safe.
    */
+  @Override
   public void cancel() {
     turns.soon(this::interrupt);
   }
 
-  /** Ends the main phase now, if it is running, as if its time were up. Thread-safe. */
+  @Override
   public void enough() {
     turns.soon(this::stopMain);
   }

@@ -35,7 +35,7 @@ final class StatusWatch {
 
   private final RunnerTasks turns;
   private final Cluster cluster;
-  private final List<String> nodes;
+  private List<String> nodes;
   private final Journal journal;
   private final Map<String, Asked> asked = new LinkedHashMap<>();
 
@@ -64,6 +64,11 @@ final class StatusWatch {
   void start() {
     due = turns.now();
     tick();
+  }
+
+  /** Watches only these nodes from now on. */
+  void limitTo(List<String> running) {
+    nodes = List.copyOf(running);
   }
 
   void stop() {
@@ -241,7 +246,10 @@ final class StatusWatch {
         epochs.add(answer.epoch());
       }
     }
-    boolean oneLeads = unled == 0 ? leading == 1 : unled == cluster.nodes().size();
+    boolean oneLeads =
+        unled == 0
+            ? leading == 1
+            : unled == nodes.stream().filter(cluster.nodes()::contains).count();
     return oneLeads && epochs.size() == 1;
   }
 }

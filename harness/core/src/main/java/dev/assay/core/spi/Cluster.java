@@ -32,6 +32,14 @@ public interface Cluster extends AutoCloseable {
   /** Starts all nodes. Passes an empty string to {@code done} once they run, or else the error. */
   void start(Consumer<String> done);
 
+  /**
+   * Instead of {@link #start}: starts those of these nodes that have not run yet, on data that
+   * exists. Passes an empty string to {@code done} once clients can be opened, or else the error.
+   */
+  default void resume(List<String> nodes, Consumer<String> done) {
+    throw new UnsupportedOperationException("this cluster cannot start on existing data");
+  }
+
   /** Queries a node's status, bypassing all link faults. Answers within its own deadline. */
   void status(String node, Consumer<NodeStatus> done);
 

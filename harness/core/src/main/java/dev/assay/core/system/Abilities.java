@@ -36,6 +36,12 @@ public final class Abilities {
     void initialize(List<NodePlan> nodes, BooleanSupplier allRun)
         throws IOException, InterruptedException;
 
+    /** Replaces {@link #initialize} for nodes that were initialised earlier. Some may be down. */
+    default void reconnect(List<NodePlan> nodes, BooleanSupplier allRun)
+        throws IOException, InterruptedException {
+      initialize(nodes, allRun);
+    }
+
     /** How long {@link #initialize} may block. */
     long initMillis();
   }

@@ -1,6 +1,7 @@
 package dev.assay.engine.backend;
 
 import dev.assay.cluster.disk.CallLog;
+import dev.assay.cluster.disk.DiskJournal;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.linux.Mounts;
 import dev.assay.core.run.HostClock;
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeData {
   /** Reports and the explorer read these, so they are neither counted nor deleted. */
-  private static final Set<String> LOGS = Set.of("server.log", CallLog.FILE, HostClock.FILE);
+  private static final Set<String> LOGS =
+      Set.of("server.log", CallLog.FILE, DiskJournal.FILE, HostClock.FILE);
 
   private static final int MOST_LISTED = 1_000;
 

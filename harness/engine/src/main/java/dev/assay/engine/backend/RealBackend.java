@@ -191,6 +191,9 @@ abstract class RealBackend implements Backend {
         && hasDisks(test.spec())) {
       planned.add(ActionKind.DISK_SLOW);
     }
+    if (test.state() != null) {
+      planned.add(ActionKind.POWER_LOSS);
+    }
     return planned;
   }
 }

@@ -1,6 +1,7 @@
 package dev.assay.engine.backend;
 
 import dev.assay.checker.exercise.MissedTraffic;
+import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.PlanStep;
@@ -11,12 +12,15 @@ import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.runner.CrashRecovery;
+import dev.assay.core.runner.Execution;
 import dev.assay.core.runner.RealTimeDriver;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.EarlyStop;
@@ -27,6 +31,8 @@ import dev.assay.engine.RunListener;
 import dev.assay.engine.Sharding;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
+import dev.assay.nemesis.ClientLines;
+import dev.assay.nemesis.PlannedNemesis;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -85,7 +91,8 @@ final class RealStage implements Stage {
       interruption.close();
       throw failed;
     }
-    if (test.faults().fixed() && PlanStep.isStepwise(test.faults().plan())) {
+    if (test.state() != null
+        || (test.faults().fixed() && PlanStep.isStepwise(test.faults().plan()))) {
       cluster.skipShutdown();
     }
   }
@@ -151,6 +158,21 @@ final class RealStage implements Stage {
 
   @Override
   public void execute(Runner runner) throws IOException, InterruptedException {
+    run(runner);
+  }
+
+  /** Continues a history that ends with a crash. */
+  void recover(List<Entry> before, HistorySink sink) throws IOException, InterruptedException {
+    Parts parts = parts();
+    ClientLines lines = new ClientLines(observing(sink), driver);
+    Nemesis idle = new PlannedNemesis(cluster, driver, List.of(), lines);
+    var run =
+        new Runner.RunParts(
+            spec, List.of(), driver, cluster, idle, parts.workload(), parts.clients(), lines);
+    run(new CrashRecovery(run, parts.settings(), before));
+  }
+
+  private void run(Execution runner) throws IOException, InterruptedException {
     CompletableFuture<RunCompletion> started = runner.start();
     interruption.then(runner::cancel);
     var _ = violated.thenRun(runner::enough);
@@ -174,7 +196,7 @@ final class RealStage implements Stage {
     }
   }
 
-  private RunCompletion await(CompletableFuture<RunCompletion> end, Runner runner)
+  private RunCompletion await(CompletableFuture<RunCompletion> end, Execution runner)
       throws IOException, InterruptedException {
     try (ProgressLines.Ticker _ = progress.tick(listener)) {
       long limit =

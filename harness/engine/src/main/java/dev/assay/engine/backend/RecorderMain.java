@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.linux.StandardError;
 import dev.assay.cluster.process.SandboxReset;
+import dev.assay.core.run.HistoryWriter;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.engine.CrashState;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.Stopwatch;
@@ -24,6 +26,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import org.slf4j.LoggerFactory;
@@ -106,8 +109,16 @@ public final class RecorderMain {
                 run.spec(),
                 new TestDefinition.Faults(run.faultWords(), run.plan(), order.replay()));
     Stopwatch clock = new Stopwatch(Instant.parse(run.started()), order.beganNanos());
-    Recording recording = new Recording(test, run, files, clock, order);
-    recording.on(() -> new RealStage(hosting, recording));
+    Optional<CrashState> state = CrashState.in(files.folder());
+    Recording recording = new Recording(state.map(test::on).orElse(test), run, files, clock, order);
+    if (state.isEmpty()) {
+      recording.on(() -> new RealStage(hosting, recording));
+      return;
+    }
+    try (HistoryWriter writer = HistoryWriter.create(files.history());
+        RealStage stage = new RealStage(hosting, recording)) {
+      stage.recover(state.get().history(), writer);
+    }
   }
 
   static void report(String keyword, String text) {

@@ -15,6 +15,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.spi.Violation;
 import dev.assay.core.spi.Workload;
+import dev.assay.engine.CrashState;
 import dev.assay.engine.KnownCauses;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.Run;
@@ -86,7 +87,9 @@ public record RecordedRun(
     RunDescription run = recorded.description;
     var others = Events.groups(Events.run(recorded.history.entries()));
     NodeGroups groups = new NodeGroups("", run.spec().nodeNames(), others);
-    boolean seeded = run.plan().equals(recorded.hosting.plan(run.spec(), groups));
+    boolean seeded =
+        CrashState.in(folder).isEmpty()
+            && run.plan().equals(recorded.hosting.plan(run.spec(), groups));
     RunResult checked =
         new RunResult(
             run,

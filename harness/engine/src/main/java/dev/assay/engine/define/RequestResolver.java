@@ -12,6 +12,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.runner.Steerable;
 import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemProvider;
+import dev.assay.engine.CrashState;
 import dev.assay.engine.Sharding;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
@@ -83,6 +84,7 @@ final class RequestResolver {
     }
     List<String> listed = or(request.faults, words);
     boolean byDefault = request.faults.isEmpty() && request.from == null && request.bug == null;
+    Optional<CrashState> state = Optional.ofNullable(request.from).flatMap(CrashState::in);
     List<TestDefinition> all = new ArrayList<>();
     for (String workload : or(workloads, List.of(base.workload()))) {
       Placed placed = placed(base);
@@ -92,7 +94,7 @@ final class RequestResolver {
       RunSpec spec = completed(placed, workload, sameCluster() ? base.faults() : words);
       setup.requireReady(spec);
       TestDefinition test = setup.test(spec, words, spec.equals(base) ? plan : null);
-      all.add(byDefault ? test.withOmissionsReported() : test);
+      all.add(byDefault ? test.withOmissionsReported() : state.map(test::on).orElse(test));
     }
     return all;
   }

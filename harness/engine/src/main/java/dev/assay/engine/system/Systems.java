@@ -17,6 +17,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class Systems {
   private static final String SERVER_CLASS_PATH = "assay.server.classpath";
 
+  /** One for each built-in system, since loading its client library can take seconds. */
+  private static final Map<List<Path>, ClassLoader> LOADERS = new HashMap<>();
+
   private Systems() {}
 
   /** Throws {@link UsageException}, with the known names, if there is no such system. */
@@ -40,7 +44,13 @@ public final class Systems {
     }
     List<String> server = jars(server(name)).stream().map(Path::toString).toList();
     System.setProperty(SERVER_CLASS_PATH, String.join(File.pathSeparator, server));
-    return find(name, loader(jars(folder), new SharedClasses()))
+    List<Path> jars = jars(folder);
+    ClassLoader loader = LOADERS.get(jars);
+    if (loader == null) {
+      loader = loader(jars, new SharedClasses());
+      LOADERS.put(jars, loader);
+    }
+    return find(name, loader)
         .orElseThrow(() -> new IOException(folder + " contains no system named " + name));
   }
 

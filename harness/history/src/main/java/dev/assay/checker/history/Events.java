@@ -93,6 +93,16 @@ public final class Events {
   /** A node's process ended; value: {@code provoked} (by a fault), {@code detail}. */
   public static final String DIED = "died";
 
+  /**
+   * All nodes crashed, and the run continues on computed disk states. Value: {@code text}, the
+   * fault {@code kind}, the nodes that start {@code first}, the changes that were {@code unsynced},
+   * and the last disk {@code calls}.
+   */
+  public static final String CRASH = "crash";
+
+  /** After {@link #CRASH}, the nodes that started first have served without the others. */
+  public static final String QUORUM_SERVED = "quorum-served";
+
   /** A leader was seen; value: {@code node}, {@code epoch}. */
   public static final String LEADER = "leader";
 
@@ -183,6 +193,11 @@ public final class Events {
         .mapToLong(Entry::index)
         .findFirst()
         .orElse(Long.MAX_VALUE);
+  }
+
+  /** The {@link #CRASH} events, in order. */
+  public static List<Entry> crashes(List<Entry> history) {
+    return of(history, CRASH).filter(each -> fields(each).containsKey("first")).toList();
   }
 
   /** The value as a map; empty if it is not one. */

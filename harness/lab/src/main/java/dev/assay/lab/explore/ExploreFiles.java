@@ -3,6 +3,7 @@ package dev.assay.lab.explore;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunFiles;
+import dev.assay.engine.CrashState;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.RepeatCommand;
 import dev.assay.engine.UsageException;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -33,6 +36,9 @@ public final class ExploreFiles {
   private static final String JOURNAL = "trials.jsonl";
   private static final int FORMAT = 1;
 
+  /** No further recording is kept once the disks' journals have this size in total. */
+  static final long MOST_RECORDED_BYTES = 4L << 30;
+
   /** At most this many runs with an unknown verdict are kept for diagnosis. */
   private static final int MOST_UNKNOWN = 5;
 
@@ -40,9 +46,15 @@ public final class ExploreFiles {
   private final Head head;
   private final Set<String> kept = new TreeSet<>();
   private int unknown;
+  private long recordedBytes;
 
   /** The first line of the journal: only the same command can resume a search. */
-  private record Head(int format, long seed, String command) {}
+  private record Head(int format, long seed, String command) {
+    /** Older journals never name this hosting. */
+    private Head plain() {
+      return new Head(format, seed, command.replace(" --cluster process", ""));
+    }
+  }
 
   /** {@code command} repeats the search, without its seed and budget. */
   public ExploreFiles(Path folder, long seed, String command) {
@@ -52,9 +64,18 @@ public final class ExploreFiles {
 
   /** The seed of the search in a folder. */
   public static long seed(Path folder) {
+    return head(folder).seed();
+  }
+
+  /** Whether the search in a folder ran in namespaces. */
+  public static boolean usedNamespaces(Path folder) {
+    return head(folder).command().contains("--cluster " + StateSupport.CLUSTER);
+  }
+
+  private static Head head(Path folder) {
     Path file = folder.resolve(JOURNAL);
     try (BufferedReader lines = Files.newBufferedReader(file)) {
-      return parse(file, Objects.requireNonNullElse(lines.readLine(), ""), Head.class).seed();
+      return parse(file, Objects.requireNonNullElse(lines.readLine(), ""), Head.class);
     } catch (IOException unreadable) {
       throw NoInputException.of(file, unreadable);
     }
@@ -82,7 +103,7 @@ public final class ExploreFiles {
     List<String> lines = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
     Head earlier = parse(file, lines.isEmpty() ? "" : lines.getFirst(), Head.class);
     UsageException.refuse(
-        !head.equals(earlier),
+        !head.plain().equals(earlier.plain()),
         "--resume needs the same options as the original search in %s, which was: %s --seed %d"
             .formatted(folder, earlier.command(), earlier.seed()));
     lines.stream().skip(1).forEach(line -> each.accept(parse(file, line, Outcome.class)));
@@ -102,6 +123,35 @@ public final class ExploreFiles {
 
   String link(Path run) {
     return folder.relativize(run).toString();
+  }
+
+  Path resolve(String link) {
+    return folder.resolve(link);
+  }
+
+  /** Counts a run's journals against the bound. */
+  void keepRecording(String run, List<String> nodes) {
+    for (String node : nodes) {
+      recordedBytes += RecordedDisks.journal(new RunFiles(resolve(run)), node).toFile().length();
+    }
+  }
+
+  boolean hasRoom() {
+    return recordedBytes < MOST_RECORDED_BYTES;
+  }
+
+  /** The folder of a finding's crash state, which is exported from its run at the first call. */
+  CrashState state(int finding, String run, List<String> nodes) {
+    Path to = stateFolder(finding);
+    if (!Files.exists(to)) {
+      OutputException.unlessWritten(
+          to, () -> new CrashState(new RunFiles(resolve(run)).state()).export(to, nodes));
+    }
+    return new CrashState(to);
+  }
+
+  private Path stateFolder(int finding) {
+    return folder.resolve("finding-" + finding);
   }
 
   public Path page() {
@@ -134,6 +184,17 @@ public final class ExploreFiles {
         .toString();
   }
 
+  private List<String> notes(Target target, Frontier frontier) {
+    List<String> notes = new ArrayList<>(frontier.states.notes());
+    if (!hasRoom()) {
+      notes.add(
+          "The recordings have reached %d GiB, so no further ones were kept."
+              .formatted(MOST_RECORDED_BYTES >> 30));
+    }
+    notes.addAll(target.limits());
+    return notes;
+  }
+
   /** Rewrites the schedules, {@code explore.json}, the page and {@code junit.xml}. */
   ExploreTable write(
       Target target,
@@ -146,7 +207,7 @@ public final class ExploreFiles {
             target.place().system(),
             head.seed(),
             command,
-            target.limits(),
+            notes(target, frontier),
             findings,
             frontier.table(),
             frontier.templates(),
@@ -155,8 +216,10 @@ public final class ExploreFiles {
     // Shrinking can show that a finding is the same as an earlier one.
     IntStream.rangeClosed(1, Findings.MOST)
         .filter(number -> findings.stream().noneMatch(each -> each.number() == number))
-        .mapToObj(this::schedule)
-        .forEach(file -> OutputException.unlessWritten(file, () -> Files.deleteIfExists(file)));
+        .boxed()
+        .flatMap(number -> Stream.of(schedule(number), stateFolder(number)))
+        .filter(Files::exists)
+        .forEach(file -> OutputException.unlessWritten(file, () -> RunFiles.delete(file)));
     for (ExploreTable.Finding each : findings) {
       String comment =
           "# %s\n# %s\n".formatted(TerminalText.line(each.name()), TerminalText.line(each.again()));

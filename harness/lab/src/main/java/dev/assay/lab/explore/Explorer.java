@@ -1,13 +1,17 @@
 package dev.assay.lab.explore;
 
+import dev.assay.checker.exercise.Circumstance;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
+import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.Seed;
+import dev.assay.engine.CrashState;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
-import dev.assay.engine.define.TestSetup;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.explore.Findings.Finding;
@@ -18,11 +22,14 @@ import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +47,8 @@ public final class Explorer {
   private final Findings findings = new Findings();
   private final List<ExploreTable.Trial> trials = new ArrayList<>();
   private long started;
-  private long followUpMillis;
-  private long allMillis;
+  private final TrialChooser chooser;
+  private final Map<Integer, List<Entry>> crashes = new HashMap<>();
   private int errors;
 
   /** Runs since the last trial ended. */
@@ -66,6 +73,7 @@ public final class Explorer {
     this.seed = new Seed(target.place().seed()).fork(shard.index());
     this.files = files;
     this.frontier = new Frontier(target, shard);
+    this.chooser = new TrialChooser(frontier, findings);
     files.readJournal(outcome -> {
       start(outcome.job());
       var _ = record(outcome);
@@ -75,16 +83,19 @@ public final class Explorer {
   /**
    * Searches until the loop's budget is spent.
    *
+   * @param loop needs as many threads as there can be lanes
    * @param mostFindings the search ends once it has confirmed and shrunk this many
    */
-  public ExploreTable run(Trials loop, int mostFindings, Listener listener, Watcher watcher)
+  public ExploreTable run(
+      Trials loop, Lanes lanes, int mostFindings, Listener listener, Watcher watcher)
       throws IOException, InterruptedException {
     between = new Stopwatch();
     long before = trials.isEmpty() ? 0 : trials.getLast().endMillis();
+    TrialRunner runner = new TrialRunner(target, files, frontier.states, listener, watcher);
     try {
       loop.run(
-          () -> next(loop, mostFindings),
-          (Numbered trial) -> trial(trial, listener, watcher),
+          () -> next(loop, lanes, mostFindings),
+          (Numbered trial) -> runner.run(trial.job(), trial.seed(), trial.wall()),
           (_, outcome) -> ended(outcome, before + loop.elapsedNanos() / 1_000_000, listener));
     } catch (InterruptedRunException _) {
       loop.cancel();
@@ -92,21 +103,12 @@ public final class Explorer {
     return write();
   }
 
-  /** Replays and shrinking get a tenth of the time, and the last tenth of the budget. */
-  private @Nullable Numbered next(Trials loop, int mostFindings) {
-    boolean enough =
-        findings.distinct().stream().filter(each -> each.confirmed).count() >= mostFindings;
-    boolean late = loop.elapsedNanos() / 1e6 > 0.9 * loop.budget().toMillis();
+  private @Nullable Numbered next(Trials loop, Lanes lanes, int mostFindings) {
     Seed own = seed.fork(started);
-    frontier.timeLeft(loop.budget().toMillis() - loop.elapsedNanos() / 1_000_000);
-    boolean due =
-        late || findings.distinct().size() >= mostFindings || followUpMillis < allMillis / 10;
     Job job =
-        (due ? findings.next() : Optional.<Job>empty())
-            .orElseGet(() ->
-                enough || started >= MOST_TRIALS
-                    ? null
-                    : frontier.next(own.fork("choice").random()));
+        started >= MOST_TRIALS
+            ? null
+            : chooser.next(loop, lanes, mostFindings, own.fork("choice").random());
     if (job == null) {
       return null;
     }
@@ -116,34 +118,33 @@ public final class Explorer {
 
   private void start(Job job) {
     started++;
+    chooser.started(job);
     frontier.started(job);
     findings.started(job);
   }
 
-  private Outcome trial(Numbered trial, Listener listener, Watcher watcher)
-      throws IOException, InterruptedException {
-    Job job = trial.job();
-    Stopwatch watch = new Stopwatch();
-    try {
-      Run.Checked checked =
-          Run.trial(
-              TestSetup.define(target.run(job.script(), trial.seed())), files.runs(), listener);
-      RunResult run = checked.result();
-      watcher.checked(run);
-      return new Observer(target, job.script(), run, checked.history())
-          .outcome(job, files.link(run.files().folder()))
-          .withOwnMillis(OwnCost.millis(trial.wall().millis(), checked.history()));
-    } catch (NotStartedException failed) {
-      // Some servers do not start with the library that fakes their clock.
-      Seen seen = new Seen(List.of(), List.of(), "", 0, !job.script().clockKinds().isEmpty());
-      String reason = String.valueOf(failed.getMessage());
-      return new Outcome(job, Status.ERROR, false, "", "", reason, seen, "", watch.millis(), 0);
+  /**
+   * A crash state's violation counts only if neither the method nor the load can have caused it.
+   */
+  private Outcome vetted(Outcome outcome) {
+    Job job = outcome.job();
+    if (job.state() == null || outcome.status() != Status.INVALID) {
+      return outcome;
     }
+    if (job.state().control()) {
+      return outcome.doubted("the live restart had passed");
+    }
+    return outcome.missedDeadline() && !job.alone() && !findings.knows(outcome)
+        ? outcome.doubted("this counts only if it also happens alone")
+        : outcome;
   }
 
-  private void ended(Outcome result, long endMillis, Listener listener) {
+  private void ended(TrialRunner.Result result, long endMillis, Listener listener) {
     between = new Stopwatch();
-    Outcome outcome = result.with(result.seen(), endMillis);
+    Seen seen = result.outcome().seen();
+    Outcome outcome =
+        vetted(result.outcome())
+            .with(files.hasRoom() ? seen : seen.with(seen.points(), List.of()), endMillis);
     errors = outcome.status() == Status.ERROR ? errors + 1 : 0;
     if (errors > 0 && (errors >= MOST_ERRORS || trials.isEmpty())) {
       String hint =
@@ -154,11 +155,17 @@ public final class Explorer {
       throw new UncheckedIOException(new NotStartedException(outcome.reason() + hint));
     }
     files.append(record(outcome));
-    Set<String> evidence = new HashSet<>();
+    Set<String> evidence = new HashSet<>(frontier.states.recordings());
     for (Finding each : findings.distinct()) {
       evidence.addAll(List.of(each.first.folder(), each.smallest.folder()));
     }
     files.prune(outcome.folder(), evidence, outcome.status());
+    Run.Checked run = result.run();
+    if (run != null
+        && outcome.status() != Status.VALID
+        && Files.exists(files.resolve(outcome.folder()))) {
+      run.result().write(run.history());
+    }
     var _ = write();
     String status = outcome.status().name().toLowerCase(Locale.ROOT);
     String what =
@@ -170,8 +177,10 @@ public final class Explorer {
   private Outcome record(Outcome outcome) {
     Outcome news = outcome.with(frontier.ended(outcome), outcome.endMillis());
     findings.ended(outcome);
-    allMillis += outcome.millis();
-    followUpMillis += outcome.job().finding() > 0 ? outcome.millis() : 0;
+    chooser.ended(outcome);
+    if (!news.seen().states().isEmpty()) {
+      files.keepRecording(outcome.folder(), target.place().nodeNames());
+    }
     String purpose = outcome.job().purpose().name().toLowerCase(Locale.ROOT);
     trials.add(
         new ExploreTable.Trial(
@@ -194,6 +203,7 @@ public final class Explorer {
                   .filter(phase -> !phase.isEmpty())
                   .reduce((one, other) -> one + ", " + other)
                   .orElse("sustained writes");
+      case STATE -> Objects.requireNonNull(job.state()).title();
       case CRASH -> Frontier.describe(job);
       case MIX, VARY -> Mutations.pair(script.workload(), String.join(", ", script.kinds()));
       case SWARM -> script.workload() + " in " + script.stretches().size() + " stretches";
@@ -209,28 +219,46 @@ public final class Explorer {
     return files.write(target, found, frontier, List.copyOf(trials));
   }
 
+  private static String progress(Finding finding) {
+    if (finding.replays == 0) {
+      return "not replayed yet";
+    }
+    if (finding.ofState()) {
+      return "shown by %d of %s on identical data"
+          .formatted(finding.reproduced, Wording.count(finding.replays, "replay"));
+    }
+    return finding.confirmed
+        ? "confirmed by a replay, " + (finding.shrunk() ? "then shrunk" : "but not fully shrunk")
+        : "not reproduced in " + Wording.count(finding.replays, "replay");
+  }
+
   private ExploreTable.Finding describe(Finding finding) {
     Outcome smallest = finding.smallest;
-    String state =
-        finding.confirmed
-            ? "confirmed by a replay, "
-                + (finding.shrunk() ? "then shrunk" : "but not fully shrunk")
-            : finding.replays == 0
-                ? "not replayed yet"
-                : "not reproduced in " + Wording.count(finding.replays, "replay");
-    String name =
-        finding.first.anomaly() + (smallest.cause().isEmpty() ? "" : " (" + smallest.cause() + ")");
+    CrashState state =
+        finding.ofState()
+            ? files.state(finding.number, smallest.folder(), target.place().nodeNames())
+            : null;
+    List<Entry> events =
+        state == null
+            ? List.of()
+            : crashes.computeIfAbsent(finding.number, _ -> Events.crashes(state.history()));
     return new ExploreTable.Finding(
         finding.number,
-        name,
+        finding.first.anomaly() + (smallest.cause().isEmpty() ? "" : " (" + smallest.cause() + ")"),
         finding.status(),
         smallest.reason(),
         title(finding.first.job()),
         finding.first.endMillis(),
         finding.hits,
-        state,
-        target.schedule(smallest.job().script()),
-        files.again(target, finding.number),
-        smallest.folder() + "/report.html");
+        progress(finding),
+        state == null
+            ? target.schedule(smallest.job().script())
+            : "state=" + state.folder().getFileName() + "\n",
+        state == null
+            ? files.again(target, finding.number)
+            : PastedCommand.of("run", "--replay", state.folder().toString()),
+        smallest.folder() + "/report.html",
+        Circumstance.ofCrashes(events),
+        events.isEmpty() ? List.of() : Events.texts(Events.fields(events.getLast()), "calls"));
   }
 }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** Groups invalid trials by their signature, confirms each group by a replay, and shrinks it. */
 final class Findings {
   static final int MOST_REPLAYS = 3;
+  static final int STATE_REPLAYS = 5;
   static final int MOST = 100;
 
   private final List<Finding> all = new ArrayList<>();
@@ -26,6 +27,7 @@ final class Findings {
     Outcome smallest;
     int hits = 1;
     int replays;
+    int reproduced;
     boolean confirmed;
     private boolean busy;
     private final Set<Script> tried = new HashSet<>();
@@ -45,6 +47,13 @@ final class Findings {
 
     /** Without an exit message, the fault kinds distinguish two bugs with the same symptom. */
     private boolean explains(Outcome other) {
+      StateCut own = first.job().state();
+      StateCut theirs = other.job().state();
+      if (own != null || theirs != null) {
+        return sameSignature(other)
+            && (!first.cause().isEmpty()
+                || (own != null && theirs != null && own.resembles(theirs)));
+      }
       return sameSignature(other)
           && (!first.cause().isEmpty()
               || (!first.job().script().stretches().isEmpty()
@@ -59,6 +68,23 @@ final class Findings {
       return suspects.isEmpty() || replays == MOST_REPLAYS - 1
           ? script
           : script.repeating(suspects);
+    }
+
+    boolean ofState() {
+      return first.job().state() != null;
+    }
+
+    private boolean needsReplay() {
+      return ofState() ? replays < STATE_REPLAYS : !confirmed && replays < MOST_REPLAYS;
+    }
+
+    private Job replayJob() {
+      return new Job(
+          Purpose.REPLAY,
+          replay(),
+          first.missedDeadline() ? List.of(Job.ALONE) : List.of(),
+          number,
+          first.job().state());
     }
 
     /** Each suspect alone, and then each half. */
@@ -107,8 +133,7 @@ final class Findings {
 
     /** A slow machine can cause a missed deadline. The history proves any other violation. */
     Status status() {
-      boolean late = first.anomaly().matches("(recovers|progress):.*");
-      return late && !confirmed ? Status.UNKNOWN : Status.INVALID;
+      return first.missedDeadline() && !confirmed ? Status.UNKNOWN : Status.INVALID;
     }
   }
 
@@ -130,10 +155,7 @@ final class Findings {
   /** A replay that is due, or else a shrink step. */
   Optional<Job> next() {
     List<Finding> idle = distinct().stream().filter(each -> !each.busy).toList();
-    Stream<Job> replays =
-        idle.stream()
-            .filter(each -> !each.confirmed && each.replays < MOST_REPLAYS)
-            .map(each -> new Job(Purpose.REPLAY, each.replay(), List.of(), each.number));
+    Stream<Job> replays = idle.stream().filter(Finding::needsReplay).map(Finding::replayJob);
     Stream<Job> smaller =
         idle.stream()
             .filter(each -> each.confirmed)
@@ -141,6 +163,23 @@ final class Findings {
                 each.smaller().stream()
                     .map(script -> new Job(Purpose.SHRINK, script, List.of(), each.number)));
     return Stream.concat(replays, smaller).findFirst();
+  }
+
+  /** The replay of a crash state, unless it has to wait out a deadline. */
+  Optional<Job> nextQuick() {
+    return distinct().stream()
+        .filter(each ->
+            !each.busy
+                && each.ofState()
+                && each.needsReplay()
+                && (each.replays == 0 || !each.first.missedDeadline()))
+        .map(Finding::replayJob)
+        .findFirst();
+  }
+
+  /** Whether this violation belongs to a confirmed finding. */
+  boolean knows(Outcome outcome) {
+    return all.stream().anyMatch(each -> each.confirmed && each.explains(outcome));
   }
 
   void started(Job job) {
@@ -162,7 +201,8 @@ final class Findings {
       if (finding.sameSignature(outcome)) {
         finding.hits++;
         finding.confirmed = true;
-        finding.smallest = outcome;
+        finding.reproduced++;
+        finding.smallest = finding.ofState() ? finding.first : outcome;
         return;
       }
     }
@@ -177,7 +217,10 @@ final class Findings {
       return;
     }
     known.get().hits++;
-    if (!known.get().confirmed && !known.get().busy) {
+    if (!known.get().confirmed
+        && !known.get().busy
+        && !known.get().ofState()
+        && job.state() == null) {
       // This script may reproduce more reliably than the one whose replays failed.
       known.get().smallest = outcome;
       known.get().replays = Math.min(known.get().replays, MOST_REPLAYS - 1);

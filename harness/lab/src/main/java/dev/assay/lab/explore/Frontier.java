@@ -54,7 +54,8 @@ final class Frontier {
 
   private final Target target;
   private final Shard shard;
-  private final SwarmTrials swarm;
+  final SwarmTrials swarm;
+  final StateFrontier states;
   private final List<Script> unlearned;
   private final Map<String, Reachable> points = new LinkedHashMap<>();
   private final Map<String, Integer> uses = new HashMap<>();
@@ -65,14 +66,17 @@ final class Frontier {
   private final Map<Purpose, Long> spentMillis = new EnumMap<>(Purpose.class);
   private long electionMillis = Long.MAX_VALUE;
   private double lastCost;
+  private int learning;
+  private final Set<Script> relearned = new HashSet<>();
   private boolean clockProven;
 
-  /** A point, and the script that reached it. */
+  /** A point, and the script that reached it, which is empty after a computed crash. */
   private record Reachable(CrashPoint point, Script script, boolean basic) {}
 
   Frontier(Target target, Shard shard) {
     this.target = target;
     this.shard = shard;
+    this.states = new StateFrontier(target, shard);
     this.swarm = new SwarmTrials(target, shard);
     this.unlearned = new ArrayList<>(Scenarios.basic(target));
   }
@@ -88,9 +92,13 @@ final class Frontier {
     }
     if (!unlearned.isEmpty()) {
       // Stretches leave a short search little time, and a valid result needs one crash point.
-      boolean early = swarm.hasRun() && results.size() < 3 && !results.containsValue(Status.VALID);
+      boolean early =
+          !states.isOn()
+              && swarm.hasRun()
+              && results.size() < 3
+              && !results.containsValue(Status.VALID);
       Job first = early ? crash(random) : null;
-      return first != null ? first : new Job(Purpose.LEARN, unlearned.getFirst(), List.of(), 0);
+      return first != null ? first : learn().orElseThrow();
     }
     long outage =
         electionMillis == Long.MAX_VALUE
@@ -110,6 +118,13 @@ final class Frontier {
       return withPairs(Purpose.MIX, mutations.mixed(workload(random)));
     }
     return withPairs(Purpose.VARY, mutations.vary(mutations.any(kept)));
+  }
+
+  /** The next learning trial, if any is left. */
+  Optional<Job> learn() {
+    return unlearned.stream()
+        .findFirst()
+        .map(script -> new Job(Purpose.LEARN, script, List.of(), 0));
   }
 
   void timeLeft(long millis) {
@@ -175,7 +190,7 @@ final class Frontier {
     for (Reachable each : points.values()) {
       CrashPoint point = each.point();
       for (Crash crash : Crash.values()) {
-        List<String> features = crash.fits(point, target) ? features(point, crash) : List.of();
+        List<String> features = isLive(each, crash) ? features(point, crash) : List.of();
         if (features.isEmpty()
             || uses(features.getFirst()) > 1
             || !isMine(each, features.getFirst())) {
@@ -187,6 +202,7 @@ final class Frontier {
                 + (each.basic() ? 0 : DEEPER)
                 + (point.phase().equals(Scenarios.FIRST_START) ? EMPTY : 0)
                 + (point.repeated() ? DEEPER : 0)
+                + overlap(point, crash)
                 + uses("missed " + point.key());
         for (int at = 0; at < WEIGHTS.length; at++) {
           cost += WEIGHTS[at] * uses(features.get(at));
@@ -206,6 +222,29 @@ final class Frontier {
     return new Job(Purpose.CRASH, script, features(best.point(), how), 0);
   }
 
+  /** Computed states replace the crashes of all nodes, and those of a single-node cluster. */
+  private boolean isLive(Reachable each, Crash crash) {
+    return !each.script().steps().isEmpty()
+        && crash.fits(each.point(), target)
+        && !(isComputed(each.point(), crash)
+            && (crash == Crash.BLACKOUT || target.place().nodes() == 1));
+  }
+
+  private boolean isComputed(CrashPoint point, Crash crash) {
+    return (crash == Crash.POWER_LOSS
+            || crash == Crash.BLACKOUT
+            || (crash == Crash.KILL && states.coversKills()))
+        && states.covers(point.key());
+  }
+
+  /** Live trials prefer the faults and the points that computed states lack. */
+  private double overlap(CrashPoint point, Crash crash) {
+    boolean neglected = states.isOn() && !states.covers(point.key()) && uses(point.key()) == 0;
+    return isComputed(point, crash)
+        ? FAMILIAR
+        : neglected && crash == Crash.KILL ? -2 * FAMILIAR : 0;
+  }
+
   /**
    * Basic points are divided among the shards. A deeper point belongs to the shard that found it.
    */
@@ -216,7 +255,10 @@ final class Frontier {
   /** Notes that a trial has started, so that parallel trials differ. */
   void started(Job job) {
     job.features().forEach(feature -> uses.merge(feature, 1, Integer::sum));
-    if (job.purpose() == Purpose.LEARN) {
+    if (job.state() != null) {
+      states.started(job, job.state());
+    } else if (job.purpose() == Purpose.LEARN) {
+      learning++;
       unlearned.remove(job.script());
     } else if (job.purpose() == Purpose.SWARM) {
       swarm.started(job);
@@ -229,26 +271,33 @@ final class Frontier {
     Seen seen = outcome.seen();
     if (job.purpose() == Purpose.SWARM) {
       swarm.ended(outcome);
+    } else if (job.state() != null) {
+      states.ended(outcome, job.state());
     }
     if (job.finding() > 0 || job.purpose() == Purpose.SWARM) {
       return Seen.suspecting(seen.suspects());
     }
-    spentMillis.merge(job.purpose(), outcome.millis(), Long::sum);
     boolean basic = job.purpose() == Purpose.LEARN;
-    if (basic && seen.electionMillis() > 0) {
-      electionMillis = Math.min(electionMillis, seen.electionMillis());
+    List<StateCut> newStates =
+        points.size() < MOST_POINTS ? states.add(seen.states(), basic) : List.of();
+    if (job.state() != null) {
+      return Seen.NOTHING.with(addPoints(job, seen), newStates);
+    }
+    spentMillis.merge(job.purpose(), outcome.millis(), Long::sum);
+    if (basic) {
+      noteLearned(outcome);
     }
     noteClocks(outcome);
     if (job.purpose() == Purpose.CRASH) {
       noteCrash(job.features(), outcome);
     }
-    List<CrashPoint> newPoints = new ArrayList<>();
-    for (CrashPoint point : seen.points()) {
-      Reachable reachable = new Reachable(point, job.script(), basic || point.step() < 0);
-      if (points.size() < MOST_POINTS && points.putIfAbsent(point.key(), reachable) == null) {
-        newPoints.add(point);
-      }
-    }
+    return newCoverage(outcome, newStates);
+  }
+
+  private Seen newCoverage(Outcome outcome, List<StateCut> newStates) {
+    Job job = outcome.job();
+    Seen seen = outcome.seen();
+    List<CrashPoint> newPoints = addPoints(job, seen);
     List<Integer> newLines =
         seen.templates().stream()
             .filter(line -> templates.size() < MOST_TEMPLATES && templates.add(line))
@@ -258,7 +307,46 @@ final class Frontier {
       kept.add(job.script());
       kept.subList(0, Math.max(0, kept.size() - MOST_KEPT)).clear();
     }
-    return new Seen(newPoints, newLines, seen.roles(), seen.electionMillis(), seen.ignoresClocks());
+    return new Seen(
+        newPoints,
+        newLines,
+        seen.roles(),
+        seen.electionMillis(),
+        seen.ignoresClocks(),
+        List.of(),
+        newStates);
+  }
+
+  /** Beside computed states, live trials have no time for further points that only they reach. */
+  private List<CrashPoint> addPoints(Job job, Seen seen) {
+    boolean learned = job.purpose() == Purpose.LEARN;
+    List<CrashPoint> added = new ArrayList<>();
+    for (CrashPoint point : seen.points()) {
+      Reachable reachable = new Reachable(point, job.script(), learned || point.step() < 0);
+      boolean wanted = learned || !states.isOn() || states.covers(point.key());
+      if (wanted
+          && points.size() < MOST_POINTS
+          && points.putIfAbsent(point.key(), reachable) == null) {
+        added.add(point);
+      }
+    }
+    return added;
+  }
+
+  /** All states of a scenario depend on one recording, so a failed one gets a second try. */
+  private void noteLearned(Outcome outcome) {
+    Script script = outcome.job().script();
+    if (outcome.seen().electionMillis() > 0) {
+      electionMillis = Math.min(electionMillis, outcome.seen().electionMillis());
+    }
+    if (states.isOn()
+        && (!outcome.proven() || outcome.status() == Status.INVALID)
+        && relearned.add(script)) {
+      unlearned.add(script);
+    }
+    if (--learning == 0 && unlearned.isEmpty()) {
+      states.learned();
+    }
   }
 
   /** All clock faults are dropped if none was ever proven, or if one kept a node from starting. */
@@ -313,7 +401,7 @@ final class Frontier {
     List<ExploreTable.Point> rows = new ArrayList<>();
     for (Reachable each : target.keepsData() ? points.values() : List.<Reachable>of()) {
       CrashPoint point = each.point();
-      Map<String, Status> tried = new TreeMap<>();
+      Map<String, Status> tried = new TreeMap<>(states.results(point.key()));
       for (Crash crash : Crash.values()) {
         Optional.ofNullable(results.get(features(point, crash).getFirst()))
             .ifPresent(status -> tried.put(crash.word, status));

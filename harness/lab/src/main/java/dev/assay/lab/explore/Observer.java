@@ -11,6 +11,8 @@ import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.disk.CallLog;
+import dev.assay.cluster.disk.DiskPlayback;
+import dev.assay.cluster.disk.DiskPlayback.Call;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.HostClock;
 import dev.assay.engine.RunResult;
@@ -18,6 +20,7 @@ import dev.assay.lab.RunFindings;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Seen;
 import dev.assay.lab.explore.Script.Step;
+import dev.assay.lab.explore.StateCuts.Place;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +29,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +38,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads a trial's coverage from its files, and decides whether the server caused its verdict. */
 final class Observer {
+  private static final long MILLI = 1_000_000;
   private static final int MOST_POINTS = 60;
   private static final int MOST_TEMPLATES = 2_000;
   private static final int MOST_FILES = 6;
@@ -55,14 +62,13 @@ final class Observer {
   private final Map<String, NodeLog> logs = new TreeMap<>();
   private final Map<String, List<Call>> calls = new TreeMap<>();
 
-  private record Call(long millis, String name) {
-    static Call of(String line, long originMillis) {
-      String[] pair = line.split(" ", 2);
-      return new Call(Long.parseLong(pair[0]) - originMillis, pair[1]);
-    }
-  }
+  /** Empty unless the trial was recorded. */
+  private final Map<String, DiskPlayback.Outline> disks = new TreeMap<>();
 
-  /** The interval after one step, in milliseconds of history time. */
+  /** The first occurrence of each point, by its key. */
+  private final Map<String, Place> places = new LinkedHashMap<>();
+
+  /** The interval after one step, in nanoseconds of history time. */
   private record Phase(String name, int step, long from, long to) {}
 
   Observer(Target target, Script script, RunResult run, List<Entry> history) throws IOException {
@@ -75,11 +81,42 @@ final class Observer {
     for (String node : run.spec().nodeNames()) {
       Path folder = run.files().nodes().resolve(node);
       logs.put(node, NodeLog.read(folder.resolve("server.log")));
-      Path file = folder.resolve(CallLog.FILE);
-      List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
-      long origin = originMillis + HostClock.aheadMillis(folder);
-      calls.put(node, lines.stream().map(line -> Call.of(line, origin)).toList());
+      Path journal = RecordedDisks.journal(run.files(), node);
+      if (Files.exists(journal)) {
+        DiskPlayback.Outline disk = DiskPlayback.outline(journal);
+        disks.put(node, disk);
+        calls.put(node, disk.calls());
+      } else {
+        calls.put(
+            node,
+            logged(folder.resolve(CallLog.FILE), originMillis + HostClock.aheadMillis(folder)));
+      }
     }
+  }
+
+  private static List<Call> logged(Path file, long originMillis) throws IOException {
+    List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();
+    return lines.stream()
+        .map(line -> line.split(" ", 2))
+        .map(pair -> new Call((Long.parseLong(pair[0]) - originMillis) * MILLI, pair[1]))
+        .toList();
+  }
+
+  /** The crash states at those of the trial's points that are not known. Call after its outcome. */
+  List<StateCut> states(String folder, Predicate<String> known) throws IOException {
+    if (disks.isEmpty() || places.isEmpty()) {
+      return List.of();
+    }
+    StateCuts cuts = new StateCuts(target, disks, folder);
+    List<Place> unknown =
+        places.values().stream().filter(place -> !known.test(place.point().key())).toList();
+    List<StateCut> all = new ArrayList<>(cuts.at(unknown, run.files().folder()));
+    phases().stream()
+        .filter(phase -> phase.name().equals(Scenarios.RESTART) && script.faults().size() == 1)
+        .findFirst()
+        .flatMap(phase -> cuts.control(phase.from()))
+        .ifPresent(all::add);
+    return all;
   }
 
   private static Stream<Entry> nemesis(List<Entry> history, EntryType type) {
@@ -87,15 +124,14 @@ final class Observer {
         .filter(entry -> entry.actor() instanceof Actor.Nemesis && entry.type() == type);
   }
 
-  private static long millis(Entry entry) {
-    return entry.time() / 1_000_000;
-  }
-
   Outcome outcome(Job job, String folder) {
     Judgement judgement = run.judgement();
     long millis = run.millis();
     boolean stretches = !script.stretches().isEmpty();
-    boolean proven = stretches ? sawElection() : judgement.faultsProven() == script.faults().size();
+    boolean proven =
+        stretches
+            ? sawElection()
+            : judgement.faultsProven() == script.faults().size() && keptOrder(job.state());
     List<Guarantee> broken =
         RunFindings.violations(judgement).stream()
             .filter(each -> !excused(each, history, logs.keySet()))
@@ -114,6 +150,10 @@ final class Observer {
           millis,
           0);
     }
+    return violated(job, folder, proven, broken);
+  }
+
+  private Outcome violated(Job job, String folder, boolean proven, List<Guarantee> broken) {
     // A node that exits by itself explains a failed recovery, but not lost or stale data.
     Guarantee first = broken.stream().min(Comparator.comparing(Observer::ofLiveness)).orElseThrow();
     String cause = ofLiveness(first) ? exited().map(logs::get).map(NodeLog::cause).orElse("") : "";
@@ -128,8 +168,15 @@ final class Observer {
         reason,
         Seen.suspecting(SuspectStretches.of(history, first.evidence())),
         folder,
-        millis,
+        run.millis(),
         0);
+  }
+
+  /** Whether the nodes that started first on a crash state have served without the others. */
+  private boolean keptOrder(@Nullable StateCut state) {
+    return state == null
+        || state.first().size() == logs.size()
+        || Events.of(history, Events.QUORUM_SERVED).findAny().isPresent();
   }
 
   /** Some cuts of a stretch meet no traffic. The check {@code exercised} covers each kind. */
@@ -178,15 +225,16 @@ final class Observer {
   }
 
   private Seen seen(boolean proven) {
-    List<CrashPoint> points = new ArrayList<>();
     List<String> nodes = cast();
     for (Phase phase :
         proven && script.steps().size() <= Mutations.MOST_STEPS ? phases() : List.<Phase>of()) {
       boolean first = phase.name().equals(Scenarios.FIRST_START);
-      for (int at = 0; at < nodes.size(); at++) {
-        String node = nodes.get(at);
-        points.addAll(points(phase, node, first ? node : target.roles(false).get(at)));
-      }
+      List<String> roles = first ? nodes : target.roles(false);
+      // Of two followers with the same point, the one that the phase is about provides it.
+      roles.stream()
+          .sorted(Comparator.comparing(role -> !isSubject(phase, role)))
+          .flatMap(role -> points(phase, nodes.get(roles.indexOf(role)), role).stream())
+          .forEach(place -> places.putIfAbsent(place.point().key(), place));
     }
     List<Integer> templates =
         logs.values().stream()
@@ -205,22 +253,23 @@ final class Observer {
             .filter(each -> Boolean.FALSE.equals(Events.fields(each).get("proven")))
             .flatMap(each -> FaultKind.of(each.f()).stream())
             .anyMatch(kind -> kind.track() == FaultKind.Track.CLOCK);
+    List<CrashPoint> points = places.values().stream().map(Place::point).toList();
     return new Seen(points, templates, roles, electionMillis(), ignoresClocks);
   }
 
   /** The nodes in the order of {@link Target#roles}. */
   private List<String> cast() {
     List<String> nodes = new ArrayList<>(run.spec().nodeNames());
-    String leader = leaderAt(steps.isEmpty() ? Long.MAX_VALUE : millis(steps.getFirst()));
+    String leader = leaderAt(steps.isEmpty() ? Long.MAX_VALUE : steps.getFirst().time());
     if (target.namesLeader() && nodes.remove(leader)) {
       nodes.addFirst(leader);
     }
     return nodes;
   }
 
-  private String leaderAt(long millis) {
+  private String leaderAt(long nanos) {
     return Events.of(history, Events.LEADER)
-        .filter(each -> millis(each) <= millis)
+        .filter(each -> each.time() <= nanos)
         .map(each -> each.actor().toString())
         .reduce("", (_, later) -> later);
   }
@@ -233,7 +282,7 @@ final class Observer {
         if (asked.op() == answer.op()
             && fields.containsKey(PlanStep.SERVE)
             && "begin".equals(fields.get("phase"))) {
-          longest = Math.max(longest, millis(answer) - millis(asked));
+          longest = Math.max(longest, (answer.time() - asked.time()) / MILLI);
         }
       }
     }
@@ -242,15 +291,18 @@ final class Observer {
 
   /** The nemesis takes the script's steps in order, each with one invocation. */
   private List<Phase> phases() {
-    List<Long> times = new ArrayList<>(steps.stream().map(Observer::millis).toList());
-    Events.of(history, Events.HEALED).forEach(healed -> times.add(millis(healed)));
+    if (!Events.crashes(history).isEmpty()) {
+      return recovery();
+    }
+    List<Long> times = new ArrayList<>(steps.stream().map(Entry::time).toList());
+    Events.of(history, Events.HEALED).forEach(healed -> times.add(healed.time()));
     if (script.duringStart() || times.size() <= steps.size()) {
       return List.of();
     }
     long main =
         Events.of(history, Events.PHASE)
             .filter(each -> "main".equals(each.value()))
-            .mapToLong(Observer::millis)
+            .mapToLong(Entry::time)
             .findFirst()
             .orElse(0);
     List<Phase> phases = new ArrayList<>();
@@ -266,27 +318,61 @@ final class Observer {
     return phases;
   }
 
-  private List<CrashPoint> points(Phase phase, String node, String called) {
+  /** The phases after a computed crash; none after a second one, or one in the first start. */
+  private List<Phase> recovery() {
+    Entry crash = Events.crashes(history).getFirst();
+    List<Long> later =
+        Stream.concat(Events.of(history, Events.HEALED), Events.of(history, Events.PHASE))
+            .filter(each -> each.index() > crash.index())
+            .map(Entry::time)
+            .toList();
+    String name =
+        "recovery from " + String.valueOf(Events.fields(crash).get("kind")).replace('-', ' ');
+    return Events.crashes(history).size() > 1 || later.size() != 2
+        ? List.of()
+        : List.of(
+            new Phase(name + " with a bare quorum", -1, crash.time(), later.getFirst()),
+            new Phase(name, -1, later.getFirst(), later.getLast()));
+  }
+
+  private boolean isSubject(Phase phase, String role) {
+    return phase.step() < 0 || subjects(phase).contains(role);
+  }
+
+  private Place place(CrashPoint point, String node, long nanos) {
+    return new Place(point, node, nanos, leaderAt(nanos));
+  }
+
+  private List<Place> points(Phase phase, String node, String called) {
     String role = node.equals(leaderAt(phase.to())) ? "leader" : "follower";
-    boolean subject = phase.step() < 0 || subjects(phase).contains(called);
+    boolean subject = isSubject(phase, called);
     CrashPoint end =
         new CrashPoint(
             phase.name(), role, called, "", "", phase.name(), false, phase.step(), UNTIMED_MILLIS);
-    List<CrashPoint> points = atCalls(phase, node, end, subject);
-    if (subject && phase.step() >= 0) {
-      points.add(end.at("", unsynced(phase, node), phase.name(), false, UNTIMED_MILLIS));
+    List<Place> points = atCalls(phase, node, end, subject);
+    boolean works =
+        !disks.isEmpty() && !calls(node, (phase.from() + phase.to()) / 2, phase.to()).isEmpty();
+    if (phase.step() >= 0 && (subject || (works && subjects(phase).isEmpty()))) {
+      points.addFirst(
+          place(
+              end.at("", unsynced(phase, node), phase.name(), false, UNTIMED_MILLIS),
+              node,
+              phase.to()));
     }
     boolean changes = !phase.name().equals(Scenarios.NORMAL) && (subject || role.equals("leader"));
     if (!target.watchesDisks() && changes) {
       untimed(phase, node, role, subject)
-          .forEach(event -> points.add(end.at(event, "", phase.name(), false, UNTIMED_MILLIS)));
+          .forEach(event ->
+              points.add(
+                  place(end.at(event, "", phase.name(), false, UNTIMED_MILLIS), node, phase.to())));
     }
     Set<String> keys = new HashSet<>();
-    return points.stream().filter(point -> keys.add(point.key())).limit(MOST_POINTS).toList();
+    return points.stream().filter(each -> keys.add(each.point().key())).limit(MOST_POINTS).toList();
   }
 
-  private List<CrashPoint> atCalls(Phase phase, String node, CrashPoint end, boolean subject) {
-    List<CrashPoint> points = new ArrayList<>();
+  private List<Place> atCalls(Phase phase, String node, CrashPoint end, boolean subject) {
+    Set<String> usual = usual(node);
+    List<Place> points = new ArrayList<>();
     Set<String> made = new HashSet<>();
     Set<String> files = new LinkedHashSet<>();
     boolean down = !script.first(phase.step() + 1).open().isEmpty();
@@ -296,9 +382,11 @@ final class Observer {
       String file = call.name().substring(call.name().indexOf(':') + 1);
       boolean repeated = !made.add(call.name());
       // The usual calls of other nodes belong to normal operation.
-      if (subject || !isUsual(node, call.name())) {
+      if (subject || !usual.contains(call.name())) {
         String context = situation + files(files, file);
-        points.add(end.at(call.name(), previous, context, repeated, call.millis() - phase.from()));
+        CrashPoint point =
+            end.at(call.name(), previous, context, repeated, (call.nanos() - phase.from()) / MILLI);
+        points.add(place(point, node, call.nanos()));
       }
       previous = call.name();
       files.add(file);
@@ -308,9 +396,10 @@ final class Observer {
 
   /** A write to a file that the node never synced in a phase; empty if there is none. */
   private String unsynced(Phase phase, String node) {
-    List<String> made = calls(node, phase.from(), phase.to()).stream().map(Call::name).toList();
+    List<String> made =
+        calls(node, phase.from(), phase.to()).stream().map(Call::name).distinct().toList();
     return made.stream()
-        .filter(call -> call.startsWith("write:") && !isUsual(node, call))
+        .filter(call -> call.startsWith("write:") && !usual(node).contains(call))
         .filter(call -> !made.contains(call.replaceFirst("write:", "sync:")))
         .findFirst()
         .orElse("");
@@ -338,14 +427,16 @@ final class Observer {
 
   private List<Call> calls(String node, long from, long to) {
     return calls.getOrDefault(node, List.of()).stream()
-        .filter(call -> call.millis() >= from && call.millis() < to)
+        .filter(call -> call.nanos() >= from && call.nanos() < to)
         .toList();
   }
 
-  private boolean isUsual(String node, String call) {
-    long first = steps.isEmpty() ? 0 : millis(steps.getFirst());
-    return calls(node, first - Scenarios.WORK_MILLIS, first).stream()
-        .anyMatch(each -> each.name().equals(call));
+  /** The node's calls in normal operation. */
+  private Set<String> usual(String node) {
+    long first = steps.isEmpty() ? 0 : steps.getFirst().time();
+    return calls(node, first - Scenarios.WORK_MILLIS * MILLI, first).stream()
+        .map(Call::name)
+        .collect(Collectors.toSet());
   }
 
   /** The node's role change, and the lines since its log last repeated its first line. */

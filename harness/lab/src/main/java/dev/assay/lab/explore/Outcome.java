@@ -46,6 +46,7 @@ record Outcome(
   /** Why a trial is run. */
   enum Purpose {
     LEARN,
+    STATE,
     CRASH,
     MIX,
     SWARM,
@@ -60,8 +61,29 @@ record Outcome(
    * @param features the features that the trial covers; each lowers the priority of later trials
    *     with the same feature
    * @param finding the number of the finding that it replays or shrinks; else 0
+   * @param state the crash state on which it starts, instead of running the script; else null
    */
-  record Job(Purpose purpose, Script script, List<String> features, int finding) {}
+  record Job(
+      Purpose purpose,
+      Script script,
+      List<String> features,
+      int finding,
+      @Nullable StateCut state) {
+    /** The feature of a trial beside which no other may run. */
+    static final String ALONE = "alone";
+
+    Job(Purpose purpose, Script script, List<String> features, int finding) {
+      this(purpose, script, features, finding, null);
+    }
+
+    static Job on(StateCut state, boolean alone) {
+      return new Job(Purpose.STATE, Script.of(""), alone ? List.of(ALONE) : List.of(), 0, state);
+    }
+
+    boolean alone() {
+      return features.contains(ALONE);
+    }
+  }
 
   /**
    * The coverage of a trial.
@@ -71,6 +93,7 @@ record Outcome(
    * @param electionMillis the longest wait for a new leader; 0 if there was none
    * @param ignoresClocks whether it had a clock fault that was not proven, or did not start
    * @param suspects the stretches that probably caused its violation
+   * @param states the crash states at its new points, if it was recorded
    */
   record Seen(
       List<CrashPoint> points,
@@ -78,10 +101,12 @@ record Outcome(
       String roles,
       long electionMillis,
       boolean ignoresClocks,
-      List<Long> suspects) {
+      List<Long> suspects,
+      List<StateCut> states) {
     static final Seen NOTHING = new Seen(List.of(), List.of(), "", 0, false);
 
-    Seen { // Older journals lack it.
+    Seen { // Older journals lack these.
+      states = Objects.requireNonNullElse(states, List.of());
       suspects = Objects.requireNonNullElse(suspects, List.of());
     }
 
@@ -91,17 +116,43 @@ record Outcome(
         String roles,
         long electionMillis,
         boolean ignoresClocks) {
-      this(points, templates, roles, electionMillis, ignoresClocks, List.of());
+      this(points, templates, roles, electionMillis, ignoresClocks, List.of(), List.of());
     }
 
     static Seen suspecting(List<Long> stretches) {
-      return new Seen(List.of(), List.of(), "", 0, false, stretches);
+      return new Seen(List.of(), List.of(), "", 0, false, stretches, List.of());
+    }
+
+    Seen with(List<CrashPoint> otherPoints, List<StateCut> otherStates) {
+      return new Seen(
+          otherPoints, templates, roles, electionMillis, ignoresClocks, suspects, otherStates);
     }
   }
 
   Outcome with(Seen other, long end) {
     return new Outcome(
         job, status, proven, anomaly, cause, reason, other, folder, millis, end, ownMillis);
+  }
+
+  /** Whether its violation is one that a slow machine can cause. */
+  boolean missedDeadline() {
+    return anomaly.matches("(recovers|progress):.*");
+  }
+
+  /** The same violation as a trial without a verdict. */
+  Outcome doubted(String why) {
+    return new Outcome(
+        job,
+        Status.UNKNOWN,
+        false,
+        anomaly,
+        cause,
+        why + ": " + reason,
+        seen,
+        folder,
+        millis,
+        endMillis,
+        ownMillis);
   }
 
   Outcome withOwnMillis(long own) {

@@ -17,12 +17,18 @@ import java.util.Optional;
  *       known. With several groups, which wait for each other, it begins with the first node.
  *   <li>The test: the main phase, the recovery and the final reads.
  * </ul>
+ *
+ * <p>On a crash state, the only such period lasts from the first node's launch to the end.
  */
 final class OwnCost {
   private OwnCost() {}
 
   static long millis(long wallMillis, List<Entry> history) {
     long end = history.isEmpty() ? 0 : history.getLast().time();
+    if (!Events.crashes(history).isEmpty()) {
+      long launched = Events.of(history, Events.STARTED).map(Entry::time).findFirst().orElse(end);
+      return Math.max(0, wallMillis - (end - launched) / 1_000_000);
+    }
     long main = phase(history, "main").orElse(end);
     boolean groups =
         Events.of(history, Events.RUN)

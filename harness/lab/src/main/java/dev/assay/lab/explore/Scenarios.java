@@ -4,7 +4,9 @@ import static dev.assay.core.fault.PlanStep.REJOIN;
 import static dev.assay.core.fault.PlanStep.SERVE;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.runner.CrashRecovery;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** The situations in which a replicated server makes disk writes that normal operation does not. */
@@ -12,6 +14,7 @@ record Scenarios(Target target, List<String> roles) {
   static final String KILL = FaultKind.KILL.word();
   static final String FIRST_START = "first start";
   static final String NORMAL = "normal operation";
+  static final String RESTART = "restart of all nodes";
 
   /** Long enough for some acknowledged writes. */
   static final long WORK_MILLIS = 400;
@@ -24,8 +27,20 @@ record Scenarios(Target target, List<String> roles) {
 
   /** The scripts from which the explorer learns. */
   static List<Script> basic(Target target) {
-    Script start = Script.of(target.prefer("set", "register")).work(WORK_MILLIS);
-    return new Scenarios(target, target.roles(false)).after(start);
+    Script start =
+        Script.of(target.prefer(CrashRecovery.WORKLOADS.toArray(String[]::new))).work(WORK_MILLIS);
+    Scenarios scenarios = new Scenarios(target, target.roles(false));
+    List<Script> all = scenarios.after(start);
+    if (target.computesStates()) {
+      if (target.minority() > 0 && target.can(FaultKind.PARTITION_ONE)) {
+        all.add(scenarios.reliedOn(scenarios.deposedLeader(start)));
+      }
+      // Its control must pass before any crash state is tried.
+      all.sort(
+          Comparator.comparing(
+              script -> script.steps().stream().noneMatch(step -> step.phase().equals(RESTART))));
+    }
+    return all;
   }
 
   /** Each scenario that is possible, appended to a script after which all nodes serve. */
@@ -48,11 +63,14 @@ record Scenarios(Target target, List<String> roles) {
     Script busy = new Script(start.workload(), true, false, start.steps());
     List<String> last = List.of(roles.getLast());
     all.add(rejoin(busy.work(LONG_ABSENCE_MILLIS / 2).begin(KILL, last).end(), ""));
-    all.add(rejoin(start.begin(KILL, roles).end(), "restart of all nodes"));
+    all.add(rejoin(start.begin(KILL, roles).end(), RESTART));
     if (target.minority() > 0) {
       all.add(newLeader(start, WORK_MILLIS, "catch-up from a new leader"));
       all.add(newLeader(busy, LONG_ABSENCE_MILLIS, "catch-up after a long absence"));
       all.add(restoredQuorum(start));
+    }
+    if (target.minority() > 1) {
+      all.add(secondHand(start));
     }
     all.addAll(changes(start));
     return all;
@@ -96,6 +114,42 @@ record Scenarios(Target target, List<String> roles) {
   private Script deposedLeader(Script start) {
     Script cut = start.begin(FaultKind.PARTITION_ONE.word(), leader()).set(SERVE, followers());
     return rejoin(cut.work(WORK_MILLIS).end(), "return of a deposed leader");
+  }
+
+  /** Writes are committed by a bare quorum that includes the former leader. */
+  private Script reliedOn(Script start) {
+    List<String> away = roles.subList(1, 1 + target.minority());
+    Script bare =
+        start
+            .begin(KILL, away)
+            .set(SERVE, target.without(away))
+            .phase("bare quorum with a deposed leader");
+    return rejoin(bare.work(2 * WORK_MILLIS).end(), "");
+  }
+
+  /** A node catches up and then has to lead, so that another catches up from it. */
+  private Script secondHand(Script start) {
+    List<String> heir = roles.subList(2, 3);
+    List<String> behind = roles.subList(3, 2 + target.minority());
+    List<String> ahead = new ArrayList<>(leader());
+    ahead.addAll(roles.subList(2 + target.minority(), 1 + 2 * target.minority()));
+    Script caughtUp =
+        start
+            .begin(KILL, follower())
+            .work(WORK_MILLIS)
+            .begin(KILL, heir)
+            .work(WORK_MILLIS)
+            .end()
+            .set(REJOIN, heir);
+    Script alone =
+        caughtUp.work(WORK_MILLIS).begin(KILL, behind).work(WORK_MILLIS).begin(KILL, ahead);
+    Script back =
+        alone
+            .end(caughtUp.next())
+            .end(start.next())
+            .set(REJOIN, target.without(ahead))
+            .phase("catch-up from a node that caught up");
+    return rejoin(back.work(WORK_MILLIS).end(), "");
   }
 
   /** A follower misses writes and an election. */

@@ -17,6 +17,9 @@ final class SwarmTrials {
   private static final long TRIAL_MILLIS = 20_000;
   private static final int FIRST_STRETCHES = 3;
 
+  /** Enough to try each chain once. */
+  private static final int EARLY_STRETCHES = 17;
+
   /** Keeps a schedule well below its size limit. */
   private static final int MOST_STRETCHES = 30;
 
@@ -29,6 +32,9 @@ final class SwarmTrials {
   private int trials;
   private int running;
   private int failures;
+
+  /** Whether the first stretch has shown a violation, which would end every further trial early. */
+  private boolean firstFails;
 
   SwarmTrials(Target target, Shard shard) {
     this.target = target;
@@ -46,6 +52,18 @@ final class SwarmTrials {
     return !source.kinds().isEmpty() && failures < 3 && own <= share;
   }
 
+  /**
+   * Whether another such trial should run beside the others, this long after the search began.
+   * Where elections are slow, one cluster cannot try every chain in the first minutes.
+   */
+  boolean isBehind(long nowMillis) {
+    return finished > 0
+        && failures == 0
+        && nowMillis < EARLY_MILLIS
+        && drawn < EARLY_STRETCHES
+        && EARLY_STRETCHES * spentMillis / finished > EARLY_MILLIS;
+  }
+
   /** Shortens the next trial to about this time. */
   void timeLeft(long millis) {
     leftMillis = millis;
@@ -59,11 +77,11 @@ final class SwarmTrials {
   Job next() {
     List<String> suited = target.stretchWorkloads();
     String usual = suited.contains("register") ? "register" : suited.getFirst();
-    Script script =
-        Script.of(trials % 4 < 3 ? usual : suited.get(trials / 4 % suited.size()))
-            .plus(
-                new Stretches(source.kinds(), source.voters(), source.seed().fork(trials))
-                    .draw(1, false));
+    Script script = Script.of(trials % 4 < 3 ? usual : suited.get(trials / 4 % suited.size()));
+    if (!firstFails) {
+      Seed own = source.seed().fork(trials);
+      script = script.plus(new Stretches(source.kinds(), source.voters(), own).draw(1, false));
+    }
     int count =
         finished == 0
             ? FIRST_STRETCHES
@@ -78,7 +96,7 @@ final class SwarmTrials {
   }
 
   void started(Job job) {
-    drawn += job.script().stretches().size() - 1;
+    drawn += job.script().stretches().stream().filter(number -> number > 1).count();
     trials++;
     running++;
   }
@@ -86,6 +104,7 @@ final class SwarmTrials {
   /** After three trials in a row without an election, there are no more. */
   void ended(Outcome outcome) {
     running--;
+    firstFails |= outcome.seen().suspects().contains(1L);
     finished += outcome.job().script().stretches().size();
     spentMillis += outcome.millis();
     failures = outcome.proven() || outcome.status() == Status.INVALID ? 0 : failures + 1;

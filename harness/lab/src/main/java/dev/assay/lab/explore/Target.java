@@ -4,6 +4,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.runner.CrashRecovery;
 import dev.assay.core.runner.Steerable;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.FaultSchedule;
@@ -19,6 +20,7 @@ import dev.assay.nemesis.Stretches;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,7 +34,11 @@ import java.util.stream.Stream;
  * @param namesLeader whether its nodes report which of them leads
  */
 public record Target(
-    RunSpec place, List<String> workloads, List<String> kinds, boolean namesLeader) {
+    RunSpec place,
+    List<String> workloads,
+    List<String> kinds,
+    boolean namesLeader,
+    StateSupport states) {
   /** Enough for some writes between any two steps. */
   private static final long USUAL_RATE = 100;
 
@@ -69,7 +75,44 @@ public record Target(
     UsageException.refuse(
         !kinds.contains(FaultKind.KILL.word()), "explore needs the fault kill: add it to --faults");
     return new Target(
-        place, List.copyOf(workloads), kinds, system.server().probe().reportsLeader());
+        place,
+        List.copyOf(workloads),
+        kinds,
+        system.server().probe().reportsLeader(),
+        StateSupport.of(place, system, workloads));
+  }
+
+  /** Like {@link #of}, but moves a built-in system into namespaces if that allows crash states. */
+  public static Target preferringStates(RunSpec place, List<String> asked, List<String> faults)
+      throws IOException {
+    Target usual = of(place, asked, faults);
+    if (!place.own().equals(RunSpec.Own.NONE)
+        || place.settings().containsKey("firstPort")
+        || !usual.watchesDisks()
+        || !Backends.named(StateSupport.CLUSTER).unavailable().isEmpty()) {
+      return usual;
+    }
+    try {
+      Target moved = of(place.withCluster(StateSupport.CLUSTER), asked, faults);
+      return moved.computesStates() ? moved : usual;
+    } catch (UsageException _) {
+      // A fault that was asked for does not work there.
+      return usual;
+    }
+  }
+
+  boolean computesStates() {
+    return keepsData() && watchesDisks() && states.obstacle().isEmpty();
+  }
+
+  /** Whether a run of this script leaves disks on which the nodes can simply be started again. */
+  boolean records(Script script) {
+    return computesStates()
+        && CrashRecovery.WORKLOADS.contains(script.workload())
+        && script.stretches().isEmpty()
+        && script.clockKinds().isEmpty()
+        && Collections.disjoint(
+            script.kinds(), FaultKind.words(List.of(FaultKind.MEMBERSHIP, FaultKind.UPGRADE)));
   }
 
   boolean can(FaultKind kind) {

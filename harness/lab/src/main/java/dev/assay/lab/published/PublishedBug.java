@@ -146,6 +146,7 @@ public final class PublishedBug {
   RunSpec unscripted(long seed, Function<String, Path> jars) {
     return RunRequest.DEFAULTS
         .withSystem("zookeeper")
+        .withNodes(Integer.parseInt(field("nodes")))
         .withCluster(affected().startsWith("3.5.") ? "namespace" : "process")
         .withSeed(seed)
         .withSettings(Map.of("jars", jars.apply(affected()).toString()));

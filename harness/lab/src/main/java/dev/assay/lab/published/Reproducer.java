@@ -1,11 +1,14 @@
 package dev.assay.lab.published;
 
+import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
+import dev.assay.engine.CrashState;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
@@ -16,6 +19,7 @@ import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.explore.ExploreFiles;
 import dev.assay.lab.explore.Explorer;
+import dev.assay.lab.explore.Lanes;
 import dev.assay.lab.explore.Target;
 import dev.assay.lab.published.Reproduction.Outcome;
 import dev.assay.lab.published.Reproduction.Run;
@@ -58,7 +62,7 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
       throws IOException, InterruptedException {
     RunResult checked = TestSetup.define(bug.on(release, seed, releases::jars)).run(out, listener);
     Judgement judgement = checked.judgement();
-    Outcome outcome = outcome(bug, release, judgement, outputs(checked.files().nodes()));
+    Outcome outcome = outcome(bug, release, judgement, outputs(checked.files()));
     listener.notice(
         "%s on %s: %s: %s".formatted(bug.name(), release, outcome.word(), judgement.reason()));
     return new Run(
@@ -70,18 +74,22 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
    * Returns empty if no trial showed the bug. The result's time is that of the whole search.
    */
   public Optional<Run> explore(
-      PublishedBug bug, long seed, Trials trials, Explorer.Listener progress)
+      PublishedBug bug, long seed, Trials trials, Lanes lanes, Explorer.Listener progress)
       throws IOException, InterruptedException {
-    Target target = Target.of(bug.unscripted(seed, releases::jars), List.of(), List.of("all"));
+    Target target =
+        Target.preferringStates(bug.unscripted(seed, releases::jars), List.of(), List.of("all"));
     Path folder =
         ResultFiles.folder(out.resolve(bug.name()), "explore", new Stopwatch().began(), seed);
     String command = target.command().toString();
     AtomicReference<@Nullable Run> shown = new AtomicReference<>();
     Explorer.Watcher signature =
         run -> {
-          List<String> kinds = run.judgement().kindsProven();
+          if (run.judgement().verdict() != Verdict.INVALID) {
+            return;
+          }
+          List<String> kinds = kinds(run);
           boolean caused = bug.found("needs", kinds) && !kinds.contains(bug.field("without"));
-          if (caused && bug.shownBy(run.judgement().guarantees(), outputs(run.files().nodes()))) {
+          if (caused && bug.shownBy(run.judgement().guarantees(), outputs(run.files()))) {
             long millis = trials.elapsedNanos() / 1_000_000;
             shown.compareAndSet(
                 null, new Run(Outcome.SHOWN, run.judgement().reason(), folder.toString(), millis));
@@ -90,8 +98,17 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
         };
     var _ =
         new Explorer(target, new Shard(1, 1), new ExploreFiles(folder, seed, command))
-            .run(trials, Integer.MAX_VALUE, progress, signature);
+            .run(trials, lanes, Integer.MAX_VALUE, progress, signature);
     return Optional.ofNullable(shown.get());
+  }
+
+  private static List<String> kinds(RunResult run) {
+    return CrashState.in(run.files().folder())
+        .map(state ->
+            Events.crashes(state.history()).stream()
+                .map(crash -> "" + Events.fields(crash).get("kind"))
+                .toList())
+        .orElseGet(run.judgement()::kindsProven);
   }
 
   /** A valid run counts only if the fault schedule had its intended effect. */
@@ -107,10 +124,16 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
     return carriedOut && judgement.verdict() == Verdict.VALID ? Outcome.VALID : Outcome.UNKNOWN;
   }
 
-  private static List<String> outputs(Path nodes) throws IOException {
+  /** Includes what the nodes printed before a computed crash. */
+  private static List<String> outputs(RunFiles run) throws IOException {
+    CrashState state = new CrashState(run.state());
     List<String> outputs = new ArrayList<>();
-    try (Stream<Path> folders = Files.list(nodes)) {
-      for (Path log : folders.map(node -> node.resolve("server.log")).toList()) {
+    try (Stream<Path> folders = Files.list(run.nodes())) {
+      for (Path log :
+          folders
+              .flatMap(
+                  node -> Stream.of(node.resolve("server.log"), state.log("" + node.getFileName())))
+              .toList()) {
         if (Files.isRegularFile(log)) {
           outputs.add(new String(Files.readAllBytes(log), StandardCharsets.UTF_8));
         }

@@ -126,7 +126,10 @@ class FrontierTest {
     Target usual = Searches.target(3, true);
     List<String> workloads = List.of("set", "lock", "register", "ephemeral");
     List<Job> jobs =
-        search(new Target(usual.place(), workloads, usual.kinds(), true), new Shard(1, 1), 20)
+        search(
+                new Target(usual.place(), workloads, usual.kinds(), true, usual.states()),
+                new Shard(1, 1),
+                20)
             .stream()
             .filter(job -> job.purpose() != Purpose.LEARN)
             .limit(3)

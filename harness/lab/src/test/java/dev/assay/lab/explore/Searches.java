@@ -26,7 +26,8 @@ final class Searches {
                 .toList());
     FaultPolicy policy = new FaultPolicy(TimeRange.NONE, TimeRange.NONE, keepsData);
     RunSpec place = RunRequest.DEFAULTS.withNodes(nodes).withFaultPolicy(policy);
-    return new Target(place, List.of("register", "set", "lock"), kinds, true);
+    return new Target(
+        place, List.of("register", "set", "lock"), kinds, true, new StateSupport("a test", true));
   }
 
   /** A valid trial in which the first node replaces a file in each phase. */

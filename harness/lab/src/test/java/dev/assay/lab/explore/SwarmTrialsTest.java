@@ -120,4 +120,15 @@ class SwarmTrialsTest {
         Stretch.cues(step),
         names.stream().map(step.fault()::texts).toList());
   }
+
+  @Test
+  void aViolationInTheFirstStretchDoesNotHideTheOthers() {
+    SwarmTrials swarm = new SwarmTrials(TARGET, WHOLE);
+    Outcome.Job first = swarm.next();
+    swarm.started(first);
+    swarm.ended(
+        Searches.invalid(first, "linearizable: stale-read", "")
+            .with(Outcome.Seen.suspecting(List.of(1L)), 0));
+    assertThat(swarm.next().script().stretches()).startsWith(5L, 6L);
+  }
 }

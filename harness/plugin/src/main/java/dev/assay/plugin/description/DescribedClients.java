@@ -54,17 +54,23 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
   @Override
   public void initialize(List<NodePlan> plans, BooleanSupplier allRun)
       throws IOException, InterruptedException {
+    if (hooks.has("init")) {
+      NodePlan first = plans.getFirst();
+      Attempt init = left -> NodeHooks.succeeded(first, hooks.call("init", first, left));
+      repeat(init, hooks.hook("init").timeout(), allRun);
+    }
+    reconnect(plans, allRun);
+  }
+
+  @Override
+  public void reconnect(List<NodePlan> plans, BooleanSupplier allRun)
+      throws IOException, InterruptedException {
     Map<String, InetSocketAddress> addresses = new TreeMap<>();
     for (NodePlan plan : plans) {
       nodes.put(plan.name(), plan);
       String host = plan.hosts().getOrDefault(plan.name(), "127.0.0.1");
       namesByAddress.put(host + ":" + description.port, plan.name());
       addresses.put(plan.name(), InetSocketAddress.createUnresolved(host, description.port));
-    }
-    NodePlan first = plans.getFirst();
-    if (hooks.has("init")) {
-      Attempt init = left -> NodeHooks.succeeded(first, hooks.call("init", first, left));
-      repeat(init, hooks.hook("init").timeout(), allRun);
     }
     SystemDefinition builtIn = protocol;
     if (builtIn != null) {

@@ -46,9 +46,9 @@ public record ExplorePage(ExploreTable table, Html html) {
     html.open("section", "id", "points").leaf("h2", "Crash points");
     html.note(
         "A crash point is a disk call in a given context: the node's role, the node's phase (such"
-            + " as a leader change) and the previous call. A trial is a short run that injects a"
-            + " fault just before the call. \"Not reached\" means that the node did not make the"
-            + " call in that trial.");
+            + " as a leader change) and the previous call. A \"state\" is what a crash of all nodes"
+            + " just before the call leaves on their disks. The other faults are injected live."
+            + " \"Not reached\" means that the node did not make the call in that trial.");
     table.points().stream()
         .collect(Collectors.groupingBy(Point::phase, LinkedHashMap::new, Collectors.toList()))
         .forEach(this::phase);
@@ -66,10 +66,18 @@ public record ExplorePage(ExploreTable table, Html html) {
                 finding.foundBy(),
                 Wording.count(finding.hits(), "trial"),
                 finding.state()));
+    boolean live = finding.crash().isEmpty();
+    finding.crash().forEach(line -> html.leaf("p", line));
+    if (!live) {
+      html.leaf("h3", "The last disk calls before the crash");
+    }
     html.open("div", "class", "schedule scroll");
-    finding.schedule().lines().forEach(line -> html.leaf("div", line));
+    (live ? finding.schedule().lines().toList() : finding.lastCalls())
+        .forEach(line -> html.leaf("div", line));
     html.close().open("p").leaf("a", "The report of this run", "href", finding.report()).close();
-    html.repeat("Run this fault schedule", finding.again()).close();
+    html.repeat(
+            live ? "Run this fault schedule" : "Start the cluster on this data", finding.again())
+        .close();
   }
 
   private void coverage() {

@@ -34,7 +34,8 @@ public record ExploreTable(
 
   /**
    * A violation, seen in {@code hits} trials. Its status is unknown for a missed deadline that did
-   * not recur. {@code report} is its smallest run's page, relative to the search's folder.
+   * not recur. {@code report} is its smallest run's page, relative to the search's folder. {@code
+   * crash} and {@code lastCalls} describe a computed crash state, and are empty for a live trial.
    */
   public record Finding(
       int number,
@@ -47,7 +48,9 @@ public record ExploreTable(
       String state,
       String schedule,
       String again,
-      String report) {
+      String report,
+      List<String> crash,
+      List<String> lastCalls) {
     private boolean sure() {
       return status == Status.INVALID;
     }

@@ -1,0 +1,123 @@
+package dev.assay.cluster.disk;
+
+import dev.assay.cluster.disk.DiskCall.Kind;
+import dev.assay.cluster.disk.DiskJournal.Stamped;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a {@link DiskJournal} forwards, and computes the disk's crash states at chosen instants.
+ */
+public final class DiskPlayback implements AutoCloseable {
+  private static final int LAST_CALLS = 30;
+  private static final int MOST_CALLS = 200_000;
+
+  private final DataInputStream in;
+  private final DiskModel model = new DiskModel();
+  private final Deque<Stamped> last = new ArrayDeque<>();
+  private @Nullable Stamped next;
+
+  /** A call of the node as {@code at=} names it, and the time at which it took effect. */
+  public record Call(long nanos, String name) {}
+
+  /**
+   * A whole journal without its data.
+   *
+   * @param calls without immediate repetitions
+   * @param endNanos the disk's states are known only before this time
+   * @param mapped whether the node wrote through a shared mapping. A kill keeps such stores, which
+   *     the journal has only from their write-back on
+   */
+  public record Outline(List<Call> calls, long endNanos, boolean mapped) {}
+
+  public DiskPlayback(Path journal) throws IOException {
+    in = DiskJournal.open(journal);
+    next = DiskJournal.read(in);
+  }
+
+  public static Outline outline(Path journal) throws IOException {
+    List<Call> calls = new ArrayList<>();
+    Map<String, String> patterns = new HashMap<>();
+    long end = 0;
+    boolean mapped = false;
+    try (DataInputStream in = DiskJournal.open(journal)) {
+      for (Stamped each = DiskJournal.read(in); each != null; each = DiskJournal.read(in)) {
+        DiskCall call = each.call();
+        end = each.nanos();
+        mapped |= call.kind() == Kind.MAPPED;
+        if (each.ofNode()
+            && NamedCalls.CALLS.contains(call.kind().word)
+            && !FileNames.isHidden(call.name())
+            && calls.size() < MOST_CALLS) {
+          String file = call.name().substring(call.name().lastIndexOf('/') + 1);
+          String name = call.kind().word + ":" + patterns.computeIfAbsent(file, CallLog::pattern);
+          if (calls.isEmpty() || !calls.getLast().name().equals(name)) {
+            calls.add(new Call(each.nanos(), name));
+          }
+        }
+      }
+    }
+    return new Outline(calls, end, mapped);
+  }
+
+  /** Applies the calls that took effect before this instant. */
+  public void advanceTo(long nanos) throws IOException {
+    for (; next != null && next.nanos() < nanos; next = DiskJournal.read(in)) {
+      model.apply(next.call());
+      if (next.ofNode() && !next.call().kind().word.isEmpty()) {
+        last.add(next);
+      }
+      if (last.size() > LAST_CALLS) {
+        last.remove();
+      }
+    }
+    if (next == null) {
+      throw new IOException("the disk journal ends before the crash");
+    }
+  }
+
+  /** The disk after a crash at the current instant; equal for equal arguments. */
+  public DiskImage after(DiskLoss loss, long seed) {
+    return model.after(loss, seed);
+  }
+
+  /** The changes that are not durable yet, in words. */
+  public List<String> unsynced() {
+    return model.unsynced();
+  }
+
+  /** The node's latest calls with their times, in words. */
+  public List<String> lastCalls() {
+    return last.stream()
+        .map(each ->
+            String.format(Locale.ROOT, "%.3f ms: %s", each.nanos() / 1e6, each.call().text()))
+        .toList();
+  }
+
+  /** The next call in words, if it took effect at exactly this instant. */
+  public Optional<String> callAt(long nanos) {
+    return Optional.ofNullable(next)
+        .filter(each -> each.nanos() == nanos)
+        .map(each -> each.call().text());
+  }
+
+  /** The length of the server's log at its latest call. */
+  public long logBytes() {
+    return last.isEmpty() ? 0 : last.getLast().logBytes();
+  }
+
+  @Override
+  public void close() throws IOException {
+    in.close();
+  }
+}

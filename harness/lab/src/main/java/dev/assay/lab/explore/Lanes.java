@@ -1,0 +1,71 @@
+package dev.assay.lab.explore;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.assay.lab.Trials;
+import java.lang.management.ManagementFactory;
+import java.util.function.DoubleSupplier;
+
+/**
+ * How many trials run at once. A live trial depends on timing, and gets two cores. A recovery from
+ * a computed state mostly waits for an election, so as many of those run as keep the processors
+ * busy.
+ */
+public final class Lanes {
+  private static final int PER_CORE = 4;
+  private static final long BYTES_PER_LANE = 2L << 30;
+  private static final long SAMPLE_MILLIS = 2_000;
+
+  /** The shares of busy processors below which a lane is added, and above which one is removed. */
+  private static final double IDLE = 0.85;
+
+  private static final double BUSY = 0.97;
+
+  /** Stretches react within milliseconds, which needs this much more headroom. */
+  private static final double HEADROOM = 0.25;
+
+  final int live;
+  private final int least;
+  private final int most;
+  private final DoubleSupplier load;
+  private int open;
+  private long sampledMillis;
+
+  /** {@code load} is the processors' busy share since it was last called. */
+  Lanes(int live, int least, int most, DoubleSupplier load) {
+    this.live = live;
+    this.least = least;
+    this.most = most;
+    this.load = load;
+    this.open = least;
+  }
+
+  public static Lanes exactly(int count) {
+    return new Lanes(count, count, count, () -> 1);
+  }
+
+  /** As many as this machine holds. */
+  public static Lanes ofMachine() {
+    OperatingSystemMXBean machine =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    int live = Math.max(1, Trials.CORES / 2);
+    int most =
+        Math.clamp(machine.getTotalMemorySize() / BYTES_PER_LANE, live, PER_CORE * Trials.CORES);
+    return new Lanes(live, Math.min(most, live + 1), most, machine::getCpuLoad);
+  }
+
+  public int most() {
+    return most;
+  }
+
+  /** The number of trials that may run now. */
+  int open(long nowMillis, int running, boolean stretches) {
+    if (nowMillis - sampledMillis >= SAMPLE_MILLIS) {
+      sampledMillis = nowMillis;
+      double busy = load.getAsDouble() + (stretches ? HEADROOM : 0);
+      // One trial has just ended. A lane that is not used says nothing about another.
+      int change = busy > BUSY ? -1 : busy < IDLE && running + 1 >= open ? 1 : 0;
+      open = Math.clamp((long) open + change, least, most);
+    }
+    return open;
+  }
+}

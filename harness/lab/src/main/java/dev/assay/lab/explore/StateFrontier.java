@@ -1,0 +1,278 @@
+package dev.assay.lab.explore;
+
+import dev.assay.cluster.disk.DiskLoss;
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.text.Wording;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the next crash state. A control comes first: the cluster must recover from a computed
+ * state from which it has also recovered live. The first pass then tries one state and one start
+ * order for each point, and each new combination of empty files, the most different first. The
+ * other states follow, and then the other start orders.
+ */
+final class StateFrontier {
+  /** Starts the goals that belong to the end of a phase. */
+  static final String END = "end of ";
+
+  private static final int MOST_CONTROLS = 2;
+  private static final int MOST_ORDERS = 10;
+
+  /** The cost per use of each of a state's features. */
+  private static final double[] WEIGHTS = {0.3, 1.5, 3, 0.3};
+
+  /** The number of uses for which a violation counts. */
+  private static final int FRUITLESS = 3;
+
+  private final Target target;
+  private final Shard shard;
+
+  /** For each state, without its order, the start orders that remain. */
+  private final Map<StateCut, Untried> untried = new LinkedHashMap<>();
+
+  private final Set<String> known = ConcurrentHashMap.newKeySet();
+  private final Set<String> met = new HashSet<>();
+  private final Map<String, Integer> uses = new HashMap<>();
+  private final Map<String, Map<String, Status>> results = new HashMap<>();
+  private final Set<String> recordings = new TreeSet<>();
+  private final List<Job> repeats = new ArrayList<>();
+  private final Set<StateCut> repeated = new HashSet<>();
+  private volatile String obstacle;
+  private boolean hasControl;
+  private boolean trusted;
+  private boolean mapped;
+  private int controls;
+  private int starts;
+  private int withoutQuorum;
+  private int metAlone;
+
+  private static final class Untried {
+    private final Set<List<String>> orders = new LinkedHashSet<>();
+    private int tries;
+  }
+
+  StateFrontier(Target target, Shard shard) {
+    this.target = target;
+    this.shard = shard;
+    this.obstacle = target.states().obstacle();
+  }
+
+  /** Whether trials are worth recording. Thread-safe. */
+  boolean isOn() {
+    return target.computesStates() && obstacle.isEmpty();
+  }
+
+  /** Whether states are known at this point. Thread-safe. */
+  boolean covers(String point) {
+    return isOn() && known.contains(point);
+  }
+
+  /** Whether the computed states include those of a kill. */
+  boolean coversKills() {
+    return !mapped;
+  }
+
+  /** The recordings that states need. */
+  Set<String> recordings() {
+    return recordings;
+  }
+
+  /** Call when no learning trial is left. */
+  void learned() {
+    if (isOn() && !hasControl) {
+      obstacle = "no restart of all nodes was recorded and passed";
+    }
+  }
+
+  /** Adds the states at new points, and returns them. Shards divide those of learning trials. */
+  List<StateCut> add(List<StateCut> cuts, boolean learned) {
+    List<StateCut> added =
+        cuts.stream()
+            .filter(cut -> cut.control() ? !hasControl : !known.containsAll(cut.points()))
+            .toList();
+    for (StateCut cut : added) {
+      known.addAll(cut.points());
+      recordings.add(cut.recording());
+      mapped |= cut.mapped();
+      if (cut.control()) {
+        hasControl = true;
+        repeats.add(Job.on(cut, false));
+      } else if (!learned || cut.points().stream().anyMatch(this::isMine)) {
+        untried
+            .computeIfAbsent(cut.starting(List.of()), _ -> new Untried())
+            .orders
+            .addAll(orders(cut));
+      }
+    }
+    return added;
+  }
+
+  private boolean isMine(String point) {
+    return Math.floorMod(point.hashCode(), shard.parts()) == shard.index() - 1;
+  }
+
+  /** The state's own order, the bare majorities, and all nodes at once. */
+  private List<List<String>> orders(StateCut cut) {
+    List<String> nodes = target.place().nodeNames();
+    List<List<String>> orders = new ArrayList<>(List.of(cut.first()));
+    IntStream.range(0, 1 << nodes.size())
+        .filter(set -> Integer.bitCount(set) == cut.first().size())
+        .limit(MOST_ORDERS)
+        .forEach(set ->
+            orders.add(
+                nodes.stream().filter(node -> ((set >> nodes.indexOf(node)) & 1) == 1).toList()));
+    orders.add(nodes);
+    return orders;
+  }
+
+  /** Whether some state of the first pass has not been started. */
+  boolean inFirstPass() {
+    return isOn()
+        && (!trusted
+            || untried.entrySet().stream()
+                .anyMatch(each -> pass(each.getKey(), each.getValue()) == 0));
+  }
+
+  private int pass(StateCut cut, Untried left) {
+    boolean novel =
+        cut.loss() == DiskLoss.DATA
+            && cut.weight() <= 1
+            && !uses.containsKey(cut.features().getFirst());
+    boolean needed = left.tries == 0 && (novel || !met.containsAll(cut.goals()));
+    return needed ? 0 : 1 + left.tries;
+  }
+
+  /** Null if no state is left, or the control has not passed yet. */
+  @Nullable Job next(RandomGenerator random) {
+    if (!repeats.isEmpty() || !trusted) {
+      return repeats.isEmpty() ? null : repeats.getFirst();
+    }
+    StateCut best = null;
+    double least = Double.MAX_VALUE;
+    for (Map.Entry<StateCut, Untried> each : untried.entrySet()) {
+      double cost =
+          1e9 * pass(each.getKey(), each.getValue()) + cost(each.getKey()) + random.nextDouble();
+      if (cost < least && !each.getValue().orders.isEmpty()) {
+        least = cost;
+        best = each.getKey().starting(each.getValue().orders.iterator().next());
+      }
+    }
+    return best == null ? null : Job.on(best, false);
+  }
+
+  private double cost(StateCut cut) {
+    if (cut.goals().stream().anyMatch(goal -> goal.startsWith(END))) {
+      return cut.weight();
+    }
+    double cost = 2;
+    for (int at = 0; at < WEIGHTS.length; at++) {
+      cost += WEIGHTS[at] * uses.getOrDefault(cut.features().get(at), 0);
+    }
+    return cost * cut.weight();
+  }
+
+  void started(Job job, StateCut cut) {
+    Untried left = untried.get(cut.starting(List.of()));
+    if (!repeats.remove(job) && job.finding() == 0 && left != null) {
+      left.orders.remove(cut.first());
+      left.tries++;
+      met.addAll(cut.goals());
+      met.addAll(cut.points());
+      cut.features().forEach(feature -> uses.merge(feature, 1, Integer::sum));
+    }
+  }
+
+  /** A state without a verdict is tried once more: alone, if it has missed a deadline. */
+  void ended(Outcome outcome, StateCut cut) {
+    Status status = outcome.status();
+    starts++;
+    if (cut.control()) {
+      trusted = status == Status.VALID;
+      if (!trusted && ++controls < MOST_CONTROLS) {
+        repeats.add(Job.on(cut, true));
+      } else if (!trusted) {
+        obstacle =
+            "the cluster does not recover from a copy of its data directories; it may keep"
+                + " data elsewhere, or store their path (see "
+                + outcome.folder()
+                + ")";
+      }
+    } else if (outcome.job().finding() > 0) {
+      return;
+    } else if (status == Status.VALID || status == Status.INVALID) {
+      checked(outcome, cut);
+    } else if (repeated.add(cut)) {
+      repeats.add(Job.on(cut, outcome.missedDeadline()));
+    }
+  }
+
+  private void checked(Outcome outcome, StateCut cut) {
+    for (String point : cut.points()) {
+      results
+          .computeIfAbsent(point, _ -> new TreeMap<>())
+          .merge(
+              "state: " + cut.loss().word,
+              outcome.status(),
+              (one, other) -> one == Status.INVALID ? one : other);
+    }
+    if (outcome.status() == Status.INVALID) {
+      cut.features().forEach(feature -> uses.merge(feature, FRUITLESS, Integer::sum));
+    } else {
+      withoutQuorum += outcome.proven() ? 0 : 1;
+      metAlone += outcome.job().alone() ? 1 : 0;
+    }
+  }
+
+  /** The result of each kind of state that was checked at a point. */
+  Map<String, Status> results(String point) {
+    return results.getOrDefault(point, Map.of());
+  }
+
+  /** Which way the crashes were tried, as sentences for the user. */
+  List<String> notes() {
+    if (!isOn()) {
+      return target.keepsData() && target.watchesDisks()
+          ? List.of(
+              "Every crash was a live trial. No crash state was computed, because "
+                  + obstacle
+                  + ".")
+          : List.of();
+    }
+    List<String> notes = new ArrayList<>();
+    notes.add(
+        "Computed crash states: %s tested %s. All other trials were live."
+            .formatted(
+                Wording.count(starts, "cluster start"),
+                Wording.count(results.size(), "crash point")));
+    if (mapped) {
+      notes.add(
+          "The server writes through a shared mapping, so kills are tried only in live trials.");
+    }
+    if (withoutQuorum > 0) {
+      notes.add(
+          "In %s, the bare majority served only after the other nodes had started."
+              .formatted(Wording.count(withoutQuorum, "trial")));
+    }
+    if (metAlone > 0) {
+      notes.add(
+          "%s missed a deadline beside other trials, but not alone."
+              .formatted(Wording.count(metAlone, "state")));
+    }
+    return notes;
+  }
+}

@@ -1,0 +1,32 @@
+package dev.assay.lab.explore;
+
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.runner.CrashRecovery;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.engine.Sharding;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Whether a search can compute crash states.
+ *
+ * @param obstacle why it cannot; else empty
+ * @param bareMajority whether the system claims to serve with only a majority of its nodes
+ */
+public record StateSupport(String obstacle, boolean bareMajority) {
+  /** The hosting in which every cluster has the same addresses, however many run at once. */
+  public static final String CLUSTER = "namespace";
+
+  static StateSupport of(RunSpec place, SystemDefinition system, List<String> workloads) {
+    String obstacle = "";
+    if (!place.cluster().equals(CLUSTER)) {
+      obstacle = "only --cluster namespace gives each trial the addresses of the recording";
+    } else if (Sharding.of(system).isPresent()
+        || !system.topology(place.nodes(), place.settings()).others().isEmpty()) {
+      obstacle = "the system has several groups of nodes";
+    } else if (Collections.disjoint(workloads, CrashRecovery.WORKLOADS)) {
+      obstacle = "that needs one of the workloads " + String.join(", ", CrashRecovery.WORKLOADS);
+    }
+    return new StateSupport(obstacle, system.claims().failoverMillis() != 0);
+  }
+}

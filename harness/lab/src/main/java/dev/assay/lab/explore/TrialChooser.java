@@ -1,0 +1,98 @@
+package dev.assay.lab.explore;
+
+import dev.assay.lab.Trials;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Purpose;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Divides the machine among live trials, recordings and crash states, and replays of findings. */
+final class TrialChooser {
+  private final Frontier frontier;
+  private final Findings findings;
+  private final List<Job> running = new ArrayList<>();
+  private final Map<Purpose, Long> spentMillis = new EnumMap<>(Purpose.class);
+
+  TrialChooser(Frontier frontier, Findings findings) {
+    this.frontier = frontier;
+    this.findings = findings;
+  }
+
+  void started(Job job) {
+    running.add(job);
+  }
+
+  void ended(Outcome outcome) {
+    running.remove(outcome.job());
+    spentMillis.merge(outcome.job().purpose(), outcome.millis(), Long::sum);
+  }
+
+  private long spent(Purpose... purposes) {
+    return Stream.of(purposes).mapToLong(each -> spentMillis.getOrDefault(each, 0L)).sum();
+  }
+
+  /** Null if no trial may start before another ends. */
+  @Nullable Job next(Trials loop, Lanes lanes, int mostFindings, RandomGenerator random) {
+    long now = loop.elapsedNanos() / 1_000_000;
+    boolean stretches = running.stream().anyMatch(job -> !job.script().stretches().isEmpty());
+    int open = frontier.states.isOn() ? lanes.open(now, running.size(), stretches) : lanes.live;
+    if (running.size() >= open || running.stream().anyMatch(Job::alone)) {
+      return null;
+    }
+    frontier.timeLeft(loop.budget().toMillis() - now);
+    // Replays and shrinking get a tenth of the time, and the last tenth of the budget.
+    boolean due =
+        now > 0.9 * loop.budget().toMillis()
+            || findings.distinct().size() >= mostFindings
+            || spent(Purpose.REPLAY, Purpose.SHRINK) < spent(Purpose.values()) / 10;
+    boolean enough =
+        findings.distinct().stream().filter(each -> each.confirmed).count() >= mostFindings;
+    Job job =
+        findings
+            .nextQuick()
+            .or(() -> due ? findings.next() : Optional.empty())
+            .orElseGet(() -> enough ? null : search(lanes, open, now, random));
+    return job != null && job.alone() && !running.isEmpty() ? null : job;
+  }
+
+  /**
+   * After the first stretches, live trials keep at most half of the lanes. A single lane alternates
+   * by time.
+   */
+  private @Nullable Job search(Lanes lanes, int open, long now, RandomGenerator random) {
+    if (!frontier.states.isOn()) {
+      return frontier.next(random);
+    }
+    Job state = frontier.states.next(random);
+    if (state != null && state.alone()) {
+      return state;
+    }
+    if (open > 1 && frontier.swarm.isBehind(now)) {
+      return state != null && spent(Purpose.STATE) < now / 5 ? state : frontier.swarm.next();
+    }
+    Job recorded =
+        state == null || spent(Purpose.STATE) > spent(Purpose.LEARN) / 3
+            ? frontier.learn().orElse(state)
+            : state;
+    long live =
+        running.stream()
+            .filter(job -> job.state() == null && job.purpose() != Purpose.LEARN)
+            .count();
+    int share = frontier.states.inFirstPass() ? Math.min(lanes.live, open / 2) : open / 2;
+    boolean liveDue =
+        open > 1
+            ? live < share
+            : spent(Purpose.SWARM, Purpose.CRASH, Purpose.MIX, Purpose.VARY)
+                <= spent(Purpose.LEARN, Purpose.STATE);
+    Job other = liveDue || (recorded == null && live < lanes.live) ? frontier.next(random) : null;
+    return other == null || (other.purpose() == Purpose.LEARN && recorded != null)
+        ? recorded
+        : other;
+  }
+}

@@ -1,0 +1,138 @@
+package dev.assay.lab.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.cluster.disk.DiskLoss;
+import dev.assay.lab.Shard;
+import dev.assay.lab.Trials;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Seen;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class StateFrontierTest {
+  private static final List<String> ALL = List.of("n1", "n2", "n3");
+  private static final StateCut CONTROL =
+      new StateCut("r", 0, DiskLoss.KILL, "n1", ALL, List.of(), List.of(), List.of(), 1, false);
+  private final RandomGenerator random = new SplittableRandom(1);
+
+  private static Target target() {
+    Target live = Searches.target(3, true);
+    return new Target(
+        live.place(), live.workloads(), live.kinds(), true, new StateSupport("", true));
+  }
+
+  /** A control, and two states at each of ten points. */
+  private static StateFrontier filled(StateFrontier states) {
+    List<StateCut> cuts = new ArrayList<>(List.of(CONTROL));
+    for (int at = 0; at < 10; at++) {
+      List<String> point = List.of("phase|leader|write:" + at + "|");
+      for (DiskLoss loss : List.of(DiskLoss.KILL, DiskLoss.DATA)) {
+        cuts.add(
+            new StateCut(
+                "r",
+                at,
+                loss,
+                "n1",
+                List.of("n1", "n3"),
+                point,
+                loss == DiskLoss.KILL ? point : List.of(),
+                List.of("shape", "a" + at, "b" + loss, "c"),
+                1,
+                false));
+      }
+    }
+    var _ = states.add(cuts, true);
+    return states;
+  }
+
+  private static StateFrontier frontier(int shard, int of) {
+    return filled(new StateFrontier(target(), new Shard(shard, of)));
+  }
+
+  private static Outcome outcome(Job job, Status status, String anomaly) {
+    return new Outcome(job, status, true, anomaly, "", "", Seen.NOTHING, "", 1, 0);
+  }
+
+  private static StateCut finish(StateFrontier states, Job job, Status status, String anomaly) {
+    StateCut cut = Objects.requireNonNull(job.state());
+    states.started(job, cut);
+    states.ended(outcome(job, status, anomaly), cut);
+    return cut;
+  }
+
+  private List<StateCut> take(StateFrontier states, int most, Status status, String anomaly) {
+    return Stream.generate(() -> Optional.ofNullable(states.next(random)))
+        .takeWhile(Optional::isPresent)
+        .limit(most)
+        .map(job -> finish(states, job.orElseThrow(), status, anomaly))
+        .toList();
+  }
+
+  @Test
+  void eachPointIsTriedOnceBeforeOtherStatesAndOrders() {
+    List<StateCut> all = take(frontier(1, 1), 1_000, Status.VALID, "");
+    assertThat(all).startsWith(CONTROL).hasSize(1 + 20 * 4).doesNotHaveDuplicates();
+    assertThat(all.subList(1, 11)).extracting(StateCut::points).doesNotHaveDuplicates();
+    assertThat(all.subList(1, 21)).allMatch(cut -> cut.first().equals(List.of("n1", "n3")));
+  }
+
+  @Test
+  void noStateIsTriedIfTheControlFails() {
+    StateFrontier states = frontier(1, 1);
+    assertThat(take(states, 1_000, Status.UNKNOWN, "")).containsExactly(CONTROL, CONTROL);
+    assertThat(states.notes()).singleElement().asString().contains("Every crash was a live trial");
+  }
+
+  @Test
+  void shardsDivideTheStatesAndAResumedSearchRepeatsNone() {
+    List<StateCut> all = new ArrayList<>(take(frontier(1, 2), 7, Status.VALID, ""));
+    StateFrontier resumed = frontier(1, 2);
+    all.forEach(cut -> finish(resumed, Job.on(cut, false), Status.VALID, ""));
+    all.addAll(take(resumed, 1_000, Status.VALID, ""));
+    all.addAll(take(frontier(2, 2), 1_000, Status.VALID, ""));
+    assertThat(all).filteredOn(cut -> !cut.control()).hasSize(20 * 4).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aMissedDeadlineIsRepeatedWithNoOtherTrialRunning() {
+    Frontier frontier = new Frontier(target(), new Shard(1, 1));
+    var _ = take(filled(frontier.states), 1, Status.VALID, "");
+    StateCut late = take(frontier.states, 1, Status.UNKNOWN, "recovers: no-recovery").getFirst();
+    assertThat(frontier.states.results(late.points().getFirst())).isEmpty();
+    TrialChooser chooser = new TrialChooser(frontier, new Findings());
+    Supplier<Optional<Job>> next =
+        () ->
+            Optional.ofNullable(
+                chooser.next(new Trials(4, Duration.ofHours(1)), Lanes.exactly(4), 1, random));
+    Job other = frontier.learn().orElseThrow();
+    chooser.started(other);
+    assertThat(next.get()).isEmpty();
+    chooser.ended(outcome(other, Status.VALID, ""));
+    assertThat(next.get()).contains(Job.on(late, true));
+    chooser.started(Job.on(late, true));
+    frontier.started(Job.on(late, true));
+    assertThat(next.get()).isEmpty();
+  }
+
+  @Test
+  void lanesOpenWhileTheProcessorsAreIdleAndCloseWhenTheyAreBusy() {
+    double[] load = {0.3};
+    Lanes lanes = new Lanes(1, 2, 4, () -> load[0]);
+    assertThat(LongStream.of(5, 10, 15).map(second -> lanes.open(second * 1_000, 3, false)))
+        .containsExactly(3L, 4L, 4L);
+    load[0] = 1;
+    assertThat(LongStream.of(20, 25, 30).map(second -> lanes.open(second * 1_000, 3, false)))
+        .containsExactly(3L, 2L, 2L);
+  }
+}
