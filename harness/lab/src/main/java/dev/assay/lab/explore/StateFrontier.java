@@ -192,7 +192,7 @@ final class StateFrontier {
       left.orders.remove(cut.first());
       left.tries++;
       met.addAll(cut.goals());
-      met.addAll(cut.points());
+
       cut.features().forEach(feature -> uses.merge(feature, 1, Integer::sum));
     }
   }

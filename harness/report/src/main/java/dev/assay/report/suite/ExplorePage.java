@@ -59,6 +59,7 @@ public record ExplorePage(ExploreTable table, Html html) {
     html.open("section", "class", "finding")
         .leaf("h2", "Finding " + finding.number() + ": " + finding.name());
     html.leaf("p", finding.reason());
+    finding.crash().forEach(line -> html.leaf("p", line));
     html.note(
         "Found after %d s, by the trial “%s”. Seen in %s; %s."
             .formatted(
@@ -67,7 +68,7 @@ public record ExplorePage(ExploreTable table, Html html) {
                 Wording.count(finding.hits(), "trial"),
                 finding.state()));
     boolean live = finding.crash().isEmpty();
-    finding.crash().forEach(line -> html.leaf("p", line));
+
     if (!live) {
       html.leaf("h3", "The last disk calls before the crash");
     }
