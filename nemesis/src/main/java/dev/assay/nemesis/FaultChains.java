@@ -333,6 +333,8 @@ final class FaultChains {
     boolean restarts = random.nextInt(3) == 0;
     steps.cue(any("", "readonly", "usual"));
     for (int round = 6 + random.nextInt(5); round > 0; round--) {
+      // Without an acknowledged write, the elections have nothing to lose.
+      steps.cue(round % 3 == 0 ? "writes:1" : "");
       if (random.nextInt(4) == 0) {
         steps.heal(out);
       }
