@@ -13,6 +13,7 @@ import dev.assay.cluster.resource.NodeCgroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,16 +77,29 @@ public final class Reaper {
     if (!Files.isDirectory(results)) {
       return done;
     }
-    List<Path> records;
-    try (Stream<Path> paths = Files.walk(results.toRealPath(), DEPTH)) {
-      records = paths.filter(path -> path.endsWith(RunRecord.FILE)).sorted().toList();
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
-    for (Path file : records) {
+    for (Path file : records(results.toRealPath(), DEPTH)) {
       cleanRun(file, done);
     }
     return done;
+  }
+
+  /** Skips the folders that other runs delete meanwhile. */
+  private static List<Path> records(Path folder, int depth) throws IOException {
+    List<Path> records = new ArrayList<>();
+    try (Stream<Path> entries = Files.list(folder)) {
+      for (Path entry : entries.sorted().toList()) {
+        if (entry.endsWith(RunRecord.FILE)) {
+          records.add(entry);
+        } else if (depth > 1 && Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+          records.addAll(records(entry, depth - 1));
+        }
+      }
+    } catch (NoSuchFileException _) {
+      return List.of();
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    return records;
   }
 
   private static void cleanRun(Path file, List<String> done)

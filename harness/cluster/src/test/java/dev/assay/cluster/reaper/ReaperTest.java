@@ -3,9 +3,11 @@ package dev.assay.cluster.reaper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.core.run.RunFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,5 +29,23 @@ final class ReaperTest {
     }
     assertThat(Reaper.clean(results)).isEmpty();
     assertThat(left).noneMatch(Files::exists);
+  }
+
+  @Test
+  void runsThatAreDeletedMeanwhileAreSkipped(@TempDir Path results) throws Exception {
+    FutureTask<Boolean> churn =
+        new FutureTask<>(() -> {
+          for (int run = 0; run < 500; run++) {
+            Path folder = Files.createDirectories(results.resolve("test/" + run));
+            Files.createFile(folder.resolve("run.json"));
+            RunFiles.delete(folder);
+          }
+          return true;
+        });
+    Thread.ofPlatform().start(churn);
+    while (!churn.isDone()) {
+      assertThat(Reaper.clean(results)).isEmpty();
+    }
+    assertThat(churn.get()).isTrue();
   }
 }

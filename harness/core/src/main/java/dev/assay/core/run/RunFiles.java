@@ -101,7 +101,9 @@ public record RunFiles(Path folder) {
 
   /** Replaces the link atomically, so that it always points to a run. */
   private static void pointLatestTo(Path results, Path folder) throws IOException {
-    Path fresh = results.resolve("." + LATEST + "-" + folder.getFileName());
+    Path fresh =
+        results.resolve(
+            "." + LATEST + "-" + results.relativize(folder).toString().replace('/', '-'));
     Files.deleteIfExists(fresh);
     Files.createSymbolicLink(fresh, results.relativize(folder));
     try {
