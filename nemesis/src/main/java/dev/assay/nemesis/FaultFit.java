@@ -62,7 +62,8 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
   public RunSpec timed(RunSpec spec, List<String> words, FaultPolicy usual) {
     FaultPolicy policy =
         asked
-            .over(usual.over(new FaultPolicy(DURATION, INTERVAL, usual.keepsData())))
+            .over(
+                suitedTo(spec, usual).over(new FaultPolicy(DURATION, INTERVAL, usual.keepsData())))
             .steadyIf(spec.faultPolicy().steady());
     long limit = spec.timeLimitMillis();
     boolean paced = (asked.paced() || usual.paced()) && !spec.faults().isEmpty();
@@ -83,6 +84,18 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     return spec.withFaultPolicy(
         new FaultPolicy(TimeRange.NONE, TimeRange.NONE, usual.keepsData())
             .steadyIf(policy.steady()));
+  }
+
+  /**
+   * Most power losses leave no quorum, so a slow system needs its failover time after them, and not
+   * during them.
+   */
+  private FaultPolicy suitedTo(RunSpec spec, FaultPolicy usual) {
+    return !asked.paced()
+            && usual.keepsData()
+            && spec.faults().equals(List.of(FaultKind.POWER_LOSS.word()))
+        ? new FaultPolicy(usual.interval(), usual.duration(), true).steadyIf(usual.steady())
+        : usual;
   }
 
   /**

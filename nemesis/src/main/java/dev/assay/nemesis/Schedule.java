@@ -74,6 +74,9 @@ public final class Schedule {
   /** When turns are short, one in this many faults overlaps the next. */
   private static final int OVERLAPPING = 4;
 
+  /** The length of a power loss that leaves no quorum, on a real cluster. */
+  private static final long BLACKOUT_NANOS = 200_000_000;
+
   private final List<Kind> kinds;
   private final NodeGroups groups;
   private final List<String> moments;
@@ -192,6 +195,9 @@ public final class Schedule {
       plan.addAll(
           new Schedule(known, groups, List.copyOf(moments), others, inTurns, seed).plan(policy));
     }
+    if (inTurns && !policy.paced()) {
+      plan.replaceAll(Schedule::withoutIdleOutage);
+    }
     if (ring) {
       plan =
           RingSchedule.beside(plan, nodes, (long) (limit - coreNanos), inTurns, seed.fork("ring"));
@@ -203,6 +209,20 @@ public final class Schedule {
       plan.add(core(plan.size(), nodes, List.of(), at, lasts, deadline, seed.fork("core")));
     }
     return List.copyOf(plan);
+  }
+
+  /** Nothing can happen while a majority has no power, so that time goes to the clients. */
+  private static PlannedFault withoutIdleOutage(PlannedFault fault) {
+    long down = fault.figure(Parameters.SIZE, 1) - fault.figure(Parameters.EARLY, 0);
+    return FaultKind.named(fault.kind()) == FaultKind.POWER_LOSS
+            && 2 * down >= fault.texts(Parameters.ORDER).size()
+        ? new PlannedFault(
+            fault.id(),
+            fault.kind(),
+            fault.atNanos(),
+            Math.min(fault.durationNanos(), BLACKOUT_NANOS),
+            fault.parameters())
+        : fault;
   }
 
   /**

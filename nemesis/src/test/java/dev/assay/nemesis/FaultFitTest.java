@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
@@ -184,5 +185,22 @@ class FaultFitTest {
                 spec.withBug("quorum-short"),
                 spec.withTimeLimitMillis(5_000)))
         .allMatch(each -> FaultFit.NONE.withStretches(each, kinds, kinds).equals(each));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2000", "8000", "60000"})
+  void powerLossesLeaveAQuorumForMostOfTheRun(long failoverMillis) {
+    for (long seed = 0; seed < 100; seed++) {
+      RunSpec spec =
+          fitted(FREE, FaultFit.usual(failoverMillis, true), List.of("power-loss"), 3, 30, seed);
+      long outage =
+          plan(spec).stream()
+              .filter(
+                  fault -> fault.figure(Parameters.SIZE, 1) - fault.figure(Parameters.EARLY, 0) > 1)
+              .mapToLong(PlannedFault::durationNanos)
+              .sum();
+      assertThat(plan(spec)).as("seed %d", seed).hasSizeGreaterThanOrEqualTo(2);
+      assertThat(outage).as("seed %d", seed).isLessThan(spec.timeLimitMillis() * MILLI / 3);
+    }
   }
 }
