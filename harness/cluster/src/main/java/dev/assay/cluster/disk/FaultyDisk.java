@@ -62,6 +62,7 @@ final class FaultyDisk implements FuseOperations {
   private long lastHandle;
   private int lastFile;
   private boolean used;
+  final WriteBackErrors writeBackErrors = new WriteBackErrors();
 
   /** {@code position} is that of the deletion in the journal. */
   private record Hidden(String path, long position) {}
@@ -457,6 +458,9 @@ final class FaultyDisk implements FuseOperations {
   @Override
   public int write(String path, ByteBuffer from, long size, long offset, FileInfo info) {
     int written = change(NamedCalls.WRITE, path, () -> store(path, from, (int) size, offset, info));
+    if (written < 0 && isWriteBack(info)) {
+      writeBackErrors.note();
+    }
     // These flags include the call's own RWF_DSYNC. No fsync follows an asynchronous direct write.
     if (written < 0 || (info.getFlags() & SYNCED_WRITES) == 0) {
       return written;
@@ -466,6 +470,11 @@ final class FaultyDisk implements FuseOperations {
     return synced ? written : -DiskTroubles.EIO;
   }
 
+  /** The kernel's own write-back has none of the flags with which the file was opened. */
+  private static boolean isWriteBack(FileInfo info) {
+    return (info.getFlags() & ACCESS_MODE) == 0;
+  }
+
   private int store(String path, ByteBuffer from, int size, long offset, FileInfo info)
       throws IOException {
     OpenFile handle = handle(info);
@@ -473,8 +482,7 @@ final class FaultyDisk implements FuseOperations {
       return -DiskTroubles.ENOSPC;
     }
     if (journal.isOpen() && !handle.probe()) {
-      // The kernel's own write-back has none of the flags with which the file was opened.
-      if ((info.getFlags() & ACCESS_MODE) == 0) {
+      if (isWriteBack(info)) {
         journal.add(DiskCall.of(Kind.MAPPED, name(path)));
       }
       byte[] data = new byte[size];
@@ -505,6 +513,9 @@ final class FaultyDisk implements FuseOperations {
   /** Does not sync the backing disk, since only this simulated disk loses power. */
   @Override
   public int fsync(String path, int dataOnly, FileInfo info) {
+    if (writeBackErrors.isClearing()) {
+      return 0;
+    }
     boolean goesOn = passes(NamedCalls.SYNC, path) && awaitSync(path.equals(PROBE_PATH));
     return goesOn ? attempt(() -> sync(path, handle(info))) : -DiskTroubles.EIO;
   }

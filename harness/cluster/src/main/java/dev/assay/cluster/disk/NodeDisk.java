@@ -7,6 +7,7 @@ import dev.assay.cluster.linux.Libraries;
 import dev.assay.cluster.linux.Privileges;
 import dev.assay.core.run.RunFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -143,6 +144,17 @@ public final class NodeDisk implements AutoCloseable {
   void configuring(boolean harness) {
     troubles.named().ignore(harness);
     journal.ofNode(!harness);
+  }
+
+  /** Call before the node starts. */
+  void clearWriteBackErrors() {
+    try {
+      if (disk.writeBackErrors.isPending()) {
+        disk.writeBackErrors.clear(files().stream().map(mount::resolve).toList());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   DiskPower power() {

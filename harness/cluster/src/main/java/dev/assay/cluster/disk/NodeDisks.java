@@ -146,6 +146,7 @@ public final class NodeDisks implements AutoCloseable {
       this.disks = disks;
       this.processes = processes;
       processes.onKill(name -> disk(name).troubles().named().nodeKilled());
+      processes.beforeRestart(name -> disk(name).clearWriteBackErrors());
       processes.stalledIf(name -> disk(name).troubles().named().holds());
     }
 

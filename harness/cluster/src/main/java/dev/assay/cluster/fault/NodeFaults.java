@@ -68,6 +68,7 @@ public final class NodeFaults implements FaultFamily {
   private final Map<String, Set<Integer>> paused = new HashMap<>();
 
   private final List<Consumer<String>> killListeners = new ArrayList<>();
+  private volatile Consumer<String> restarting = _ -> {};
   private volatile Predicate<String> stalled = _ -> false;
   private volatile Function<FaultyNode, Deadline.Condition> majority =
       node -> () -> majorityRuns(node);
@@ -200,6 +201,11 @@ public final class NodeFaults implements FaultFamily {
     killListeners.add(listener);
   }
 
+  /** Registers a listener for the name of each node that is about to be restarted. */
+  public void beforeRestart(Consumer<String> listener) {
+    restarting = listener;
+  }
+
   /** Registers a test, by node name, of whether a fault stalls a running node. */
   public void stalledIf(Predicate<String> test) {
     stalled = test;
@@ -289,6 +295,7 @@ public final class NodeFaults implements FaultFamily {
     NodeHealth.prepareRestart(node.groupAmong(nodes.values()));
     Deadline deadline = Deadline.in(patience);
     node.settle();
+    restarting.accept(node.name());
     while (true) {
       try {
         return node.start();

@@ -179,4 +179,22 @@ final class ComputedStatesIT {
     }
     assertThat(DiskPlayback.outline(node.resolve(DiskJournal.FILE)).mapped()).isTrue();
   }
+
+  @Test
+  void aFailedWriteBackDoesNotFailTheSyncOfTheNextProcess() throws Exception {
+    Path node = fresh();
+    Path data = node.resolve(NodeDisk.DATA);
+    String open = "import mmap, os; f = os.open('a', os.O_RDWR | os.O_CREAT); ";
+    String kill = "; os.kill(os.getpid(), 9)";
+    try (NodeDisk disk = mount(node, DiskImage.EMPTY)) {
+      runAndKill(data, open + "os.write(f, bytes(4096))" + kill, 0, 0);
+      disk.troubles().refuse(1, DiskTroubles.EROFS);
+      runAndKill(data, open + "m = mmap.mmap(f, 0); m[0] = 1" + kill, 0, 0);
+      disk.troubles().end(1);
+      assertThat(disk.calls().writeBackErrors.isPending()).isTrue();
+      disk.clearWriteBackErrors();
+      assertThat(disk.calls().unsynced()).as("clearing syncs nothing").isTrue();
+      runAndKill(data, open + "os.fsync(f)" + kill, 0, 0);
+    }
+  }
 }
