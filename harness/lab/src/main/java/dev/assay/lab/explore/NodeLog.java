@@ -32,6 +32,11 @@ record NodeLog(List<String> lines) {
   /** An indented line continues a message, as in a stack trace, unless it starts with a time. */
   private static final Pattern MESSAGE = Pattern.compile("^(\\S|\\s+\\[?\\d+[-/:]\\d)");
 
+  /** A line of Go's stack dumps, which follow the cause, and can have thousands of lines. */
+  private static final Pattern GO_STACK =
+      Pattern.compile(
+          "|goroutine \\d.*|created by .*|[\\w./%()*\\[\\]-]+\\(.*\\)|\\t\\S+\\.(go|s):\\d.*");
+
   private static final Pattern SEPARATOR = Pattern.compile("[^\\w/-]+");
   private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z_-]+");
 
@@ -71,7 +76,12 @@ record NodeLog(List<String> lines) {
   /** The template of the line that most likely explains why the node exited. */
   String cause() {
     List<String> last =
-        messages(lines.reversed().subList(0, Math.min(LAST_LINES, lines.size()))).toList();
+        messages(
+                lines.reversed().stream()
+                    .filter(GO_STACK.asMatchPredicate().negate())
+                    .limit(LAST_LINES)
+                    .toList())
+            .toList();
     return CAUSES.stream()
         .flatMap(cause -> last.stream().filter(cause.asPredicate()))
         .findFirst()

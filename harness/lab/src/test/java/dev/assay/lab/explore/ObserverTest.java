@@ -57,4 +57,18 @@ class ObserverTest {
     assertThat(excused("recovers", history(false, "n2"))).isFalse();
     assertThat(excused("durable", history(false, "n2", "n3"))).isFalse();
   }
+
+  @Test
+  void theCauseOfAGoPanicPrecedesItsStackDump() {
+    List<String> lines = new ArrayList<>(List.of("panic: failed to open database"));
+    for (int routine = 0; routine < 100; routine++) {
+      lines.addAll(
+          List.of(
+              "",
+              "goroutine 9 [running]:",
+              "a.org/log.(*Logger).Panic(0xc0?, {0x1})",
+              "\ta.org/log/logger.go:25 +0x5"));
+    }
+    assertThat(new NodeLog(lines).cause()).isEqualTo("panic failed to open database");
+  }
 }
