@@ -96,6 +96,7 @@ public final class CrashRecovery implements Execution {
     before.forEach(journal::copy);
     parts.cluster().listen(event -> turns.soon(() -> nodeEvent(event)));
     watch.limitTo(List.of());
+    watch.spareQueries();
     watch.start();
     List<String> first = Events.texts(Events.fields(before.getLast()), "first");
     if (Events.of(before, Events.PHASE).noneMatch(phase -> "main".equals(phase.value()))) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class StatusWatch {
   private static final long CALM_NANOS = 250_000_000;
   private static final long KEEN_NANOS = 100_000_000;
+  private static final long SPARING_NANOS = 2_000_000_000;
   private static final long GIVE_UP_NANOS = 3_000_000_000L;
 
   /** A poll this late shows that the machine is overloaded, which also affects the nodes. */
@@ -45,6 +46,7 @@ final class StatusWatch {
 
   private final Set<Leader> leaders = new LinkedHashSet<>();
   private boolean stopped;
+  private boolean sparing;
   private long due;
   private @Nullable Watching keen;
 
@@ -70,6 +72,30 @@ final class StatusWatch {
   /** Watches only these nodes from now on. */
   void limitTo(List<String> running) {
     nodes = List.copyOf(running);
+  }
+
+  /**
+   * Asks often only while health is awaited, and then only one node that does not serve yet. A
+   * query that runs a hook can take more processor time than the server.
+   */
+  void spareQueries() {
+    sparing = true;
+  }
+
+  private boolean isSpared(String node, long ageNanos) {
+    if (!sparing || ageNanos >= SPARING_NANOS) {
+      return false;
+    }
+    return keen == null
+        || nodes.stream()
+            .filter(this::wasNotServing)
+            .limit(1)
+            .anyMatch(first -> !first.equals(node));
+  }
+
+  private boolean wasNotServing(String node) {
+    Asked last = answers.get(node);
+    return last == null || !Objects.requireNonNull(last.answer()).serves();
   }
 
   void stop() {
@@ -146,12 +172,12 @@ final class StatusWatch {
     for (String node : nodes) {
       @Nullable Asked before = asked.get(node);
       if (before == null
-          || (before.answer() != null && !aligning)
+          || (before.answer() != null && !aligning && !isSpared(node, now - before.atNanos()))
           || now - before.atNanos() >= GIVE_UP_NANOS) {
         ask(node, now);
       }
     }
-    long pause = keen == null ? CALM_NANOS : KEEN_NANOS;
+    long pause = keen == null && !sparing ? CALM_NANOS : KEEN_NANOS;
     due = now + pause;
     turns.at(due, this::tick);
   }

@@ -41,4 +41,16 @@ final class StatusWatchTest {
     world.cluster.leader = "n2";
     assertThat(world.driver.runUntil(() -> healthy, 6 * SECOND)).isTrue();
   }
+
+  @Test
+  void aSparingWatchPollsOneNodeUntilItServes() {
+    world.cluster.looking = true;
+    watch.spareQueries();
+    watch.awaitHealth(() -> healthy = true);
+    watch.start();
+    assertThat(world.driver.runUntil(() -> healthy, SECOND)).isFalse();
+    assertThat(world.cluster.queried).hasSizeGreaterThan(10).containsOnlyOnce("n2", "n3");
+    world.cluster.looking = false;
+    assertThat(world.driver.runUntil(() -> healthy, 1_500 * MILLI)).isTrue();
+  }
 }

@@ -79,6 +79,8 @@ final class World {
     String problem = "";
     boolean startHangs;
     boolean statusHangs;
+    boolean looking;
+    final List<String> queried = new ArrayList<>();
     String leader = "n1";
     long epoch = 1;
     final Map<String, Long> statusNanos = new HashMap<>();
@@ -98,8 +100,9 @@ final class World {
 
     @Override
     public void status(String node, Consumer<NodeStatus> done) {
+      queried.add(node);
       if (!statusHangs) {
-        String mode = node.equals(leader) ? "leader" : "follower";
+        String mode = looking ? "looking" : node.equals(leader) ? "leader" : "follower";
         driver.at(
             driver.now() + statusNanos.getOrDefault(node, MILLI),
             () -> done.accept(new NodeStatus(true, mode, epoch, mode)));

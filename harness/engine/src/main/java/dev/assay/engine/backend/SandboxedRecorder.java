@@ -66,11 +66,15 @@ final class SandboxedRecorder {
 
   /** The runs of one recorder must agree in this, since Java caches the addresses of names. */
   private static List<?> purpose(RunSpec spec) {
-    return List.of(spec.system(), spec.own(), spec.nodes(), hasLowRate(spec));
+    return List.of(spec.system(), spec.own(), spec.nodes(), usesQuickCompiler(spec));
   }
 
-  private static boolean hasLowRate(RunSpec spec) {
-    return spec.rate() > 0 && spec.rate() <= LOW_RATE;
+  /** A recorder inherits that choice from a search, whose trials can then share it at any rate. */
+  private static boolean usesQuickCompiler(RunSpec spec) {
+    return (spec.rate() > 0 && spec.rate() <= LOW_RATE)
+        || ManagementFactory.getRuntimeMXBean()
+            .getInputArguments()
+            .containsAll(JvmFlags.of("quick"));
   }
 
   /** What the recorder needs besides {@code run.json}. Also the listener of its run. */
@@ -211,7 +215,7 @@ final class SandboxedRecorder {
         .filter(option -> !JvmFlags.of("patient").contains(option))
         .forEach(words::add);
     words.addAll(JvmFlags.of("sandboxed"));
-    words.addAll(JvmFlags.of(hasLowRate(spec) ? "paced" : "unpaced"));
+    words.addAll(JvmFlags.of(usesQuickCompiler(spec) ? "paced" : "unpaced"));
     System.getProperties().stringPropertyNames().stream()
         .filter(name -> name.startsWith("assay."))
         .forEach(name -> words.add("-D" + name + "=" + System.getProperty(name)));
