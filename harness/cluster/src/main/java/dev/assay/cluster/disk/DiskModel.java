@@ -89,6 +89,11 @@ final class DiskModel {
     committed = calls;
   }
 
+  /** Makes everything durable, as the kernel does within about 30 s. */
+  void writeBack() {
+    current.values().forEach(this::sync);
+  }
+
   private static void rename(NavigableMap<String, Inode> tree, Change change) {
     DiskCall call = change.call();
     Inode inode = change.inode();

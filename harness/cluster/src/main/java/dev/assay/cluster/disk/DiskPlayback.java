@@ -86,6 +86,11 @@ public final class DiskPlayback implements AutoCloseable {
     }
   }
 
+  /** Makes all changes so far durable, which the kernel may do at any time. */
+  public void writeBack() {
+    model.writeBack();
+  }
+
   /** The disk after a crash at the current instant; equal for equal arguments. */
   public DiskImage after(DiskLoss loss, long seed) {
     return model.after(loss, seed);

@@ -139,4 +139,13 @@ final class DiskModelTest {
     DiskJournal.create(file, model.after(DiskLoss.KILL, 0), 0);
     assertThatIOException().isThrownBy(() -> DiskImage.read(file));
   }
+
+  @Test
+  void whatWasWrittenBackSurvivesAPowerLossAndLaterWritesDoNot() {
+    write(0, 512, 'x');
+    assertThat(text(model.after(DiskLoss.UNSYNCED, 0))).isEmpty();
+    model.writeBack();
+    write(512, 512, 'y');
+    assertThat(text(model.after(DiskLoss.UNSYNCED, 0))).isEqualTo("x(a 512)");
+  }
 }

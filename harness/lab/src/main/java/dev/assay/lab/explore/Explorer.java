@@ -16,6 +16,7 @@ import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.explore.Findings.Finding;
 import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Purpose;
 import dev.assay.lab.explore.Outcome.Seen;
 import dev.assay.report.suite.ExploreTable;
 import dev.assay.report.suite.SuiteTable.Status;
@@ -40,6 +41,9 @@ public final class Explorer {
 
   private static final int MOST_TRIALS = 100_000;
 
+  /** Valid crash states end too often to rewrite the summaries after each. */
+  private static final long REWRITE_MILLIS = 3_000;
+
   private final Target target;
   private final Seed seed;
   private final ExploreFiles files;
@@ -50,6 +54,7 @@ public final class Explorer {
   private final TrialChooser chooser;
   private final Map<Integer, List<Entry>> crashes = new HashMap<>();
   private int errors;
+  private Stopwatch written = new Stopwatch();
 
   /** Runs since the last trial ended. */
   private Stopwatch between = new Stopwatch();
@@ -166,7 +171,11 @@ public final class Explorer {
         && Files.exists(files.resolve(outcome.folder()))) {
       run.result().write(run.history());
     }
-    var _ = write();
+    if (outcome.job().purpose() != Purpose.STATE
+        || outcome.status() != Status.VALID
+        || written.millis() > REWRITE_MILLIS) {
+      var _ = write();
+    }
     String status = outcome.status().name().toLowerCase(Locale.ROOT);
     String what =
         title(outcome.job()) + (outcome.status() == Status.VALID ? "" : ": " + outcome.reason());
@@ -177,6 +186,7 @@ public final class Explorer {
   private Outcome record(Outcome outcome) {
     Outcome news = outcome.with(frontier.ended(outcome), outcome.endMillis());
     findings.ended(outcome);
+    frontier.states.dropRepeats(findings::knows);
     chooser.ended(outcome);
     if (!news.seen().states().isEmpty()) {
       files.keepRecording(outcome.folder(), target.place().nodeNames());
@@ -215,6 +225,7 @@ public final class Explorer {
   }
 
   private ExploreTable write() {
+    written = new Stopwatch();
     List<ExploreTable.Finding> found = findings.distinct().stream().map(this::describe).toList();
     return files.write(target, found, frontier, List.copyOf(trials));
   }

@@ -78,11 +78,12 @@ final class Findings {
       return ofState() ? replays < STATE_REPLAYS : !confirmed && replays < MOST_REPLAYS;
     }
 
+    /** A crash state has missed its deadline alone before it became a finding. */
     private Job replayJob() {
       return new Job(
           Purpose.REPLAY,
           replay(),
-          first.missedDeadline() ? List.of(Job.ALONE) : List.of(),
+          first.missedDeadline() && !ofState() ? List.of(Job.ALONE) : List.of(),
           number,
           first.job().state());
     }
@@ -165,21 +166,19 @@ final class Findings {
     return Stream.concat(replays, smaller).findFirst();
   }
 
-  /** The replay of a crash state, unless it has to wait out a deadline. */
-  Optional<Job> nextQuick() {
+  /** The first replay of a crash state, or with {@code all} any that it still needs. */
+  Optional<Job> nextQuick(boolean all) {
     return distinct().stream()
         .filter(each ->
-            !each.busy
-                && each.ofState()
-                && each.needsReplay()
-                && (each.replays == 0 || !each.first.missedDeadline()))
+            !each.busy && each.ofState() && each.needsReplay() && (all || each.replays == 0))
         .map(Finding::replayJob)
         .findFirst();
   }
 
-  /** Whether this violation belongs to a confirmed finding. */
+  /** Whether this violation belongs to a finding that the load of other trials has not caused. */
   boolean knows(Outcome outcome) {
-    return all.stream().anyMatch(each -> each.confirmed && each.explains(outcome));
+    return all.stream()
+        .anyMatch(each -> (each.confirmed || each.ofState()) && each.explains(outcome));
   }
 
   void started(Job job) {

@@ -50,6 +50,9 @@ final class Frontier {
   /** A clock fault is dropped once it was unproven in this many trials in a row. */
   private static final int MOST_CLOCK_MISSES = 2;
 
+  /** With this much time left, mixes get their share without coming first. */
+  private static final long AMPLE_MILLIS = 600_000;
+
   private static final long LEAST_OUTAGE_MILLIS = 1_500;
 
   private final Target target;
@@ -66,6 +69,7 @@ final class Frontier {
   private final Map<Purpose, Long> spentMillis = new EnumMap<>(Purpose.class);
   private long electionMillis = Long.MAX_VALUE;
   private double lastCost;
+  private long leftMillis;
   private int learning;
   private final Set<Script> relearned = new HashSet<>();
   private boolean clockProven;
@@ -82,12 +86,12 @@ final class Frontier {
   }
 
   /**
-   * {@link SwarmTrials} take their share first. After learning, two fault mixes run first. While
-   * unfamiliar crashes remain, mixes get an eighth of the time. After that, mixes get two fifths
-   * and variations one fifth.
+   * {@link SwarmTrials} take their share first. In a short search, two fault mixes follow the
+   * learning. While unfamiliar crashes remain, mixes get an eighth of the time. After that, mixes
+   * get two fifths and variations one fifth.
    */
   Job next(RandomGenerator random) {
-    if (swarm.isDue(spentMillis.values().stream().mapToLong(Long::longValue).sum())) {
+    if (isSwarmDue()) {
       return swarm.next();
     }
     if (!unlearned.isEmpty()) {
@@ -109,7 +113,8 @@ final class Frontier {
         spentMillis.values().stream().mapToLong(Long::longValue).sum() - spent(Purpose.LEARN);
     boolean familiar = lastCost > FAMILIAR;
     boolean mix =
-        uses(Purpose.MIX.name()) < 2 || spent(Purpose.MIX) < (familiar ? 2 * all / 5 : all / 8);
+        (uses(Purpose.MIX.name()) < 2 && leftMillis < AMPLE_MILLIS)
+            || spent(Purpose.MIX) < (familiar ? 2 * all / 5 : all / 8);
     Job crash = mix || (familiar && spent(Purpose.VARY) < all / 5) ? null : crash(random);
     if (crash != null) {
       return crash;
@@ -120,6 +125,10 @@ final class Frontier {
     return withPairs(Purpose.VARY, mutations.vary(mutations.any(kept)));
   }
 
+  boolean isSwarmDue() {
+    return swarm.isDue(spentMillis.values().stream().mapToLong(Long::longValue).sum());
+  }
+
   /** The next learning trial, if any is left. */
   Optional<Job> learn() {
     return unlearned.stream()
@@ -128,6 +137,7 @@ final class Frontier {
   }
 
   void timeLeft(long millis) {
+    leftMillis = millis;
     swarm.timeLeft(millis);
   }
 
@@ -237,12 +247,17 @@ final class Frontier {
         && states.covers(point.key());
   }
 
-  /** Live trials prefer the faults and the points that computed states lack. */
+  /**
+   * Live trials prefer the faults that computed states lack. Up to three quarters of them kill a
+   * node at a point that has no state.
+   */
   private double overlap(CrashPoint point, Crash crash) {
-    boolean neglected = states.isOn() && !states.covers(point.key()) && uses(point.key()) == 0;
-    return isComputed(point, crash)
-        ? FAMILIAR
-        : neglected && crash == Crash.KILL ? -2 * FAMILIAR : 0;
+    boolean due =
+        crash == Crash.KILL
+            && states.isOn()
+            && !states.covers(point.key())
+            && 4 * uses(crash.name()) <= 3 * results.size();
+    return isComputed(point, crash) ? FAMILIAR : due ? -WEIGHTS[0] / 2 : 0;
   }
 
   /**
@@ -323,7 +338,10 @@ final class Frontier {
     List<CrashPoint> added = new ArrayList<>();
     for (CrashPoint point : seen.points()) {
       Reachable reachable = new Reachable(point, job.script(), learned || point.step() < 0);
-      boolean wanted = learned || !states.isOn() || states.covers(point.key());
+      boolean wanted =
+          (learned && (point.step() >= 0 || target.records(job.script())))
+              || !states.isOn()
+              || states.covers(point.key());
       if (wanted
           && points.size() < MOST_POINTS
           && points.putIfAbsent(point.key(), reachable) == null) {

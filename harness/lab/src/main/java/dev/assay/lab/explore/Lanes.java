@@ -13,15 +13,15 @@ import java.util.function.DoubleSupplier;
 public final class Lanes {
   private static final int PER_CORE = 4;
   private static final long BYTES_PER_LANE = 2L << 30;
-  private static final long SAMPLE_MILLIS = 2_000;
+  private static final long SAMPLE_MILLIS = 3_000;
 
   /** The shares of busy processors below which a lane is added, and above which one is removed. */
-  private static final double IDLE = 0.85;
+  private static final double IDLE = 0.94;
 
-  private static final double BUSY = 0.97;
+  private static final double BUSY = 0.995;
 
   /** Stretches react within milliseconds, which needs this much more headroom. */
-  private static final double HEADROOM = 0.25;
+  private static final double HEADROOM = 0.3;
 
   final int live;
   private final int least;
@@ -71,6 +71,8 @@ public final class Lanes {
       int change = busy > BUSY ? -1 : busy < IDLE && running + 1 >= open ? 1 : 0;
       open = Math.clamp((long) open + change, least, most);
     }
+    // Starts come in bursts, between which two lanes leave the processors idle.
+    open = stretches ? open : Math.max(open, waiting());
     return open;
   }
 }

@@ -139,6 +139,22 @@ record Outcome(
     return anomaly.matches("(recovers|progress):.*");
   }
 
+  /** Reverses {@link #doubted}. */
+  Outcome asViolation() {
+    return new Outcome(
+        job,
+        Status.INVALID,
+        proven,
+        anomaly,
+        cause,
+        reason,
+        seen,
+        folder,
+        millis,
+        endMillis,
+        ownMillis);
+  }
+
   /** The same violation as a trial without a verdict. */
   Outcome doubted(String why) {
     return new Outcome(

@@ -1,5 +1,8 @@
 package dev.assay.lab.explore;
 
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.History;
 import dev.assay.cluster.disk.DiskImage;
 import dev.assay.cluster.disk.DiskJournal;
@@ -32,11 +35,27 @@ final class RecordedDisks implements AutoCloseable {
   private final RunFiles run;
   private final RunDescription description;
   private final Map<String, DiskPlayback> disks = new TreeMap<>();
+  private final List<Entry> history;
+
+  /**
+   * The time of the first fault, by which everything counts as written back. A file that the first
+   * start never syncs would otherwise fail every power loss, and hide all other bugs.
+   */
+  private final long agedNanos;
+
   private long nanos;
 
   RecordedDisks(Path folder) throws IOException {
     run = new RunFiles(folder);
     description = RunSpecJson.read(run.run());
+    history = History.read(run.history()).entries();
+    agedNanos =
+        history.stream()
+            .filter(
+                entry -> entry.actor() instanceof Actor.Nemesis && entry.type() == EntryType.INVOKE)
+            .mapToLong(Entry::time)
+            .findFirst()
+            .orElse(Long.MAX_VALUE);
     for (String node : description.spec().nodeNames()) {
       disks.put(node, new DiskPlayback(journal(run, node)));
     }
@@ -48,10 +67,14 @@ final class RecordedDisks implements AutoCloseable {
 
   /** Instants must not decrease. */
   void advanceTo(long instant) throws IOException {
-    nanos = instant;
     for (DiskPlayback disk : disks.values()) {
+      if (nanos <= agedNanos && agedNanos < instant) {
+        disk.advanceTo(agedNanos);
+        disk.writeBack();
+      }
       disk.advanceTo(instant);
     }
+    nanos = instant;
   }
 
   /** Each node's disk after a crash at the current instant. */
@@ -81,8 +104,7 @@ final class RecordedDisks implements AutoCloseable {
             state.log(node), log.readNBytes((int) (end - skipped)), StandardOpenOption.APPEND);
       }
     }
-    state.writeRun(
-        description, CrashHistory.cut(History.read(run.history()).entries(), nanos, event(cut)));
+    state.writeRun(description, CrashHistory.cut(history, nanos, event(cut)));
     return state;
   }
 

@@ -76,8 +76,10 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
                   simplest.computeIfAbsent(digests, _ -> loss),
                   goals(place.point(), loss, losses),
                   shape);
+          // At the end of a phase, each node that took part must be relied on in turn.
+          List<String> order = place.point().event().isEmpty() ? cut.first() : List.of();
           distinct.merge(
-              cut.kind() + " " + digests, cut, (earlier, later) -> later.covering(earlier));
+              cut.kind() + " " + digests + order, cut, (earlier, later) -> later.covering(earlier));
         }
       }
     }

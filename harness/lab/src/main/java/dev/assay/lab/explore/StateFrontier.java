@@ -12,18 +12,20 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next crash state. A control comes first: the cluster must recover from a computed
- * state from which it has also recovered live. The first pass then tries one state and one start
- * order for each point, and each new combination of empty files, the most different first. The
+ * state from which it has also recovered live. The first pass then tries the states that are unlike
+ * all earlier ones, and covers the remaining points with few states, in one start order each. The
  * other states follow, and then the other start orders.
  */
 final class StateFrontier {
@@ -47,10 +49,15 @@ final class StateFrontier {
 
   private final Set<String> known = ConcurrentHashMap.newKeySet();
   private final Set<String> met = new HashSet<>();
+  private final Set<String> begunPoints = new HashSet<>();
   private final Map<String, Integer> uses = new HashMap<>();
   private final Map<String, Map<String, Status>> results = new HashMap<>();
   private final Set<String> recordings = new TreeSet<>();
   private final List<Job> repeats = new ArrayList<>();
+
+  /** The trials that have missed a deadline, and wait to be repeated alone. */
+  private final List<Outcome> late = new ArrayList<>();
+
   private final Set<StateCut> repeated = new HashSet<>();
   private volatile String obstacle;
   private boolean hasControl;
@@ -60,6 +67,17 @@ final class StateFrontier {
   private int starts;
   private int withoutQuorum;
   private int metAlone;
+
+  /** The groups in which states are tried. The first two are the first pass. */
+  private enum Rank {
+    /** Unlike all states so far. */
+    DISTINCT,
+    /** The first at one of its points. */
+    COVERING,
+    /** The kind of crash that matters most at one of its points. */
+    PREFERRED,
+    OTHER
+  }
 
   private static final class Untried {
     private final Set<List<String>> orders = new LinkedHashSet<>();
@@ -145,28 +163,50 @@ final class StateFrontier {
     return isOn()
         && (!trusted
             || untried.entrySet().stream()
-                .anyMatch(each -> pass(each.getKey(), each.getValue()) == 0));
+                .anyMatch(
+                    each -> rank(each.getKey(), each.getValue()).compareTo(Rank.COVERING) <= 0));
   }
 
-  private int pass(StateCut cut, Untried left) {
-    boolean novel =
-        cut.loss() == DiskLoss.DATA
-            && cut.weight() <= 1
-            && !uses.containsKey(cut.features().getFirst());
-    boolean needed = left.tries == 0 && (novel || !met.containsAll(cut.goals()));
-    return needed ? 0 : 1 + left.tries;
+  private Rank rank(StateCut cut, Untried left) {
+    if (left.tries > 0) {
+      return Rank.OTHER;
+    }
+    boolean preferred = !met.containsAll(cut.goals());
+    boolean newShape = isNew(cut, 0) && (preferred || cut.loss() == DiskLoss.DATA);
+    boolean newMoment =
+        preferred && (cut.weight() < 1 || endsPhase(cut) || isNew(cut, 1) || isNew(cut, 2));
+    if (cut.weight() <= 1 ? newShape || newMoment : newShape && preferred) {
+      return Rank.DISTINCT;
+    }
+    return newPoints(cut) > 0 ? Rank.COVERING : preferred ? Rank.PREFERRED : Rank.OTHER;
+  }
+
+  private boolean isNew(StateCut cut, int feature) {
+    return !uses.containsKey(cut.features().get(feature));
+  }
+
+  private long newPoints(StateCut cut) {
+    return cut.points().stream().filter(point -> !begunPoints.contains(point)).count();
+  }
+
+  private static boolean endsPhase(StateCut cut) {
+    return cut.goals().stream().anyMatch(goal -> goal.startsWith(END));
   }
 
   /** Null if no state is left, or the control has not passed yet. */
   @Nullable Job next(RandomGenerator random) {
-    if (!repeats.isEmpty() || !trusted) {
-      return repeats.isEmpty() ? null : repeats.getFirst();
+    return repeats.isEmpty() ? nextUntried(random) : repeats.getFirst();
+  }
+
+  /** Like {@link #next}, but never repeats a trial. */
+  @Nullable Job nextUntried(RandomGenerator random) {
+    if (!trusted) {
+      return null;
     }
     StateCut best = null;
     double least = Double.MAX_VALUE;
     for (Map.Entry<StateCut, Untried> each : untried.entrySet()) {
-      double cost =
-          1e9 * pass(each.getKey(), each.getValue()) + cost(each.getKey()) + random.nextDouble();
+      double cost = priority(each.getKey(), each.getValue()) + random.nextDouble();
       if (cost < least && !each.getValue().orders.isEmpty()) {
         least = cost;
         best = each.getKey().starting(each.getValue().orders.iterator().next());
@@ -175,8 +215,19 @@ final class StateFrontier {
     return best == null ? null : Job.on(best, false);
   }
 
+  /** The state with the lowest value is next. */
+  private double priority(StateCut cut, Untried left) {
+    return cost(cut)
+        + switch (rank(cut, left)) {
+          case DISTINCT -> 0;
+          case COVERING -> 1e9 - 1e5 * newPoints(cut) - (met.containsAll(cut.goals()) ? 0 : 5e4);
+          case PREFERRED -> 2e9;
+          case OTHER -> 3e9 + 1e9 * left.tries;
+        };
+  }
+
   private double cost(StateCut cut) {
-    if (cut.goals().stream().anyMatch(goal -> goal.startsWith(END))) {
+    if (endsPhase(cut)) {
       return cut.weight();
     }
     double cost = 2;
@@ -192,6 +243,7 @@ final class StateFrontier {
       left.orders.remove(cut.first());
       left.tries++;
       met.addAll(cut.goals());
+      begunPoints.addAll(cut.points());
 
       cut.features().forEach(feature -> uses.merge(feature, 1, Integer::sum));
     }
@@ -218,6 +270,27 @@ final class StateFrontier {
       checked(outcome, cut);
     } else if (repeated.add(cut)) {
       repeats.add(Job.on(cut, outcome.missedDeadline()));
+      if (outcome.missedDeadline()) {
+        late.add(outcome);
+      }
+    } else {
+      // Another state may get a verdict at these points.
+      cut.points().stream()
+          .filter(point -> !results.containsKey(point))
+          .forEach(begunPoints::remove);
+    }
+  }
+
+  /** A missed deadline that a finding now {@code explains} needs no trial of its own. */
+  void dropRepeats(Predicate<Outcome> explains) {
+    for (Outcome outcome : List.copyOf(late)) {
+      StateCut cut = Objects.requireNonNull(outcome.job().state());
+      if (explains.test(outcome.asViolation()) && repeats.remove(Job.on(cut, true))) {
+        checked(outcome.asViolation(), cut);
+      }
+      if (!repeats.contains(Job.on(cut, true))) {
+        late.remove(outcome);
+      }
     }
   }
 

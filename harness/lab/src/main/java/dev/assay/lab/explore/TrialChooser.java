@@ -3,6 +3,7 @@ package dev.assay.lab.explore;
 import dev.assay.lab.Trials;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Purpose;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Divides the machine among live trials, recordings and crash states, and replays of findings. */
 final class TrialChooser {
+  /** A shorter search favours stretches, which would otherwise not get through their chains. */
+  private static final Duration LONG_SEARCH = Duration.ofMinutes(10);
+
   private final Frontier frontier;
   private final Findings findings;
   private final List<Job> running = new ArrayList<>();
@@ -40,9 +44,14 @@ final class TrialChooser {
   /** Null if no trial may start before another ends. */
   @Nullable Job next(Trials loop, Lanes lanes, int mostFindings, RandomGenerator random) {
     long now = loop.elapsedNanos() / 1_000_000;
-    boolean stretches = running.stream().anyMatch(job -> !job.script().stretches().isEmpty());
+    boolean brief = loop.budget().compareTo(LONG_SEARCH) < 0;
+    boolean behind = (brief || !frontier.states.isOn()) && frontier.swarm.isBehind(now);
+    boolean stretches =
+        brief
+            && (frontier.isSwarmDue()
+                || running.stream().anyMatch(job -> !job.script().stretches().isEmpty()));
     int usual = frontier.states.isOn() ? lanes.open(now, running.size(), stretches) : lanes.live;
-    int open = frontier.swarm.isBehind(now) ? Math.max(usual, lanes.waiting()) : usual;
+    int open = behind ? Math.max(usual, lanes.waiting()) : usual;
     if (running.size() >= open || running.stream().anyMatch(Job::alone)) {
       return null;
     }
@@ -56,17 +65,27 @@ final class TrialChooser {
         findings.distinct().stream().filter(each -> each.confirmed).count() >= mostFindings;
     Job job =
         findings
-            .nextQuick()
+            .nextQuick(brief)
             .or(() -> due ? findings.next() : Optional.empty())
-            .orElseGet(() -> enough ? null : search(lanes, open, now, random));
-    return job != null && job.alone() && !running.isEmpty() ? null : job;
+            .orElseGet(() -> enough ? null : search(lanes, open, behind, now, random));
+    return job != null && job.alone() && !running.isEmpty() ? whileDraining(random) : job;
+  }
+
+  /**
+   * A trial waits to run alone. Crash states are short, and fill the time until live trials end.
+   */
+  private @Nullable Job whileDraining(RandomGenerator random) {
+    return running.stream().anyMatch(job -> job.state() == null)
+        ? frontier.states.nextUntried(random)
+        : null;
   }
 
   /**
    * After the first stretches, live trials keep at most half of the lanes. A single lane alternates
    * by time.
    */
-  private @Nullable Job search(Lanes lanes, int open, long now, RandomGenerator random) {
+  private @Nullable Job search(
+      Lanes lanes, int open, boolean behind, long now, RandomGenerator random) {
     if (!frontier.states.isOn()) {
       return running.size() >= lanes.live ? frontier.swarm.next() : frontier.next(random);
     }
@@ -74,7 +93,7 @@ final class TrialChooser {
     if (state != null && state.alone()) {
       return state;
     }
-    if (open > 1 && frontier.swarm.isBehind(now)) {
+    if (open > 1 && behind) {
       return state != null && spent(Purpose.STATE) < now / 5 ? state : frontier.swarm.next();
     }
     Job recorded =

@@ -22,7 +22,10 @@ class FrontierTest {
 
   /** The trials without stretches; {@link SwarmTrialsTest} covers the others. */
   private static List<Job> search(Target target, Shard shard, int trials) {
-    Frontier frontier = new Frontier(target, shard);
+    return search(new Frontier(target, shard), target, trials);
+  }
+
+  private static List<Job> search(Frontier frontier, Target target, int trials) {
     RandomGenerator random = new SplittableRandom(SEED);
     List<Job> jobs = new ArrayList<>();
     while (jobs.size() < trials) {
@@ -211,5 +214,24 @@ class FrontierTest {
             kill 840 30 roles=f1
             kill 860 430 rejoin=leader+f1+f2 roles=leader
             """);
+  }
+
+  @Test
+  void pointsWithoutAStateAreKilledAtFirstButLeaveRoomForOtherFaults() {
+    Target live = Searches.target(3, true);
+    Target target =
+        new Target(live.place(), live.workloads(), live.kinds(), true, new StateSupport("", true));
+    Frontier frontier = new Frontier(target, new Shard(1, 1));
+    var _ = frontier.states.add(List.of(StateFrontierTest.CONTROL), true);
+    List<String> crashes =
+        search(frontier, target, 50).stream()
+            .filter(job -> job.purpose() == Purpose.CRASH)
+            .limit(20)
+            .map(job -> job.features().getFirst())
+            .toList();
+    assertThat(crashes)
+        .hasSize(20)
+        .filteredOn(each -> each.startsWith("KILL@"))
+        .hasSizeBetween(15, 17);
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 final class StateFrontierTest {
   private static final List<String> ALL = List.of("n1", "n2", "n3");
-  private static final StateCut CONTROL =
+  static final StateCut CONTROL =
       new StateCut("r", 0, DiskLoss.KILL, "n1", ALL, List.of(), List.of(), List.of(), 1, false);
   private final RandomGenerator random = new SplittableRandom(1);
 
@@ -117,8 +117,12 @@ final class StateFrontierTest {
                 chooser.next(new Trials(4, Duration.ofHours(1)), Lanes.exactly(4), 1, random));
     Job other = frontier.learn().orElseThrow();
     chooser.started(other);
-    assertThat(next.get()).isEmpty();
+    Job filler = next.get().orElseThrow();
+    assertThat(filler.state()).isNotNull().isNotEqualTo(late);
+    chooser.started(filler);
     chooser.ended(outcome(other, Status.VALID, ""));
+    assertThat(next.get()).isEmpty();
+    chooser.ended(outcome(filler, Status.VALID, ""));
     assertThat(next.get()).contains(Job.on(late, true));
     chooser.started(Job.on(late, true));
     frontier.started(Job.on(late, true));
@@ -132,7 +136,47 @@ final class StateFrontierTest {
     assertThat(LongStream.of(5, 10, 15).map(second -> lanes.open(second * 1_000, 3, false)))
         .containsExactly(3L, 4L, 4L);
     load[0] = 1;
-    assertThat(LongStream.of(20, 25, 30).map(second -> lanes.open(second * 1_000, 3, false)))
-        .containsExactly(3L, 2L, 2L);
+    assertThat(LongStream.of(20, 25).map(second -> lanes.open(second * 1_000, 3, false)))
+        .containsExactly(3L, 3L);
+    load[0] = 0.8;
+    assertThat(lanes.open(30_000, 3, true)).as("stretches need headroom").isEqualTo(2);
+  }
+
+  @Test
+  void familiarPointsAreCoveredByTheFewestStates() {
+    StateFrontier states = new StateFrontier(target(), new Shard(1, 1));
+    List<StateCut> cuts = new ArrayList<>(List.of(CONTROL));
+    for (String text : List.of("a", "b", "c", "d", "b c d")) {
+      List<String> points = List.of(text.split(" "));
+      cuts.add(
+          new StateCut(
+              "r",
+              cuts.size(),
+              DiskLoss.KILL,
+              "n1",
+              ALL,
+              points,
+              points.size() == 1 ? points : List.of(),
+              List.of("w", "x", "y", "z"),
+              text.equals("a") ? 1 : 4,
+              false));
+    }
+    var _ = states.add(cuts, true);
+    assertThat(take(states, 3, Status.VALID, ""))
+        .containsExactly(CONTROL, cuts.get(1), cuts.getLast());
+    assertThat(states.inFirstPass()).isFalse();
+    assertThat(take(states, 3, Status.VALID, "")).hasSameElementsAs(cuts.subList(2, 5));
+  }
+
+  @Test
+  void aMissedDeadlineThatAFindingExplainsIsNotRepeated() {
+    StateFrontier states = frontier(1, 1);
+    var _ = take(states, 1, Status.VALID, "");
+    StateCut late = take(states, 1, Status.UNKNOWN, "recovers: no-recovery").getFirst();
+    states.dropRepeats(_ -> false);
+    assertThat(states.next(random)).isEqualTo(Job.on(late, true));
+    states.dropRepeats(outcome -> outcome.status() == Status.INVALID);
+    assertThat(states.next(random)).isNotEqualTo(Job.on(late, true));
+    assertThat(states.results(late.points().getFirst())).containsValue(Status.INVALID);
   }
 }
