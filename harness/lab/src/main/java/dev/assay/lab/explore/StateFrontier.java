@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next crash state. A control comes first: the cluster must recover from a computed
- * state from which it has also recovered live. The first pass then tries the states that are unlike
- * all earlier ones, and covers the remaining points with few states, in one start order each. The
- * other states follow, and then the other start orders.
+ * state from which it has also recovered live. The first pass then tries the important states, the most different first,
+ * and covers the remaining points with few states, in one start order
+ * each. The other states follow, and then the other start orders.
  */
 final class StateFrontier {
   /** Starts the goals that belong to the end of a phase. */
@@ -70,8 +70,8 @@ final class StateFrontier {
 
   /** The groups in which states are tried. The first two are the first pass. */
   private enum Rank {
-    /** Unlike all states so far. */
-    DISTINCT,
+    /** Preferred in a phase with much to lose, or with a new combination of empty files. */
+IMPORTANT,
     /** The first at one of its points. */
     COVERING,
     /** The kind of crash that matters most at one of its points. */
@@ -172,18 +172,15 @@ final class StateFrontier {
       return Rank.OTHER;
     }
     boolean preferred = !met.containsAll(cut.goals());
-    boolean newShape = isNew(cut, 0) && (preferred || cut.loss() == DiskLoss.DATA);
-    boolean newMoment =
-        preferred && (cut.weight() < 1 || endsPhase(cut) || isNew(cut, 1) || isNew(cut, 2));
-    if (cut.weight() <= 1 ? newShape || newMoment : newShape && preferred) {
-      return Rank.DISTINCT;
+    boolean newShape = !uses.containsKey(cut.features().getFirst());
+boolean important = cut.weight() <= 1 ? preferred || (newShape && cut.loss() == DiskLoss.DATA) : preferred && newShape;
+if (important) {
+return Rank.IMPORTANT;
     }
     return newPoints(cut) > 0 ? Rank.COVERING : preferred ? Rank.PREFERRED : Rank.OTHER;
   }
 
-  private boolean isNew(StateCut cut, int feature) {
-    return !uses.containsKey(cut.features().get(feature));
-  }
+  
 
   private long newPoints(StateCut cut) {
     return cut.points().stream().filter(point -> !begunPoints.contains(point)).count();
@@ -219,7 +216,7 @@ final class StateFrontier {
   private double priority(StateCut cut, Untried left) {
     return cost(cut)
         + switch (rank(cut, left)) {
-          case DISTINCT -> 0;
+          case IMPORTANT -> 0;
           case COVERING -> 1e9 - 1e5 * newPoints(cut) - (met.containsAll(cut.goals()) ? 0 : 5e4);
           case PREFERRED -> 2e9;
           case OTHER -> 3e9 + 1e9 * left.tries;

@@ -18,7 +18,10 @@ final class TrialChooser {
   /** A shorter search favours stretches, which would otherwise not get through their chains. */
   private static final Duration LONG_SEARCH = Duration.ofMinutes(10);
 
-  private final Frontier frontier;
+  /** After this time, live trials pause for half of the first pass over the crash states. */
+private static final long BUSY_MILLIS = 180_000;
+
+private final Frontier frontier;
   private final Findings findings;
   private final List<Job> running = new ArrayList<>();
   private final Map<Purpose, Long> spentMillis = new EnumMap<>(Purpose.class);
@@ -104,12 +107,10 @@ final class TrialChooser {
         running.stream()
             .filter(job -> job.state() == null && job.purpose() != Purpose.LEARN)
             .count();
-    int share = frontier.states.inFirstPass() ? Math.min(lanes.live, open / 2) : open / 2;
-    boolean liveDue =
-        open > 1
-            ? live < share
-            : spent(Purpose.SWARM, Purpose.CRASH, Purpose.MIX, Purpose.VARY)
-                <= spent(Purpose.LEARN, Purpose.STATE);
+    long liveMillis = spent(Purpose.SWARM, Purpose.CRASH, Purpose.MIX, Purpose.VARY);
+int early = liveMillis > lanes.live * (now + BUSY_MILLIS) / 2 ? 0 : lanes.live;
+int share = frontier.states.inFirstPass() ? Math.min(early, open / 2) : open / 2;
+boolean liveDue = open > 1 ? live < share : liveMillis <= spent(Purpose.LEARN, Purpose.STATE);
     Job other = liveDue || (recorded == null && live < lanes.live) ? frontier.next(random) : null;
     return other == null || (other.purpose() == Purpose.LEARN && recorded != null)
         ? recorded
