@@ -80,6 +80,8 @@ final class ServerStatus implements AutoCloseable {
     String leader = answer.at("/data/meta_cluster/leader").asString("");
     for (JsonNode streams : answer.findValues("stream_detail")) {
       leader = streams.at("/0/cluster/leader").asString("");
+      // After a restart, a node names itself until the stream has joined its Raft group.
+      leader = leader.equals(own) && streams.at("/0/cluster/replicas").isEmpty() ? "" : leader;
     }
     return led(own, leader);
   }

@@ -93,14 +93,14 @@ class NatsSystemTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n1,leader", "n2,follower", "'',looking"})
-  void theLeaderOfTheStreamCounts(String leader, String mode) {
+  @CsvSource({"n1,{},leader", "n2,{},follower", "'',{},looking", "n1,'',looking"})
+  void theLeaderOfTheStreamCounts(String leader, String replicas, String mode) {
     String answer =
         """
         {"server":{"name":"n1","cluster":"assay"},"data":{"meta_cluster":{"leader":"n1"},
-        "account_details":[{"stream_detail":[{"cluster":{"leader":"%s"}}]}]}}
+        "account_details":[{"stream_detail":[{"cluster":{"leader":"%s","replicas":[%s]}}]}]}}
         """
-            .formatted(leader);
+            .formatted(leader, replicas);
     assertThat(ServerStatus.of(JsonMapper.shared().readTree(answer)).mode()).isEqualTo(mode);
   }
 
