@@ -53,6 +53,7 @@ final class Frontier {
   /** With this much time left, mixes get their share without coming first. */
   private static final long AMPLE_MILLIS = 600_000;
 
+  private static final long SLOW_WORK_MILLIS = 2_000;
   private static final long LEAST_OUTAGE_MILLIS = 1_500;
 
   private final Target target;
@@ -293,6 +294,9 @@ final class Frontier {
       return Seen.suspecting(seen.suspects());
     }
     boolean basic = job.purpose() == Purpose.LEARN;
+    if (basic && relearnsSlowly(outcome)) {
+      return Seen.NOTHING;
+    }
     List<StateCut> newStates =
         points.size() < MOST_POINTS ? states.add(seen.states(), basic) : List.of();
     if (job.state() != null) {
@@ -349,6 +353,22 @@ final class Frontier {
       }
     }
     return added;
+  }
+
+  /**
+   * Without a verdict, too few operations have succeeded for the recording's states to lose any.
+   * The scenario is then recorded once more, with more time for the clients.
+   */
+  private boolean relearnsSlowly(Outcome outcome) {
+    Script script = outcome.job().script();
+    if (outcome.status() != Status.UNKNOWN || !states.isOn() || !relearned.add(script)) {
+      return false;
+    }
+    Script slower = script.workingAtLeast(SLOW_WORK_MILLIS);
+    relearned.add(slower);
+    unlearned.addFirst(slower);
+    learning--;
+    return true;
   }
 
   /** All states of a scenario depend on one recording, so a failed one gets a second try. */

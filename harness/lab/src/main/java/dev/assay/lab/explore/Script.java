@@ -62,6 +62,14 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
     return new Script(workload, busy, duringStart, List.copyOf(others));
   }
 
+  Script workingAtLeast(long millis) {
+    return withSteps(
+        steps.stream()
+            .map(step ->
+                step.works() && step.millis() < millis ? work(millis).steps.getLast() : step)
+            .toList());
+  }
+
   Script withWorkload(String other) {
     return new Script(other, busy, duringStart, steps);
   }

@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next crash state. A control comes first: the cluster must recover from a computed
- * state from which it has also recovered live. The first pass then tries the important states, the most different first,
- * and covers the remaining points with few states, in one start order
- * each. The other states follow, and then the other start orders.
+ * state from which it has also recovered live. The first pass then tries the important states, the
+ * most different first, and covers the remaining points with few states, in one start order each.
+ * The other states follow, and then the other start orders.
  */
 final class StateFrontier {
   /** Starts the goals that belong to the end of a phase. */
@@ -71,7 +71,7 @@ final class StateFrontier {
   /** The groups in which states are tried. The first two are the first pass. */
   private enum Rank {
     /** Preferred in a phase with much to lose, or with a new combination of empty files. */
-IMPORTANT,
+    IMPORTANT,
     /** The first at one of its points. */
     COVERING,
     /** The kind of crash that matters most at one of its points. */
@@ -173,14 +173,15 @@ IMPORTANT,
     }
     boolean preferred = !met.containsAll(cut.goals());
     boolean newShape = !uses.containsKey(cut.features().getFirst());
-boolean important = cut.weight() <= 1 ? preferred || (newShape && cut.loss() == DiskLoss.DATA) : preferred && newShape;
-if (important) {
-return Rank.IMPORTANT;
+    boolean important =
+        cut.weight() <= 1
+            ? preferred || (newShape && cut.loss() == DiskLoss.DATA)
+            : preferred && newShape;
+    if (important) {
+      return Rank.IMPORTANT;
     }
     return newPoints(cut) > 0 ? Rank.COVERING : preferred ? Rank.PREFERRED : Rank.OTHER;
   }
-
-  
 
   private long newPoints(StateCut cut) {
     return cut.points().stream().filter(point -> !begunPoints.contains(point)).count();

@@ -19,9 +19,9 @@ final class TrialChooser {
   private static final Duration LONG_SEARCH = Duration.ofMinutes(10);
 
   /** After this time, live trials pause for half of the first pass over the crash states. */
-private static final long BUSY_MILLIS = 180_000;
+  private static final long BUSY_MILLIS = 180_000;
 
-private final Frontier frontier;
+  private final Frontier frontier;
   private final Findings findings;
   private final List<Job> running = new ArrayList<>();
   private final Map<Purpose, Long> spentMillis = new EnumMap<>(Purpose.class);
@@ -108,9 +108,9 @@ private final Frontier frontier;
             .filter(job -> job.state() == null && job.purpose() != Purpose.LEARN)
             .count();
     long liveMillis = spent(Purpose.SWARM, Purpose.CRASH, Purpose.MIX, Purpose.VARY);
-int early = liveMillis > lanes.live * (now + BUSY_MILLIS) / 2 ? 0 : lanes.live;
-int share = frontier.states.inFirstPass() ? Math.min(early, open / 2) : open / 2;
-boolean liveDue = open > 1 ? live < share : liveMillis <= spent(Purpose.LEARN, Purpose.STATE);
+    int early = liveMillis > lanes.live * (now + BUSY_MILLIS) / 2 ? 0 : lanes.live;
+    int share = frontier.states.inFirstPass() ? Math.min(early, open / 2) : open / 2;
+    boolean liveDue = open > 1 ? live < share : liveMillis <= spent(Purpose.LEARN, Purpose.STATE);
     Job other = liveDue || (recorded == null && live < lanes.live) ? frontier.next(random) : null;
     return other == null || (other.purpose() == Purpose.LEARN && recorded != null)
         ? recorded

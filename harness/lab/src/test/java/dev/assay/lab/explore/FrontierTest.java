@@ -218,9 +218,7 @@ class FrontierTest {
 
   @Test
   void pointsWithoutAStateAreKilledAtFirstButLeaveRoomForOtherFaults() {
-    Target live = Searches.target(3, true);
-    Target target =
-        new Target(live.place(), live.workloads(), live.kinds(), true, new StateSupport("", true));
+    Target target = StateFrontierTest.target();
     Frontier frontier = new Frontier(target, new Shard(1, 1));
     var _ = frontier.states.add(List.of(StateFrontierTest.CONTROL), true);
     List<String> crashes =
@@ -233,5 +231,25 @@ class FrontierTest {
         .hasSize(20)
         .filteredOn(each -> each.startsWith("KILL@"))
         .hasSizeBetween(15, 17);
+  }
+
+  @Test
+  void aRecordingWithoutAVerdictIsReplacedOnceByASlowerOne() {
+    Target target = StateFrontierTest.target();
+    Frontier frontier = new Frontier(target, new Shard(1, 1));
+    for (long millis : new long[] {400, 2_000}) {
+      assertThat(frontier.table()).isEmpty();
+      Job job = frontier.learn().orElseThrow();
+      assertThat(job.script().steps())
+          .anyMatch(step -> step.phase().equals(Scenarios.RESTART))
+          .filteredOn(Step::works)
+          .extracting(Step::millis)
+          .containsOnly(millis);
+      frontier.started(job);
+      var _ = frontier.ended(Searches.valid(job, target).doubted("no write succeeded"));
+    }
+    assertThat(frontier.table()).isNotEmpty();
+    assertThat(frontier.learn().orElseThrow().script().steps())
+        .noneMatch(step -> step.phase().equals(Scenarios.RESTART));
   }
 }

@@ -26,7 +26,7 @@ final class StateFrontierTest {
       new StateCut("r", 0, DiskLoss.KILL, "n1", ALL, List.of(), List.of(), List.of(), 1, false);
   private final RandomGenerator random = new SplittableRandom(1);
 
-  private static Target target() {
+  static Target target() {
     Target live = Searches.target(3, true);
     return new Target(
         live.place(), live.workloads(), live.kinds(), true, new StateSupport("", true));
