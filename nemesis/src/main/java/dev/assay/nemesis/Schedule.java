@@ -195,9 +195,7 @@ public final class Schedule {
       plan.addAll(
           new Schedule(known, groups, List.copyOf(moments), others, inTurns, seed).plan(policy));
     }
-    if (inTurns && !policy.paced()) {
-      plan.replaceAll(Schedule::withoutIdleOutage);
-    }
+    plan.replaceAll(fault -> inTurns && !policy.paced() ? withoutIdleOutage(fault) : fault);
     if (ring) {
       plan =
           RingSchedule.beside(plan, nodes, (long) (limit - coreNanos), inTurns, seed.fork("ring"));
