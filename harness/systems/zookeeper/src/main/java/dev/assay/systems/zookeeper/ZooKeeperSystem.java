@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -199,7 +200,12 @@ public final class ZooKeeperSystem
     Path configuration = keeps ? rewritten : ZooCfgWriter.write(plan.folder(), configuration(plan));
     try {
       Files.createDirectories(data(plan));
-      Files.writeString(data(plan).resolve("myid"), plan.number() + "\n");
+      Path id = data(plan).resolve("myid");
+      if (id.toFile().length() == 0) {
+        // Synced, so that a server can be started by hand on the data of a power loss.
+        Files.writeString(
+            id, plan.number() + "\n", StandardOpenOption.CREATE, StandardOpenOption.DSYNC);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
