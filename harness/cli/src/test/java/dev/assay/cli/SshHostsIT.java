@@ -210,7 +210,14 @@ final class SshHostsIT {
 
   @Test
   void aSeededBugThatNeedsAPowerLossIsCaught() throws Exception {
-    Files.writeString(folder.resolve("s"), "workload=set\npower-loss 2000 500 roles=n1+n2+n3\n");
+    // By itself, a power loss blocks syncs for 50 ms, in which a busy machine may answer no write.
+    Files.writeString(
+        folder.resolve("s"),
+        """
+        workload=set
+        disk-slow 500 1600 roles=n1+n2+n3 at=sync:log.*
+        power-loss 2000 500 roles=n1+n2+n3 loseAll=true
+        """);
     assertThat(assay(1, "run " + THREE + "--bug ack-before-fsync --schedule s"))
         .containsPattern("durable +invalid");
   }

@@ -31,6 +31,12 @@ import java.util.function.UnaryOperator;
 
 /** The disks of a cluster's nodes; empty unless a disk fault is planned. */
 public final class NodeDisks implements AutoCloseable {
+  /**
+   * A parameter that splits a power loss in two, so that it can span hosts. If false, the action
+   * only blocks the syncs. If true, they are blocked already, and it cuts the power.
+   */
+  public static final String SYNCS_BLOCKED = "syncsBlocked";
+
   private final Map<String, NodeDisk> disks = new TreeMap<>();
 
   private NodeDisks() {}
@@ -185,6 +191,7 @@ public final class NodeDisks implements AutoCloseable {
     @Override
     public Evidence heal(FaultAction action) throws IOException, InterruptedException {
       if (action.kind() == ActionKind.POWER_LOSS) {
+        steady(action);
         return processes.restart(action);
       }
       action.nodes().forEach(node -> disk(node).troubles().end(action.id()));
@@ -211,10 +218,10 @@ public final class NodeDisks implements AutoCloseable {
     }
 
     /**
-     * A power loss discards nothing if all is synced. So this cuts the power during a sync of every
-     * writing node, after a node that does not wait for its sync has had time to acknowledge.
+     * A power loss discards nothing if all is synced. So this blocks the syncs of every writing
+     * node, and gives a node that does not wait for its sync the time to acknowledge.
      */
-    private Evidence cutPowerInSync(FaultAction action) throws IOException, InterruptedException {
+    private void blockSyncs(FaultAction action) throws IOException, InterruptedException {
       long millis = action.figure(PlanStep.WAIT_MILLIS, UNSYNCED_LIMIT.toMillis());
       List<String> running =
           action.nodes().stream()
@@ -222,17 +229,16 @@ public final class NodeDisks implements AutoCloseable {
               .toList();
       delaySyncs(running.stream().map(name -> disk(name).troubles()).toList());
       running.forEach(name -> disk(name).power().fade());
-      try {
-        boolean writing =
-            Deadline.in(Duration.ofMillis(millis))
-                .poll(() -> running.stream().allMatch(name -> disk(name).calls().unsynced()));
-        if (writing) {
-          var _ = Deadline.in(ANSWER).poll(() -> false);
-        }
-        return cutPower(action);
-      } finally {
-        running.forEach(name -> disk(name).power().steady());
+      boolean writing =
+          Deadline.in(Duration.ofMillis(millis))
+              .poll(() -> running.stream().allMatch(name -> disk(name).calls().unsynced()));
+      if (writing) {
+        var _ = Deadline.in(ANSWER).poll(() -> false);
       }
+    }
+
+    private void steady(FaultAction action) {
+      action.nodes().forEach(name -> disk(name).power().steady());
     }
 
     /**
@@ -249,14 +255,27 @@ public final class NodeDisks implements AutoCloseable {
       }
     }
 
-    private Evidence cutPower(FaultAction action) throws IOException, InterruptedException {
-      return processes.killRunning(
-          action, () -> action.nodes().forEach(name -> disk(name).power().cut()));
+    private Evidence cutPower(FaultAction action, boolean atOnce)
+        throws IOException, InterruptedException {
+      try {
+        if (!atOnce) {
+          blockSyncs(action);
+        }
+        return processes.killRunning(
+            action, () -> action.nodes().forEach(name -> disk(name).power().cut()));
+      } finally {
+        steady(action);
+      }
     }
 
     private Evidence powerLoss(FaultAction action) throws IOException, InterruptedException {
       boolean sudden = Boolean.TRUE.equals(action.parameters().get(PlanStep.SUDDEN));
-      Evidence killed = sudden ? cutPower(action) : cutPowerInSync(action);
+      Object blocked = action.parameters().get(SYNCS_BLOCKED);
+      if (Boolean.FALSE.equals(blocked)) {
+        blockSyncs(action);
+        return Evidence.unproven("the syncs are blocked, but the power is still on");
+      }
+      Evidence killed = cutPower(action, sudden || blocked != null);
       Survivors survivors =
           sudden || Boolean.TRUE.equals(action.parameters().get(PlanStep.LOSE_ALL))
               ? Survivors.NONE

@@ -2,12 +2,14 @@ package dev.assay.cluster.ssh;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.Parallel;
+import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.NodeFaults;
 import dev.assay.cluster.fault.NodeHealth;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.PlanStep;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +37,14 @@ record HostFaults(Map<String, RemoteNode> nodes, Set<ActionKind> kinds) implemen
     var _ =
         Deadline.in(NodeFaults.PATIENCE)
             .poll(() -> action.nodes().stream().map(this::node).anyMatch(RemoteNode::runs));
-    Map<String, Object> parameters = new TreeMap<>(action.parameters());
-    parameters.put(NodeFaults.PART, true);
-    Evidence all =
-        merged(
-            new FaultAction(action.id(), action.kind(), action.nodes(), List.of(), parameters),
-            inject);
+    FaultAction parts = with(action, NodeFaults.PART, true);
+    if (action.kind() == ActionKind.POWER_LOSS
+        && !Boolean.TRUE.equals(action.parameters().get(PlanStep.SUDDEN))) {
+      // A node that dies before all syncs are blocked leaves the others nothing to lose.
+      var _ = merged(with(parts, NodeDisks.SYNCS_BLOCKED, false), inject);
+      parts = with(parts, NodeDisks.SYNCS_BLOCKED, true);
+    }
+    Evidence all = merged(parts, inject);
     boolean killed = action.nodes().stream().anyMatch(all.details()::containsKey);
     return new Evidence(all.proven() && killed, all.proof(), all.details());
   }
@@ -60,6 +64,12 @@ record HostFaults(Map<String, RemoteNode> nodes, Set<ActionKind> kinds) implemen
             node.healing.decrementAndGet();
           }
         });
+  }
+
+  private static FaultAction with(FaultAction action, String parameter, boolean value) {
+    Map<String, Object> parameters = new TreeMap<>(action.parameters());
+    parameters.put(parameter, value);
+    return new FaultAction(action.id(), action.kind(), action.nodes(), List.of(), parameters);
   }
 
   private RemoteNode node(String name) {

@@ -3,6 +3,8 @@ package dev.assay.cluster.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.history.Events;
+import dev.assay.cluster.Deadline;
+import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.disk.UnmountedDisk;
 import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.linux.Signal;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,6 +85,38 @@ class NodeFaultsTest {
             new FaultAction(1, ActionKind.POWER_LOSS, List.of("n1", "n2"), List.of(), sudden));
     assertThat(loss.proven()).as(loss.proof()).isTrue();
     assertThat(loss.details()).containsEntry("n1 bytes lost", 20 * 4_096L);
+  }
+
+  @Test
+  @Timeout(60)
+  void aPowerLossInTwoStepsLetsNoSyncThroughBetweenThem(@TempDir Path folder) throws Exception {
+    UnmountedDisk disk = UnmountedDisk.in(folder);
+    disk.create("log");
+    disk.sync("log");
+    FaultFamily disks = UnmountedDisk.faults(Map.of("n1", disk), faults).getFirst();
+    assertThat(disks.inject(powerLossStep(false)).proven()).isFalse();
+    assertThat(runs("n1")).isTrue();
+    FutureTask<Boolean> sync =
+        new FutureTask<>(() -> {
+          disk.write("log", 0, new byte[100], true);
+          return true;
+        });
+    Thread writer = Thread.ofPlatform().start(sync);
+    assertThat(
+            Deadline.in(Duration.ofSeconds(30))
+                .poll(() -> writer.getState() == Thread.State.TIMED_WAITING))
+        .isTrue();
+    assertThat(writer.join(Duration.ofMillis(50))).isFalse();
+    Evidence loss = disks.inject(powerLossStep(true));
+    assertThat(loss.proven()).as(loss.proof()).isTrue();
+    assertThat(loss.details()).containsEntry("n1 bytes lost", 100L);
+    assertThat(sync).failsWithin(Duration.ofSeconds(30));
+  }
+
+  private static FaultAction powerLossStep(boolean blocked) {
+    Map<String, Object> parameters =
+        Map.of(NodeDisks.SYNCS_BLOCKED, blocked, PlanStep.WAIT_MILLIS, 1L, PlanStep.LOSE_ALL, true);
+    return new FaultAction(1, ActionKind.POWER_LOSS, List.of("n1"), List.of(), parameters);
   }
 
   @Test
