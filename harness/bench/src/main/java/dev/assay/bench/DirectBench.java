@@ -1,6 +1,5 @@
 package dev.assay.bench;
 
-import dev.assay.bench.Load.Work;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.process.DirectCluster;
 import dev.assay.core.spi.Coordination;
@@ -12,12 +11,12 @@ import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.Stopwatch;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Future;
@@ -29,14 +28,8 @@ final class DirectBench implements AutoCloseable {
   private static final Map<String, String> SHIPPED =
       Map.of("heap", "1g", "tickTime", "2000", "initLimit", "10", "snapCount", "100000");
 
-  private static final List<Job> JOBS =
-      List.of(
-          new Job(Work.WRITES, 1, 1),
-          new Job(Work.WRITES, 64, 1),
-          new Job(Work.WRITES, 256, 1),
-          new Job(Work.WRITES, 8, 200),
-          new Job(Work.READS, 64, 1),
-          new Job(Work.READS, 8, 200));
+  /** The warm-up lasts this many measurements: two minutes by default. */
+  private static final int WARM_UP = 40;
 
   private static final int KILLS = 3;
   private static final long NEW_SESSION_MILLIS = 20;
@@ -49,19 +42,15 @@ final class DirectBench implements AutoCloseable {
   private final DirectCluster cluster;
   private final Coordination.Factory sessions;
 
-  private record Job(Work work, int sessions, int inFlight) {
-    String name() {
-      return "direct." + work.word() + "-" + sessions + (inFlight > 1 ? "x" + inFlight : "");
-    }
-  }
+  private final Clients.Sessions clients;
 
   DirectBench(SystemDefinition system, int nodes, Path folder, Map<String, String> own)
       throws IOException {
     Map<String, String> settings = new HashMap<>(SHIPPED);
     settings.putAll(own);
     cluster = new DirectCluster(system.server(), nodes, folder, settings);
-    sessions =
-        ((Clients.Sessions) system.clients()).sessions(cluster::address, Load.SESSION_MILLIS);
+    clients = (Clients.Sessions) system.clients();
+    sessions = clients.sessions(cluster::address, Load.SESSION_MILLIS);
   }
 
   @Override
@@ -72,22 +61,35 @@ final class DirectBench implements AutoCloseable {
   /** Measures the time to the first write, each kind of work, and then the failover. */
   List<Reading> ensemble(long millis) throws IOException, InterruptedException {
     List<Reading> all = new ArrayList<>(List.of(new Reading("direct.start", "ms", startAll())));
-    for (Job job : JOBS) {
-      var _ = leader();
-      try (Load load = new Load(sessions, cluster.nodes(), job.sessions())) {
-        var _ = load.measure(job.work(), job.inFlight(), millis);
-        Duration before = cluster.processorTime();
-        Load.Measured measured = load.measure(job.work(), job.inFlight(), millis);
-        double micros = cluster.processorTime().minus(before).toNanos() / 1e3;
-        all.addAll(measured.readings(job.name()));
-        all.add(new Reading(job.name() + ".cpu", "us", micros / measured.done()));
-      }
-    }
+    all.addAll(rates().withLibrary("direct.", millis));
     if (cluster.nodes().size() > 2) {
       Rounds kills = Rounds.measure(0, KILLS, _ -> List.of(new Reading("", "ms", failover())));
       all.add(new Reading("direct.failover", "ms", kills.figures("").getFirst().value()));
     }
     return all;
+  }
+
+  /** Starts the servers, and waits until all serve. */
+  Rates started() throws IOException, InterruptedException {
+    var _ = startAll();
+    return rates();
+  }
+
+  /** Measures warm servers with both generators. */
+  List<Reading> warm(long millis) throws IOException, InterruptedException {
+    Rates rates = started();
+    rates.warmUp(WARM_UP * millis);
+    List<Reading> all = new ArrayList<>(rates.withLibrary("warm.", millis));
+    all.addAll(rates.withLightLoad("warm.light.", millis));
+    return all;
+  }
+
+  private Rates rates() throws IOException, InterruptedException {
+    var _ = leader();
+    return new Rates(
+        clients.sessions(address -> address, Load.SESSION_MILLIS),
+        cluster.nodes().stream().map(cluster::address).toList(),
+        Optional.of(cluster::processorTime));
   }
 
   /** Fills the only node, kills it, and starts it again. */

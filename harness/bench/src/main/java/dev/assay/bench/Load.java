@@ -21,14 +21,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Sessions spread over a cluster's nodes, each with a fixed number of requests in flight. */
-final class Load implements AutoCloseable {
+final class Load implements Generator {
   static final long SESSION_MILLIS = 30_000;
   static final Duration PATIENCE = Duration.ofSeconds(90);
   static final long PATIENCE_MILLIS = PATIENCE.toMillis();
   static final int BYTES = 100;
 
   /** The limit for stored latencies, over all sessions. */
-  private static final int MOST_KEPT = 1 << 22;
+  static final int MOST_KEPT = 1 << 22;
 
   private final List<Lane> lanes = new ArrayList<>();
 
@@ -47,6 +47,15 @@ final class Load implements AutoCloseable {
 
   /** Latencies are in milliseconds; {@code lost} requests lost their connection or had none. */
   record Measured(long done, long lost, double perSecond, double p50, double p99) {
+    /** Sorts the latencies, which are in nanoseconds. */
+    static Measured of(long done, long lost, double seconds, long[] all) throws IOException {
+      if (all.length == 0) {
+        throw new IOException("no request succeeded");
+      }
+      Arrays.sort(all);
+      return new Measured(done, lost, done / seconds, quantile(all, 0.5), quantile(all, 0.99));
+    }
+
     List<Reading> readings(String name) {
       return List.of(
           new Reading(name + ".per-second", "requests/s", perSecond),
@@ -64,8 +73,9 @@ final class Load implements AutoCloseable {
     }
   }
 
-  /** Waits until each session has its znode, then works for {@code millis}. */
-  Measured measure(Work work, int inFlight, long millis) throws IOException, InterruptedException {
+  @Override
+  public Measured measure(Work work, int inFlight, long millis)
+      throws IOException, InterruptedException {
     for (Lane lane : lanes) {
       until(lane::prepare, "a session could not create its znode " + lane.path);
     }
@@ -78,13 +88,10 @@ final class Load implements AutoCloseable {
     }
     double seconds = round.watch().seconds();
     long[] all = lanes.stream().flatMapToLong(lane -> Arrays.stream(lane.kept())).toArray();
-    if (all.length == 0) {
-      throw new IOException("no request succeeded");
-    }
-    Arrays.sort(all);
+
     long done = lanes.stream().mapToLong(lane -> lane.done.get()).sum();
     long lost = lanes.stream().mapToLong(lane -> lane.lost.get()).sum();
-    return new Measured(done, lost, done / seconds, quantile(all, 0.5), quantile(all, 0.99));
+    return Measured.of(done, lost, seconds, all);
   }
 
   private static double quantile(long[] sorted, double part) {

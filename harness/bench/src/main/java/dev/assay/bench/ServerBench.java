@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -43,6 +44,11 @@ public record ServerBench(
   private static final String RING_OF_ONE = "ring of 1";
   private static final String PROXY = "proxy";
   private static final String DIRECT = "direct";
+  private static final String LARGE = "large";
+  private static final String LIGHT = "light";
+  private static final String WARM = "warm";
+  private static final String FLOOR = "floor";
+  private static final List<String> USUAL = List.of(PROXY, DIRECT, LARGE);
 
   public ServerBench {
     if (nodes < 1 || sessions < 1 || inFlight < 1 || millis < 1 || znodes < 1) {
@@ -52,8 +58,8 @@ public record ServerBench(
   }
 
   /**
-   * Measures the given parts, or all that suit the peer if none is given. {@code ensembles} is the
-   * size of a ring to measure through the proxy, or null for none.
+   * Measures the given parts, or the usual ones that suit the peer if none is given. {@code
+   * ensembles} is the size of a ring to measure through the proxy, or null for none.
    */
   public void run(
       List<String> parts, int rounds, @Nullable Integer ensembles, Figure.Listener listener)
@@ -64,16 +70,19 @@ public record ServerBench(
     UsageException.refuse(
         !(Systems.named(peer).define(Map.of()).clients() instanceof Clients.Sessions),
         "--peer " + peer + " has no sessions on a tree of znodes: use --peer zookeeper");
-    var known = peer.equals("zookeeper") ? List.of(PROXY, DIRECT, "large") : List.of(PROXY);
+    var known =
+        peer.equals("zookeeper")
+            ? List.of(PROXY, DIRECT, LARGE, LIGHT, WARM, FLOOR)
+            : List.of(PROXY);
     for (String part : parts) {
       if (!known.contains(part)) {
         throw UsageException.unknown("part beside " + peer + ":", part, known);
       }
     }
     Reaper.clean(out).forEach(listener::progress);
-    for (String part : parts.isEmpty() ? known : parts) {
+    for (String part : parts.isEmpty() ? USUAL.stream().filter(known::contains).toList() : parts) {
       Map<String, Rounds> all = inTurn(part, rounds, contenders(part, ensembles), listener);
-      compare(all, OWN, peer, "server.").forEach(listener::figure);
+      compare(all, part.equals(FLOOR) ? FLOOR : OWN, peer, "server.").forEach(listener::figure);
       compare(all, PAXOS, OWN, "server.paxos.").forEach(listener::figure);
       compare(all, RING, RING_OF_ONE, "server.ring.").forEach(listener::figure);
     }
@@ -92,7 +101,9 @@ public record ServerBench(
       all.put(PAXOS, Map.of(BroadcastKind.KEY, PAXOS));
     }
     // Test runs use tiny log files; this is the server's default size.
-    all.put(OWN, part.equals(PROXY) ? Map.of() : Map.of("txnLogSizeLimitInKb", "65536"));
+    all.put(
+        part.equals(FLOOR) ? FLOOR : OWN,
+        part.equals(PROXY) ? Map.of() : Map.of("txnLogSizeLimitInKb", "65536"));
     all.put(peer, Map.of());
     if (part.equals(PROXY) && ensembles != null) {
       int count = UsageException.within("--ensembles", ensembles, 2, RingRuns.MOST_ENSEMBLES);
@@ -131,15 +142,34 @@ public record ServerBench(
         if (part.equals(PROXY)) {
           return throughProxy(system, settings, run);
         }
-        boolean direct = part.equals(DIRECT);
-        try (DirectBench bench = new DirectBench(system, direct ? nodes : 1, run, settings)) {
-          return direct ? bench.ensemble(millis) : bench.largeTree(znodes);
+        if (part.equals(FLOOR) && !name.equals(peer)) {
+          return floor(system, run);
+        }
+        try (DirectBench bench =
+            new DirectBench(system, part.equals(LARGE) ? 1 : nodes, run, settings)) {
+          return switch (part) {
+            case DIRECT -> bench.ensemble(millis);
+            case LIGHT -> bench.started().withLightLoad("light.", millis);
+            case FLOOR -> bench.started().withLibrary("floor.", millis);
+            case WARM -> bench.warm(millis);
+            default -> bench.largeTree(znodes);
+          };
         }
       } finally {
         RunFiles.delete(run);
       }
     } catch (InterruptedException _) {
       throw new InterruptedRunException();
+    }
+  }
+
+  private List<Reading> floor(SystemDefinition system, Path run)
+      throws IOException, InterruptedException {
+    try (FloorServer server = new FloorServer(run.resolve("log"))) {
+      var library =
+          ((Clients.Sessions) system.clients()).sessions(address -> address, Load.SESSION_MILLIS);
+      return new Rates(library, List.of(server.address()), Optional.empty())
+          .withLibrary("floor.", millis);
     }
   }
 

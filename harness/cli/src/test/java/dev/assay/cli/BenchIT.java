@@ -49,7 +49,8 @@ class BenchIT {
   @Test
   void startFailoverMemoryAndRestartAreMeasuredByDirectConnections(@TempDir Path folder)
       throws IOException, InterruptedException {
-    String call = "bench server --parts direct,large --seconds 1 --rounds 1 --znodes 3000 --json";
+    String call =
+        "bench server --parts direct,large,light --seconds 1 --rounds 1 --znodes 3000 --json";
     AssayProcess run = AssayProcess.run(folder, call.split(" ", -1));
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out())
@@ -58,6 +59,7 @@ class BenchIT {
             "server.direct.writes-1.cpu",
             "server.direct.reads-8x200.per-second",
             "server.direct.failover",
+            "server.light.writes-256.client-cpu",
             "server.large.memory",
             "server.large.restart");
     AssayProcess wrong = AssayProcess.run(folder, "bench", "server", "--parts", "some");
