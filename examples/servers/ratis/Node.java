@@ -66,7 +66,13 @@ public final class Node {
             .setStateMachine(new Registers())
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
-    server.start();
+    try {
+      server.start();
+    } catch (IOException | RuntimeException e) {
+      // Ratis' threads would otherwise keep the process alive, and hide the failed start.
+      e.printStackTrace();
+      System.exit(1);
+    }
     new Node(server, arguments[3].equals("weak"))
         .listen(InetAddress.getByName(arguments[1]), Integer.parseInt(arguments[2]));
   }

@@ -144,7 +144,9 @@ public final class ZooKeeperSystem
       causes.add(
           "A node does not fsync the snapshot that it writes when it begins to serve, so after a"
               + " power loss it may fail to start with \"No snapshot found, but there are log"
-              + " entries\" (see ZOOKEEPER-3056).");
+              + " entries\" (see ZOOKEEPER-3056). If it was killed before the power loss, its log"
+              + " may instead have a gap, which it reports as \"Committed proposal cached out of"
+              + " order\".");
     }
     if (violation.after("disk-readonly")) {
       causes.add(

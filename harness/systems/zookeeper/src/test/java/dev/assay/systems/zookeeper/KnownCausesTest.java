@@ -20,7 +20,7 @@ class KnownCausesTest {
     "linearizable, read,  pause-leader, false, ''",
     "linearizable, cas,   pause-leader, true,  ''",
     "linearizable, read,  kill-leader,  true,  ''",
-    "recovers,     died,  power-loss,   true,  .*ZOOKEEPER-3056..",
+    "recovers,     died,  power-loss,   true,  .*ZOOKEEPER-3056.*have a gap.*",
     "survives,     died,  disk-error,   true,  A failed write.*",
     "recovers,     died,  kill,         true,  ''"
   })
