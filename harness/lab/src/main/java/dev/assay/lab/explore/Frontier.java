@@ -50,9 +50,6 @@ final class Frontier {
   /** A clock fault is dropped once it was unproven in this many trials in a row. */
   private static final int MOST_CLOCK_MISSES = 2;
 
-  /** With this much time left, mixes get their share without coming first. */
-  private static final long AMPLE_MILLIS = 600_000;
-
   private static final long SLOW_WORK_MILLIS = 2_000;
   private static final long LEAST_OUTAGE_MILLIS = 1_500;
 
@@ -114,7 +111,7 @@ final class Frontier {
         spentMillis.values().stream().mapToLong(Long::longValue).sum() - spent(Purpose.LEARN);
     boolean familiar = lastCost > FAMILIAR;
     boolean mix =
-        (uses(Purpose.MIX.name()) < 2 && leftMillis < AMPLE_MILLIS)
+        (uses(Purpose.MIX.name()) < 2 && leftMillis < TrialChooser.LONG_SEARCH.toMillis())
             || spent(Purpose.MIX) < (familiar ? 2 * all / 5 : all / 8);
     Job crash = mix || (familiar && spent(Purpose.VARY) < all / 5) ? null : crash(random);
     if (crash != null) {

@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Divides the machine among live trials, recordings and crash states, and replays of findings. */
 final class TrialChooser {
-  /** A shorter search favours stretches, which would otherwise not get through their chains. */
-  private static final Duration LONG_SEARCH = Duration.ofMinutes(10);
+  /**
+   * A shorter search favours stretches, which would otherwise not get through their chains. Fault
+   * mixes come first once less than this is left.
+   */
+  static final Duration LONG_SEARCH = Duration.ofMinutes(10);
 
   /** After this time, live trials pause for half of the first pass over the crash states. */
   private static final long BUSY_MILLIS = 180_000;

@@ -48,6 +48,7 @@ public final class PublishedBug {
             sign("recovers", "Not running: ", "Unable to load database on disk\\s+" + text);
         case "cause",
             "breaks",
+            "or-breaks",
             "needs",
             "without",
             "reason",
@@ -156,8 +157,8 @@ public final class PublishedBug {
   boolean shownBy(List<Guarantee> judged, List<String> outputs) {
     List<String> reasons =
         judged.stream()
-            .filter(
-                each -> each.name().equals(field("breaks")) && each.verdict() == Verdict.INVALID)
+            .filter(each -> List.of(field("breaks"), field("or-breaks")).contains(each.name()))
+            .filter(each -> each.verdict() == Verdict.INVALID)
             .map(Guarantee::reason)
             .toList();
     return found("reason", reasons)
