@@ -3,6 +3,7 @@ package dev.assay.bench;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -47,7 +48,9 @@ final class FloorServer implements Closeable {
     }
     log.force(true);
     selector = Selector.open();
-    listener = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0), BACKLOG);
+    listener =
+        ServerSocketChannel.open()
+            .bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), BACKLOG);
     listener.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
     Thread.ofPlatform().name("floor").daemon().start(loop);
   }
@@ -61,9 +64,11 @@ final class FloorServer implements Closeable {
         Closeable _ = () -> FramedSocket.closeAll(selector)) {
       while (!closed) {
         selector.select();
-        if (selector.selectedKeys().remove(listener.keyFor(selector))
-            && listener.accept() instanceof SocketChannel accepted) {
-          var _ = new Client(accepted);
+        if (selector.selectedKeys().remove(listener.keyFor(selector))) {
+          SocketChannel accepted = listener.accept();
+          if (accepted != null) {
+            var _ = new Client(accepted);
+          }
         }
         forEachSelected(client -> client.socket.read(client));
         sync();
