@@ -46,6 +46,7 @@ final class Attachment {
   private final long timeToLiveSeconds;
   private final Consumer<Notice> listener;
   private final SessionWatches watching;
+  private final WriteFence fence = new WriteFence();
   private String node;
   private @Nullable Client client;
   private @Nullable TransactionCalls calls;
@@ -134,7 +135,7 @@ final class Attachment {
       } else {
         connected(patience.await(opened.getLeaseClient().keepAliveOnce(lease)).getTTL());
       }
-      calls = new TransactionCalls(opened.getKVClient(), ANSWER, watching);
+      calls = new TransactionCalls(opened.getKVClient(), ANSWER, watching, fence);
       watching.attach(opened.getWatchClient());
       return "";
     } catch (TimeoutException _) {

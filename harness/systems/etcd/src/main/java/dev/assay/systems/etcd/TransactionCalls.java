@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * client took the number, since the failed transaction had no effect. Reads are linearizable, so
  * sync is a no-op. Delete does not check for children: etcd's client has no such condition.
  */
-record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching) {
+record TransactionCalls(
+    KV keys, AnswerTimeout patience, SessionWatches watching, WriteFence fence) {
   private static final int TRIES = 20;
 
   /** Executes any request except session control, under the session's lease. */
@@ -58,6 +59,15 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
     return List.of(TreeKeys.get(path));
   }
 
+  private TxnResponse write(long lease, List<Cmp> conditions, List<Op> then, List<Op> otherwise)
+      throws ExecutionException, TimeoutException, InterruptedException {
+    List<Cmp> fenced = new ArrayList<>(conditions);
+    fenced.add(fence.begin(keys, patience, lease));
+    TxnResponse answer = commit(fenced, then, otherwise);
+    fence.answered();
+    return answer;
+  }
+
   private TxnResponse commit(List<Cmp> conditions, List<Op> then, List<Op> otherwise)
       throws ExecutionException, TimeoutException, InterruptedException {
     return patience.await(
@@ -81,12 +91,12 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
     return switch (node.mode()) {
       case CONTAINER, TTL -> new Reply.NotDone("etcd has no container or TTL nodes");
       case PERSISTENT, EPHEMERAL -> atomically(node.path(), List.of(node), lease);
-      case PERSISTENT_SEQUENTIAL -> createNext(node.path(), node.data(), 0);
-      case EPHEMERAL_SEQUENTIAL -> createNext(node.path(), node.data(), lease);
+      case PERSISTENT_SEQUENTIAL -> createNext(node.path(), node.data(), lease, false);
+      case EPHEMERAL_SEQUENTIAL -> createNext(node.path(), node.data(), lease, true);
     };
   }
 
-  private Reply createNext(String path, byte[] data, long lease)
+  private Reply createNext(String path, byte[] data, long lease, boolean ephemeral)
       throws ExecutionException, TimeoutException, InterruptedException {
     String parent = TreeKeys.parent(path);
     for (int attempt = 0; attempt < TRIES; attempt++) {
@@ -99,11 +109,12 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
       byte[] counted = Long.toString(number).getBytes(StandardCharsets.UTF_8);
       Cmp same = new Cmp(TreeKeys.counter(parent), Cmp.Op.EQUAL, CmpTarget.modRevision(revision));
       TxnResponse answer =
-          commit(
+          write(
+              lease,
               parent.isEmpty() ? List.of(same) : List.of(same, TreeKeys.present(parent)),
               List.of(
                   TreeKeys.put(TreeKeys.counter(parent), counted, 0),
-                  TreeKeys.put(TreeKeys.key(name), data, lease),
+                  TreeKeys.put(TreeKeys.key(name), data, ephemeral ? lease : 0),
                   TreeKeys.get(name)),
               get(parent));
       if (answer.isSucceeded()) {
@@ -151,7 +162,7 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
         case Request.Check(String path, int version) -> guards.add(new Guard(path, version));
       }
     }
-    return guarded(single, guards, then);
+    return guarded(single, guards, then, lease);
   }
 
   /** A node's required version: -1 for any, or {@link #ABSENT}. */
@@ -164,10 +175,11 @@ record TransactionCalls(KV keys, AnswerTimeout patience, SessionWatches watching
   }
 
   /** On failure, the first guard that is false determines the error. */
-  private Reply guarded(@Nullable String path, List<Guard> guards, List<Op> then)
+  private Reply guarded(@Nullable String path, List<Guard> guards, List<Op> then, long lease)
       throws ExecutionException, TimeoutException, InterruptedException {
     List<Op> otherwise = guards.stream().map(guard -> TreeKeys.get(guard.path)).toList();
-    TxnResponse answer = commit(guards.stream().map(Guard::condition).toList(), then, otherwise);
+    TxnResponse answer =
+        write(lease, guards.stream().map(Guard::condition).toList(), then, otherwise);
     List<GetResponse> reads = answer.getGetResponses();
     if (answer.isSucceeded()) {
       return reads.isEmpty()

@@ -1,6 +1,7 @@
 package dev.assay.systems.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Refusal;
@@ -15,7 +16,9 @@ import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.kv.TxnResponse;
 import io.etcd.jetcd.op.TxnImpl;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +30,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Transactions against a map from keys to etcd's versions, which start at 1. */
 final class TransactionCallsTest {
   private final Map<String, Long> versions = new HashMap<>();
+  private final WriteFence fence = new WriteFence();
+  private final List<TxnRequest> delayed = new ArrayList<>();
+  private boolean partitioned;
 
   private Reply ask(Request request) throws Exception {
     KV keys =
@@ -36,10 +42,14 @@ final class TransactionCallsTest {
                 new Class<?>[] {KV.class},
                 (_, _, _) -> TxnImpl.newTxn(this::execute, ByteSequence.EMPTY));
     SessionWatches watches = new SessionWatches(_ -> {}, Runnable::run);
-    return new TransactionCalls(keys, new AnswerTimeout(1_000), watches).call(request, 7);
+    return new TransactionCalls(keys, new AnswerTimeout(1_000), watches, fence).call(request, 7);
   }
 
   private CompletableFuture<TxnResponse> execute(TxnRequest request) {
+    if (partitioned) {
+      delayed.add(request);
+      return CompletableFuture.failedFuture(new IOException("no route"));
+    }
     boolean holds = request.getCompareList().stream().allMatch(this::holds);
     var response = io.etcd.jetcd.api.TxnResponse.newBuilder().setSucceeded(holds);
     for (RequestOp op : holds ? request.getSuccessList() : request.getFailureList()) {
@@ -118,5 +128,22 @@ final class TransactionCallsTest {
     assertThat(ask(create("/b/c"))).isEqualTo(new Reply.Refused(Refusal.NO_NODE));
     assertThat(ask(new Request.Delete("/b", 0))).isEqualTo(new Reply.Refused(Refusal.NO_NODE));
     assertThat(versions).containsOnlyKeys("/a");
+  }
+
+  @Test
+  void aWriteWithoutResponseHasNoEffectAfterTheNextOne() throws Exception {
+    versions.put("/a", 1L);
+    Request write = new Request.SetData("/a", new byte[0], -1);
+    partitioned = true;
+    assertThatThrownBy(() -> ask(write)).hasRootCauseMessage("no route");
+    assertThatThrownBy(() -> ask(write)).hasRootCauseMessage("no route");
+    partitioned = false;
+    assertThat(ask(write)).isInstanceOf(Reply.Done.class);
+    for (TxnRequest late : delayed) {
+      var _ = execute(late);
+    }
+    assertThat(versions).containsEntry("/a", 2L);
+    assertThat(ask(write)).isInstanceOf(Reply.Done.class);
+    assertThat(versions).containsEntry("/a", 3L).hasSize(2);
   }
 }
