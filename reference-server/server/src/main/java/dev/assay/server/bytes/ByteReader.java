@@ -11,11 +11,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ByteReader {
   private final byte[] source;
+  private final int end;
   private int offset;
 
   /** The array is not copied, and must not change while it is read. */
   public ByteReader(byte[] source) {
+    this(source, source.length);
+  }
+
+  /** Reads only the first {@code length} bytes. */
+  public ByteReader(byte[] source, int length) {
     this.source = source;
+    this.end = length;
   }
 
   public byte int8() {
@@ -31,10 +38,31 @@ public final class ByteReader {
     return ((long) intAt(at) << 32) | (intAt(at + 4) & 0xffffffffL);
   }
 
+  /** What {@link ByteWriter#varint} wrote. */
+  public long varint() {
+    long number = 0;
+    for (int shift = 0; ; shift += 7) {
+      byte next = source[take(1, "a varint")];
+      number |= (next & 0x7fL) << shift;
+      if (next >= 0) {
+        return number;
+      }
+    }
+  }
+
   public byte[] bytes() {
-    int length = count(1, "length");
+    return raw(count(1, "length"));
+  }
+
+  /** All remaining bytes. */
+  public byte[] rest() {
+    return raw(remaining());
+  }
+
+  private byte[] raw(int length) {
+    int at = take(length, "bytes");
     byte[] value = new byte[length];
-    System.arraycopy(source, take(length, "bytes"), value, 0, length);
+    System.arraycopy(source, at, value, 0, length);
     return value;
   }
 
@@ -87,7 +115,7 @@ public final class ByteReader {
   }
 
   public int remaining() {
-    return source.length - offset;
+    return end - offset;
   }
 
   /** Throws if bytes remain. */
@@ -102,13 +130,18 @@ public final class ByteReader {
     return high | ((source[at + 2] & 0xff) << 8) | (source[at + 3] & 0xff);
   }
 
+  /** Small enough for the fast compiler to inline. */
   private int take(int length, String what) {
     if (length > remaining()) {
-      throw new IllegalArgumentException(
-          "too few bytes (%d) to read %s at offset %d".formatted(source.length, what, offset));
+      throw tooFewBytes(what);
     }
     int at = offset;
-    offset += length;
+    offset = at + length;
     return at;
+  }
+
+  private IllegalArgumentException tooFewBytes(String what) {
+    return new IllegalArgumentException(
+        "too few bytes (%d) to read %s at offset %d".formatted(end, what, offset));
   }
 }

@@ -8,8 +8,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects values in a growing array; {@link ByteReader} reads them back in the same order. */
 public final class ByteWriter {
-  private byte[] buffer = new byte[256];
+  private byte[] buffer;
   private int size;
+
+  public ByteWriter() {
+    this(256);
+  }
+
+  /** Starts with room for this many bytes. */
+  public ByteWriter(int capacity) {
+    buffer = new byte[capacity];
+  }
 
   @CanIgnoreReturnValue
   public ByteWriter int8(int value) {
@@ -34,10 +43,27 @@ public final class ByteWriter {
     return int32((int) (value >>> 32)).int32((int) value);
   }
 
+  /** Seven bits per byte, lowest first. */
+  @CanIgnoreReturnValue
+  public ByteWriter varint(long value) {
+    reserve(10);
+    long left = value;
+    for (; (left & ~0x7fL) != 0; left >>>= 7) {
+      buffer[size++] = (byte) (left | 0x80);
+    }
+    buffer[size++] = (byte) left;
+    return this;
+  }
+
   /** The length, then the bytes. */
   @CanIgnoreReturnValue
   public ByteWriter bytes(byte[] value) {
-    int32(value.length);
+    return int32(value.length).raw(value);
+  }
+
+  /** The bytes, without their length. */
+  @CanIgnoreReturnValue
+  public ByteWriter raw(byte[] value) {
     reserve(value.length);
     System.arraycopy(value, 0, buffer, size, value.length);
     size += value.length;
@@ -87,11 +113,15 @@ public final class ByteWriter {
     return Arrays.copyOf(buffer, size);
   }
 
+  /** Small enough for the fast compiler to inline. */
   private void reserve(int more) {
     if (more > buffer.length - size) {
-      int needed = Math.addExact(size, more);
-      buffer =
-          Arrays.copyOf(buffer, (int) Math.max(needed, Math.min(buffer.length * 2L, 1L << 30)));
+      grow(more);
     }
+  }
+
+  private void grow(int more) {
+    int needed = Math.addExact(size, more);
+    buffer = Arrays.copyOf(buffer, (int) Math.max(needed, Math.min(buffer.length * 2L, 1L << 30)));
   }
 }

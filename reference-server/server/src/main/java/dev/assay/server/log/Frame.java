@@ -1,5 +1,6 @@
 package dev.assay.server.log;
 
+import dev.assay.server.bytes.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -21,13 +22,20 @@ record Frame(LogRecord record, long durable, int size) {
   static final int MAX_BODY = 16 << 20;
 
   static byte[] encode(LogRecord record, long durable) {
-    byte[] body = record.toBytes();
-    if (body.length > MAX_BODY) {
-      throw new IllegalArgumentException("log record too large: " + body.length + " bytes");
+    ByteWriter out = new ByteWriter();
+    append(out, record, durable);
+    return out.toBytes();
+  }
+
+  static void append(ByteWriter out, LogRecord record, long durable) {
+    int start = out.size();
+    record.write(out.int64(0).int64(durable));
+    int body = out.size() - start - HEADER;
+    if (body > MAX_BODY) {
+      throw new IllegalArgumentException("log record too large: " + body + " bytes");
     }
-    ByteBuffer frame = ByteBuffer.allocate(HEADER + body.length);
-    frame.putInt(4, body.length).putLong(8, durable).put(HEADER, body);
-    return frame.putInt(0, checksum(frame.array(), 4, frame.capacity() - 4)).array();
+    ByteBuffer all = out.view().putInt(start + 4, body);
+    all.putInt(start, checksum(all.array(), start + 4, HEADER - 4 + body));
   }
 
   /**

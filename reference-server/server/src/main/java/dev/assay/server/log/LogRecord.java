@@ -29,9 +29,8 @@ public sealed interface LogRecord {
 
   record SnapshotEnd(long chunks) implements LogRecord {}
 
-  /** The record's bytes, without frame. */
-  default byte[] toBytes() {
-    ByteWriter out = new ByteWriter();
+  /** Writes the record, without a frame. */
+  default void write(ByteWriter out) {
     switch (this) {
       case Segment s ->
           out.int8(1)
@@ -48,7 +47,6 @@ public sealed interface LogRecord {
       case SnapshotEnd s -> out.int8(8).int64(s.chunks);
       case Committed c -> out.int8(9).int64(c.zxid);
     }
-    return out.toBytes();
   }
 
   /** Throws {@link IllegalArgumentException} on malformed bytes. */

@@ -1,7 +1,7 @@
 package dev.assay.server.log;
 
+import dev.assay.server.bytes.ByteWriter;
 import dev.assay.server.env.Disk;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -202,24 +202,20 @@ class Wal {
   }
 
   private byte[] batch(long segment) {
-    List<byte[]> frames = new ArrayList<>();
-    int length = 0;
-    while (!buffer.isEmpty() && length < BATCH_BYTES) {
+    ByteWriter frames = new ByteWriter((int) Math.min(behind, BATCH_BYTES));
+    while (!buffer.isEmpty() && frames.size() < BATCH_BYTES) {
       Appended next = buffer.remove();
-      byte[] frame = Frame.encode(next.record(), size);
+      int start = frames.size();
+      Frame.append(frames, next.record(), size);
       if (next.kept() != null) {
-        next.kept().written(segment, size + length, frame.length);
+        next.kept().written(segment, size + start, frames.size() - start);
         writing.add(next.kept());
       }
-      frames.add(frame);
-      length += frame.length;
       written = written.after(next.record());
       writtenCount++;
     }
-    size += length;
-    ByteBuffer bytes = ByteBuffer.allocate(length);
-    frames.forEach(bytes::put);
-    return bytes.array();
+    size += frames.size();
+    return frames.toBytes();
   }
 
   /** Begins the next segment; the previous one is fully durable. */

@@ -5,7 +5,6 @@ import dev.assay.server.env.Env;
 import dev.assay.server.tree.Session;
 import dev.assay.server.tree.State;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,13 +16,18 @@ final class ConnectionTable {
   private final WatchTable watches;
   private final ReplyMemory replies;
   private final TreeMap<Long, Connection> connections = new TreeMap<>();
-  private final TreeMap<Attachment, Connection> byAttachment =
-      new TreeMap<>(
-          Comparator.comparingLong(Attachment::session).thenComparingLong(Attachment::number));
+  private final TreeMap<Attachment, Connection> byAttachment = new TreeMap<>();
   private final TreeMap<Long, Connection> byNonce = new TreeMap<>();
 
   /** Identifies one connection of a session. */
-  private record Attachment(long session, long number) {
+  private record Attachment(long session, long number) implements Comparable<Attachment> {
+    @Override
+    public int compareTo(Attachment other) {
+      return session == other.session
+          ? Long.compare(number, other.number)
+          : Long.compare(session, other.session);
+    }
+
     static Attachment of(Connection connection) {
       return new Attachment(connection.session(), connection.attachment());
     }

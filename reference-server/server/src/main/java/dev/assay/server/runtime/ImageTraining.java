@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * The training run made when the server or its image is built: three in-process servers elect a
- * leader, and each serves a session that writes and reads. The JVM saves the loaded and linked
- * classes in an AOT cache ({@code -XX:AOTCacheOutput}, JEP 514), which halves the start time.
+ * leader, and each serves sessions that write and read. The JVM saves the loaded and linked classes
+ * in an AOT cache ({@code -XX:AOTCacheOutput}, JEP 514), which halves the start time.
  *
  * <p>The cache also records the compiled methods (JEP 515). If this runs with {@code
  * -XX:TieredStopAtLevel=2}, a server compiles those with C1 at once, and optimises them later.
@@ -27,7 +27,12 @@ public final class ImageTraining {
   private static final int SERVERS = 3;
 
   /** Enough reads and writes per server for the JVM to compile their paths. */
-  private static final int ROUNDS = 200;
+  private static final int ROUNDS = 400;
+
+  /** Larger trees and pipelined requests take other paths. */
+  private static final int SESSIONS = 16;
+
+  private static final int PIPELINED = 200;
 
   private static final Duration DEADLINE = Duration.ofSeconds(30);
   private static final int SESSION_MILLIS = 10_000;
@@ -68,7 +73,9 @@ public final class ImageTraining {
           throw new IOException("no leader within " + DEADLINE + ": " + server.status());
         }
         word(server.clientPort());
-        session(server.clientPort());
+        for (int number = 0; number < SESSIONS; number++) {
+          session(server.clientPort(), number);
+        }
       }
     } finally {
       servers.forEach(ServerProcess::close);
@@ -103,6 +110,7 @@ public final class ImageTraining {
   private static Socket connect(int port) throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout((int) DEADLINE.toMillis());
+    socket.setTcpNoDelay(true);
     return socket;
   }
 
@@ -113,18 +121,29 @@ public final class ImageTraining {
     }
   }
 
-  private static void session(int port) throws IOException {
-    String path = "/of-" + port;
+  private static void session(int port, int number) throws IOException {
+    String path = "/of-" + port + "-" + number;
     try (Socket socket = connect(port)) {
       ByteWriter hello = new ByteWriter().int32(0).int64(0).int32(SESSION_MILLIS).int64(0);
-      var _ = exchange(socket, hello.bytes(new byte[PASSWORD_BYTES]).int8(0));
+      send(socket, hello.bytes(new byte[PASSWORD_BYTES]).int8(0));
+      var _ = receive(socket);
       ByteWriter create = request(CREATE).string(path).bytes(new byte[1]).int32(1);
       ask(socket, create.int32(ALL_PERMISSIONS).string("world").string("anyone").int32(0));
-      for (int i = 0; i < ROUNDS; i++) {
+      for (int i = 0; i < ROUNDS / SESSIONS; i++) {
         ask(socket, request(GET_DATA).string(path).int8(i % 2));
         ask(socket, request(SET_DATA).string(path).bytes(new byte[100]).int32(-1));
       }
+      pipeline(socket, request(SET_DATA).string(path).bytes(new byte[100]).int32(-1));
       ask(socket, request(CLOSE));
+    }
+  }
+
+  private static void pipeline(Socket socket, ByteWriter request) throws IOException {
+    for (int i = 0; i < PIPELINED; i++) {
+      send(socket, request);
+    }
+    for (int i = 0; i < PIPELINED; i++) {
+      expectSuccess(socket);
     }
   }
 
@@ -133,15 +152,23 @@ public final class ImageTraining {
   }
 
   private static void ask(Socket socket, ByteWriter request) throws IOException {
+    send(socket, request);
+    expectSuccess(socket);
+  }
+
+  private static void expectSuccess(Socket socket) throws IOException {
     // An answer begins with the request's number, a zxid and an error.
-    int error = exchange(socket, request).getInt(Integer.BYTES + Long.BYTES);
+    int error = receive(socket).getInt(Integer.BYTES + Long.BYTES);
     if (error != 0) {
       throw new IOException("a request failed with error " + error);
     }
   }
 
-  private static ByteBuffer exchange(Socket socket, ByteWriter frame) throws IOException {
+  private static void send(Socket socket, ByteWriter frame) throws IOException {
     socket.getOutputStream().write(new ByteWriter().bytes(frame.toBytes()).toBytes());
+  }
+
+  private static ByteBuffer receive(Socket socket) throws IOException {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     ByteBuffer answer;
     do {

@@ -5,6 +5,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -32,6 +33,9 @@ final class NodeLoop {
   private static final long END_SECONDS = 30;
 
   final Inbox.Shared reads = new Inbox.Shared();
+
+  /** All sockets are written from this buffer, in turn. */
+  final ByteBuffer writes = ByteBuffer.allocateDirect(Outbox.FLUSH_BYTES);
 
   private final Pace pace = new Pace(Path.of("/proc/stat"), SystemClock.nanos());
   private final Listener listener;

@@ -24,6 +24,9 @@ final class Outbox {
 
   private static final int CHUNK_BYTES = 32 << 10;
 
+  /** The most bytes in one flush: a buffer that is almost full, and one more small frame. */
+  static final int FLUSH_BYTES = 2 * FULL_BYTES + Integer.BYTES;
+
   private final Channel channel;
   private final NodeLoop loop;
   private final Runnable progress;
@@ -134,7 +137,8 @@ final class Outbox {
         && channel.unsafe() instanceof AbstractNioChannel.NioUnsafe inner
         && inner.ch() instanceof SocketChannel socket) {
       try {
-        socket.write(bytes);
+        ByteBuffer direct = loop.writes.clear().put(bytes.array(), 0, bytes.limit()).flip();
+        bytes.position(socket.write(direct));
       } catch (IOException e) {
         bytes.position(bytes.limit());
         channel.pipeline().fireExceptionCaught(e);

@@ -4,6 +4,7 @@ import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** A znode's access control list. An identity is scheme:id, as in {@code digest:user:hash}. */
 public record Acl(List<Entry> entries) {
@@ -28,19 +29,24 @@ public record Acl(List<Entry> entries) {
   /** A permission bit mask for one identity or address range. */
   public record Entry(int permissions, String identity) {
     private boolean means(List<String> identities) {
+      if (identity.equals(ANYONE) || identities.contains(identity)) {
+        return true;
+      }
       String range = identity.startsWith("ip:") ? addressBits(identity.substring(3)) : "";
-      return identity.equals(ANYONE)
-          || identities.contains(identity)
-          || (!range.isEmpty()
-              && identities.stream()
-                  .anyMatch(other ->
-                      other.startsWith("ip:")
-                          && addressBits(other.substring(3)).startsWith(range)));
+      return !range.isEmpty()
+          && identities.stream()
+              .anyMatch(other ->
+                  other.startsWith("ip:") && addressBits(other.substring(3)).startsWith(range));
     }
   }
 
   public Acl {
     entries = List.copyOf(entries);
+  }
+
+  /** Checks identity first: a record's {@code equals} is slow until it is optimised. */
+  boolean isOpen() {
+    return Objects.equals(this, OPEN);
   }
 
   /** Whether a client with these identities has any of the permissions. */
@@ -99,8 +105,8 @@ public record Acl(List<Entry> entries) {
 
   /** The open ACL, which is the most common, is written as zero entries. */
   void write(ByteWriter writer) {
-    writer.int32(equals(OPEN) ? 0 : entries.size());
-    if (!equals(OPEN)) {
+    writer.int32(isOpen() ? 0 : entries.size());
+    if (!isOpen()) {
       entries.forEach(entry -> writer.int32(entry.permissions).string(entry.identity));
     }
   }

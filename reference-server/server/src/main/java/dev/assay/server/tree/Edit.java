@@ -265,7 +265,7 @@ class Edit {
       return new Result.Failed(Code.BAD_VERSION);
     }
     Znode changed = node.withData(request.data(), zxid(), Math.max(timeMillis, node.mtime()));
-    tree = tree.replaced(request.path(), changed);
+    tree = tree.replaced(request.path(), changed, Tree.cost(request.path(), node));
     count(request.path(), more, 0);
     changed(WatchType.NODE_DATA_CHANGED, request.path(), node.acl());
     return new Result.DataSet(changed.stat());

@@ -6,7 +6,6 @@ import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -127,17 +126,17 @@ public final class EnvelopeCodec {
     return (int) sum.getValue();
   }
 
-  /** Verifies and strips the checksum; throws if it is wrong. */
-  private static byte[] unchecked(byte[] bytes) {
+  /** The length without the checksum; throws if that is wrong. */
+  private static int verifiedLength(byte[] bytes) {
     if (level(bytes) < CHECKED) {
-      return bytes;
+      return bytes.length;
     }
     int length = bytes.length - CHECK_BYTES;
     if (length < SEAL_OFFSET + SEAL_BYTES
         || ByteBuffer.wrap(bytes).getInt(length) != checksum(bytes, length)) {
       throw new IllegalArgumentException("checksum mismatch");
     }
-    return Arrays.copyOf(bytes, length);
+    return length;
   }
 
   /** An envelope's feature level; throws {@link IllegalArgumentException} if it is too short. */
@@ -156,7 +155,7 @@ public final class EnvelopeCodec {
     if (version < FIRST || version > OF_MEMBERS) {
       throw new IllegalArgumentException("unknown envelope version " + version);
     }
-    ByteReader reader = new ByteReader(unchecked(bytes));
+    ByteReader reader = new ByteReader(bytes, verifiedLength(bytes));
     int _ = reader.int8();
     int featureLevel = reader.int32();
     long timeMillis = reader.int64();

@@ -1,7 +1,8 @@
 package dev.assay.server.tree;
 
-import java.nio.ByteBuffer;
-import java.util.Arrays;
+import dev.assay.server.bytes.ByteReader;
+import dev.assay.server.bytes.ByteWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tree's in-memory form of a znode. Most are small leaves with the open ACL; each of those is
@@ -19,57 +20,44 @@ final class PackedZnode {
     if (data == null
         || data.length > MOST_DATA_BYTES
         || node.children() > 0
-        || !Acl.OPEN.equals(node.acl())) {
+        || !node.acl().isOpen()) {
       return node;
     }
-    ByteBuffer out = ByteBuffer.allocate(MOST_NUMBER_BYTES + data.length);
-    put(out, node.czxid());
-    put(out, node.ctime());
-    put(out, node.aversion());
-    put(out, node.mzxid() - node.czxid());
-    put(out, node.pzxid() - node.czxid());
-    put(out, node.mtime() - node.ctime());
-    put(out, node.version());
-    put(out, node.creations());
-    put(out, node.ephemeralOwner());
-    return Arrays.copyOf(out.put(data).array(), out.position());
+    return new ByteWriter(MOST_NUMBER_BYTES + data.length)
+        .varint(node.czxid())
+        .varint(node.ctime())
+        .varint(node.aversion())
+        .varint(node.mzxid() - node.czxid())
+        .varint(node.pzxid() - node.czxid())
+        .varint(node.mtime() - node.ctime())
+        .varint(node.version())
+        .varint(node.creations())
+        .varint(node.ephemeralOwner())
+        .raw(data)
+        .toBytes();
+  }
+
+  /** Needs no unpacking, since only leaves are packed. */
+  static boolean hasChildren(@Nullable Object held) {
+    return held instanceof Znode node && node.children() > 0;
   }
 
   static Znode unpack(Object held) {
     if (!(held instanceof byte[] packed)) {
       return (Znode) held;
     }
-    ByteBuffer in = ByteBuffer.wrap(packed);
-    long czxid = number(in);
-    long ctime = number(in);
-    int aversion = (int) number(in);
-    long mzxid = czxid + number(in);
-    long pzxid = czxid + number(in);
-    long mtime = ctime + number(in);
-    int version = (int) number(in);
-    long creations = number(in);
-    long owner = number(in);
-    byte[] data = Arrays.copyOfRange(packed, in.position(), packed.length);
+    ByteReader in = new ByteReader(packed);
+    long czxid = in.varint();
+    long ctime = in.varint();
+    int aversion = (int) in.varint();
+    long mzxid = czxid + in.varint();
+    long pzxid = czxid + in.varint();
+    long mtime = ctime + in.varint();
+    int version = (int) in.varint();
+    long creations = in.varint();
+    long owner = in.varint();
+    byte[] data = in.rest();
     return new Znode(
         data, Acl.OPEN, aversion, czxid, mzxid, pzxid, ctime, mtime, version, creations, owner, 0);
-  }
-
-  private static void put(ByteBuffer out, long number) {
-    long left = number;
-    for (; (left & ~0x7fL) != 0; left >>>= 7) {
-      out.put((byte) (left | 0x80));
-    }
-    out.put((byte) left);
-  }
-
-  private static long number(ByteBuffer in) {
-    long number = 0;
-    for (int shift = 0; ; shift += 7) {
-      byte next = in.get();
-      number |= (next & 0x7fL) << shift;
-      if (next >= 0) {
-        return number;
-      }
-    }
   }
 }

@@ -34,9 +34,7 @@ record Tree(
     return NODE_BYTES
         + 2L * path.length()
         + (length < REGION_BYTES / 2 ? length : Math.ceilDiv(length, REGION_BYTES) * REGION_BYTES)
-        + (acl.equals(Acl.OPEN)
-            ? 0
-            : acl.bytes() + (long) ACL_ENTRY_BYTES * (acl.entries().size() + 1));
+        + (acl.isOpen() ? 0 : acl.bytes() + (long) ACL_ENTRY_BYTES * (acl.entries().size() + 1));
   }
 
   /** The cost of the node at a path; 0 if there is none. */
@@ -109,7 +107,11 @@ record Tree(
   }
 
   Tree replaced(String path, Znode node) {
-    long before = costOf(path);
+    return replaced(path, node, costOf(path));
+  }
+
+  /** Saves a lookup; {@code before} is the cost of the present node. */
+  Tree replaced(String path, Znode node, long before) {
     return new Tree(
         nodes.plus(path, pack(node)), passing, footprint + cost(path, node) - before, imports);
   }

@@ -2,7 +2,6 @@ package dev.assay.server.zab;
 
 import dev.assay.server.env.Env;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +32,12 @@ final class Learners {
 
   /** The learners that vote, which excludes observers. */
   List<Learner> voters() {
-    List<Learner> voters = new ArrayList<>(all);
-    voters.removeIf(learner -> !learner.votes);
+    List<Learner> voters = new ArrayList<>(all.size());
+    for (Learner learner : all) {
+      if (learner.votes) {
+        voters.add(learner);
+      }
+    }
     return voters;
   }
 
@@ -50,14 +53,16 @@ final class Learners {
 
   /** The last zxid durable on a quorum, with the leader as one voter; -1 if there is none. */
   static long durable(long ownDurable, List<Learner> voters, int quorum) {
-    List<Long> durable = new ArrayList<>(List.of(ownDurable));
-    for (Learner learner : voters) {
-      if (learner.acknowledgedNewLeader()) {
-        durable.add(learner.durable);
+    long best = -1;
+    for (int index = -1; index < voters.size(); index++) {
+      long zxid = index < 0 ? ownDurable : voters.get(index).durable;
+      int copies = ownDurable >= zxid ? 1 : 0;
+      for (Learner learner : voters) {
+        copies += learner.durable >= zxid ? 1 : 0;
       }
+      best = copies >= quorum ? Math.max(best, zxid) : best;
     }
-    durable.sort(Comparator.reverseOrder());
-    return durable.size() < quorum ? -1 : durable.get(quorum - 1);
+    return best;
   }
 
   void send(Learner learner, Message message) {
