@@ -136,6 +136,13 @@ public final class ZooKeeperSystem
           + " yet know that it was deposed answers from its own data, so a read after a sync may be"
           + " stale.";
     }
+    if (violation.of("ephemerals")
+        && violation.guarantee().anomaly().equals("survives")
+        && violation.leaderChanged()
+        && violation.after("pause", "pause-leader")) {
+      return "A leader that wakes up from a pause may report a session as expired before it learns"
+          + " that it was deposed. The session's znodes remain until the new leader expires it.";
+    }
     if (!violation.of("survives", "recovers")) {
       return "";
     }

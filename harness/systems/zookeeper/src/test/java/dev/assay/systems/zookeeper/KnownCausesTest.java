@@ -21,13 +21,15 @@ class KnownCausesTest {
     "linearizable, cas,   pause-leader, true,  ''",
     "linearizable, read,  kill-leader,  true,  ''",
     "recovers,     died,  power-loss,   true,  .*ZOOKEEPER-3056.*have a gap.*",
+    "ephemerals,   list,  pause-leader, true,  A leader that wakes up.*",
+    "ephemerals,   list,  kill-leader,  true,  ''",
     "survives,     died,  disk-error,   true,  A failed write.*",
     "recovers,     died,  kill,         true,  ''"
   })
   void aCauseIsNamedOnlyWhereItCanExplainTheViolation(
       String name, String f, String fault, boolean leaderChanged, String cause) {
     Entry evidence = Entry.line(0, EntryType.OK, new Actor.Client(0), f, 1L);
-    Guarantee broken = Guarantee.invalid(name, "", "", List.of(), List.of(evidence));
+    Guarantee broken = Guarantee.invalid(name, "survives", "", List.of(), List.of(evidence));
     Violation violation = new Violation(broken, "3.9.5", Map.of(), 3, Set.of(fault), leaderChanged);
     assertThat(new ZooKeeperSystem().knownCause(violation)).matches(cause);
   }
