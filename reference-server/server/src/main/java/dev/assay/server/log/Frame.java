@@ -35,7 +35,7 @@ record Frame(LogRecord record, long durable, int size) {
       throw new IllegalArgumentException("log record too large: " + body + " bytes");
     }
     ByteBuffer all = out.view().putInt(start + 4, body);
-    all.putInt(start, checksum(all.array(), start + 4, HEADER - 4 + body));
+    all.putInt(start, checksum(all.array(), all.arrayOffset() + start + 4, HEADER - 4 + body));
   }
 
   /**
