@@ -137,8 +137,8 @@ final class Outbox {
         && channel.unsafe() instanceof AbstractNioChannel.NioUnsafe inner
         && inner.ch() instanceof SocketChannel socket) {
       try {
-        ByteBuffer direct = loop.writes.clear().put(bytes.array(), 0, bytes.limit()).flip();
-        bytes.position(socket.write(direct));
+        int written = socket.write(loop.writes.clear().put(bytes).flip());
+        bytes.position(written);
       } catch (IOException e) {
         bytes.position(bytes.limit());
         channel.pipeline().fireExceptionCaught(e);
