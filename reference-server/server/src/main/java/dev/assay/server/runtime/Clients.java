@@ -155,6 +155,7 @@ final class Clients {
         introduced = true;
         known.put(id, this);
       }
+      loop.pace.requested(id);
       post(new Event.FromClient(id, request));
     }
 

@@ -37,7 +37,8 @@ final class NodeLoop {
   /** All sockets are written from this buffer, in turn. */
   final ByteBuffer writes = ByteBuffer.allocateDirect(Outbox.FLUSH_BYTES);
 
-  private final Pace pace = new Pace(Path.of("/proc/stat"), SystemClock.nanos());
+  final Pace pace = new Pace(new IdleTime(Path.of("/proc/stat"))::share);
+
   private final Listener listener;
   private final EventLoop thread;
   private final Queue<Runnable> mailbox = new ConcurrentLinkedQueue<>();
@@ -50,6 +51,10 @@ final class NodeLoop {
   private final AtomicBoolean stopped = new AtomicBoolean();
   private final Map<Long, Future<?>> timers = new HashMap<>();
   private long lastToken;
+
+  /** The loop's thread while it waits between two turns. */
+  private volatile @Nullable Thread waiting;
+
   private volatile @Nullable Throwable crash;
 
   interface Listener {
@@ -88,6 +93,7 @@ final class NodeLoop {
     if (!stopped.get()) {
       mailbox.add(task);
       wake();
+      LockSupport.unpark(waiting);
     }
   }
 
@@ -172,13 +178,22 @@ final class NodeLoop {
       mailbox.clear();
       return;
     }
-    long pause = pace.nanos(tasks, began);
-    if (pause > 0 && mailbox.isEmpty()) {
-      LockSupport.parkNanos(began + pause - SystemClock.nanos());
+    long interval = pace.nanos(tasks, began);
+    if (interval > 0) {
+      waitUntil(began + interval);
     }
     due.set(false);
     if (!mailbox.isEmpty()) {
       wake();
     }
+  }
+
+  /** Lets input gather in the sockets. A posted task, such as a finished sync, ends the wait. */
+  private void waitUntil(long nanos) {
+    waiting = Thread.currentThread();
+    if (mailbox.isEmpty()) {
+      LockSupport.parkNanos(nanos - SystemClock.nanos());
+    }
+    waiting = null;
   }
 }

@@ -1,97 +1,106 @@
 package dev.assay.server.runtime;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.StringTokenizer;
+import java.util.function.DoubleSupplier;
 
 /**
- * Decides how long the loop sleeps after a turn, so that the next turn has a larger batch. A turn
- * costs nearly the same for one request as for ten, and when no core is free the saved CPU time is
- * worth more than the delay.
+ * Sets the minimum time between the loop's turns, so that each has a larger batch. A turn costs
+ * nearly the same for one request as for ten, and when no core is free the saved CPU time is worth
+ * more than the delay.
  *
- * <p>The loop sleeps only after a turn of several tasks, which a single client does not cause, and
- * only while the machine's cores are busy. As they may be busy with other work, it compares periods
- * with and without sleeping, and stays in the better mode four times as long each time.
+ * <p>The interval grows while the cores are busy, and shrinks when they fall idle. It is zero
+ * unless many clients are active or many requests arrive together. Loop thread only.
+ *
+ * <p>The cores may be busy with unrelated work, and then waiting gains nothing. So each cycle
+ * begins with a period without waits, and waits end for that cycle if throughput is clearly lower
+ * with them. Cycles follow the machine's clock: a node that alone stopped waiting would take CPU
+ * time from the other nodes on its machine, and mistake that for a gain.
  */
 final class Pace {
-  static final long PERIOD_NANOS = 200_000_000;
+  static final long PERIOD_NANOS = 50_000_000;
+  static final int PERIODS_PER_CYCLE = 32;
 
-  private static final int SEVERAL = 4;
-  private static final long NANOS_PER_TASK = 250_000;
-  private static final long LONGEST_NANOS = 3_000_000;
+  /** With fewer active clients, and fewer tasks in every turn, there is little to batch. */
+  private static final int MANY = 12;
 
-  /** The most periods in one mode before the other is tried. */
-  private static final int MOST_PERIODS = 64;
+  private static final double SHORTEST_NANOS = 200_000;
+  private static final double LONGEST_NANOS = 3_000_000;
 
-  private final Path times;
-  private long periodBegan;
-  private long done;
-  private double rateWithout;
-  private boolean resting;
-  private int periodsLeft;
-  private int nextRest = 1;
-  private int nextPause = 1;
-  private long idleTicks;
-  private long allTicks;
+  /** A turn's fixed cost and the delay balance at the square root of the batch size. */
+  private static final double NANOS_PER_ROOT = 400_000;
 
-  /** {@code times} is Linux's {@code /proc/stat}; without it, the loop never sleeps. */
-  Pace(Path times, long nowNanos) {
-    this.times = times;
-    this.periodBegan = nowNanos;
+  private static final double IDLE_TARGET = 0.2;
+  private static final double GAIN = 3;
+  private static final double CLEARLY_LOWER = 0.75;
+
+  private final DoubleSupplier idleShare;
+  private long period = Long.MIN_VALUE;
+  private long position;
+  private double interval = SHORTEST_NANOS;
+  private boolean waiting;
+
+  // This period's load. Each active client sets one of 64 bits.
+  private long clients;
+  private int largestTurn;
+
+  // This cycle's requests and applied entries, in its first period and in the later ones.
+  private long workWithout;
+  private long workWith;
+  private boolean harmful;
+
+  /** {@code idleShare} is the cores' idle share since its last call. */
+  Pace(DoubleSupplier idleShare) {
+    this.idleShare = idleShare;
+  }
+
+  /** Counts a request from a connection. */
+  void requested(long connection) {
+    clients |= 1L << (connection % Long.SIZE);
+    count(1);
+  }
+
+  /** Counts the applied entries. A jump, as to a new epoch, can mislead for one cycle. */
+  void applied(long reached) {
+    count(reached - position);
+    position = reached;
+  }
+
+  private void count(long work) {
+    if (period % PERIODS_PER_CYCLE == 0) {
+      workWithout += work;
+    } else {
+      workWith += work;
+    }
   }
 
   /** The minimum time from the start of a turn with this many tasks to the next turn. */
   long nanos(int tasks, long nowNanos) {
-    done += tasks;
-    if (tasks < SEVERAL) {
-      return 0;
+    long now = Math.floorDiv(nowNanos, PERIOD_NANOS);
+    if (now != period) {
+      begin(now);
     }
-    if (nowNanos - periodBegan >= PERIOD_NANOS) {
-      decide((double) done / (nowNanos - periodBegan));
-      periodBegan = nowNanos;
-      done = 0;
-    }
-    return resting ? Math.min(tasks * NANOS_PER_TASK, LONGEST_NANOS) : 0;
+    largestTurn = Math.max(largestTurn, tasks);
+    return waiting ? (long) interval : 0;
   }
 
-  private void decide(double rate) {
-    boolean crowded = crowded();
-    boolean over = --periodsLeft <= 0;
-    if (!resting) {
-      rateWithout = rate;
-      resting = over && crowded;
-      periodsLeft = resting ? nextRest : Math.max(0, periodsLeft);
-      return;
+  private void begin(long next) {
+    if (Math.floorDiv(next, PERIODS_PER_CYCLE) != Math.floorDiv(period, PERIODS_PER_CYCLE)) {
+      workWithout = 0;
+      workWith = 0;
+      harmful = false;
     }
-    boolean worse = rate < 0.75 * rateWithout;
-    if (worse || over || !crowded) {
-      resting = false;
-      periodsLeft = worse ? nextPause : 1;
-      nextPause = worse ? Math.min(4 * nextPause, MOST_PERIODS) : 1;
-      nextRest = worse ? 1 : Math.min(4 * nextRest, MOST_PERIODS);
+    int inCycle = Math.floorMod(next, PERIODS_PER_CYCLE);
+    // One period is too short to judge by.
+    harmful |= inCycle > 2 && workWith < CLEARLY_LOWER * workWithout * (inCycle - 1);
+    int batch = Math.max(largestTurn, Long.bitCount(clients));
+    boolean loaded = batch >= MANY && next == period + 1;
+    if (loaded && !harmful) {
+      double wanted = interval * Math.exp(GAIN * (IDLE_TARGET - idleShare.getAsDouble()));
+      double longest = Math.min(NANOS_PER_ROOT * Math.sqrt(batch), LONGEST_NANOS);
+      interval = Math.clamp(wanted, SHORTEST_NANOS, longest);
     }
-  }
-
-  /** Whether the cores were idle for less than a tenth of the time since the last check. */
-  private boolean crowded() {
-    try (var lines = Files.newBufferedReader(times, StandardCharsets.US_ASCII)) {
-      // Columns: cpu, user, nice, system, idle, iowait, irq, softirq, steal.
-      StringTokenizer words = new StringTokenizer(String.valueOf(lines.readLine()));
-      long idle = -idleTicks;
-      long all = -allTicks;
-      for (int column = 0; column <= 8 && words.hasMoreTokens(); column++) {
-        String word = words.nextToken();
-        long ticks = column == 0 ? 0 : Long.parseLong(word);
-        idle += column == 4 || column == 5 ? ticks : 0;
-        all += ticks;
-      }
-      idleTicks += idle;
-      allTicks += all;
-      return idle * 10 < all;
-    } catch (IOException | NumberFormatException _) {
-      return false;
-    }
+    waiting = loaded && !harmful && inCycle > 0 && interval > SHORTEST_NANOS;
+    period = next;
+    largestTurn = 0;
+    clients = 0;
   }
 }

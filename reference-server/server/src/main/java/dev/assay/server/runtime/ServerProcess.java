@@ -373,6 +373,7 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   private final class LoopListener implements NodeLoop.Listener {
+
     @Override
     public void timerFired(long token) {
       deliver(new Event.TimerFired(token));
@@ -381,6 +382,7 @@ public final class ServerProcess implements AutoCloseable {
     @Override
     public void afterEach() {
       Status now = node.status();
+      loop.pace.applied(now.position());
       if (standing.changed(now)) {
         answer(now);
       }

@@ -2,81 +2,99 @@ package dev.assay.server.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongToDoubleFunction;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 final class PaceTest {
-  private final Path times;
-  private final Pace pace;
+  private static final int REQUESTS_WITHOUT_WAITS = 1_000;
+
   private long now;
-  private long busyTicks;
-  private long idleTicks;
-  private long waitTicks;
-  private boolean rests;
+  private long interval;
+  private long position;
+  private int clients = 64;
+  private int tasks = 1;
+  private int requestsWithWaits = 1_200;
+  private LongToDoubleFunction idleAtInterval = _ -> 0;
+  private final Pace pace = new Pace(this::idle);
 
-  PaceTest(@TempDir Path folder) {
-    times = folder.resolve("stat");
-    pace = new Pace(times, 0);
+  @Test
+  void waitsAtMostThreeMillisecondsAndNotInACyclesFirstPeriod() {
+    tasks = 2_048;
+    assertThat(cycle()).isSorted().startsWith(0L).endsWith(3_000_000L);
+    assertThat(cycle()).startsWith(0L).containsOnlyOnce(0L).containsOnly(0L, 3_000_000L);
   }
 
   @Test
-  void sleepsLongerWhileCoresAreBusyAndThroughputImproves() throws IOException {
-    assertThat(periods(26, 0, 0, 1_200)).isEqualTo("r.rrrr.rrrrrrrrrrrrrrrr.rr");
+  void fewerClientsWaitLess() {
+    clients = 16;
+    assertThat(cycle()).endsWith(1_600_000L);
   }
 
   @Test
-  void probesLessOftenWhenThroughputDrops() throws IOException {
-    assertThat(periods(26, 0, 0, 700)).isEqualTo("r.r....r................r.");
+  void aFewSynchronousClientsNeverWait() {
+    clients = 11;
+    tasks = 11;
+    assertThat(cycle()).containsOnly(0L);
   }
 
   @Test
-  void neverSleepsWhileCoresAreIdleOrWaitForADisk() throws IOException {
-    assertThat(periods(5, 10, 0, 1_200) + periods(5, 0, 10, 1_200)).isEqualTo("..........");
+  void neverWaitsWhileCoresAreIdle() {
+    idleAtInterval = _ -> 0.25;
+    assertThat(cycle()).containsOnly(0L);
   }
 
   @Test
-  void stopsSleepingAsSoonAsCoresAreIdle() throws IOException {
-    assertThat(periods(11, 0, 0, 1_200) + periods(3, 10, 0, 1_200)).endsWith("rr...");
+  void settlesWhereWaitingBeginsToLeaveCoresIdle() {
+    idleAtInterval = nanos -> nanos / 5e6;
+    assertThat(cycle().getLast()).isBetween(950_000L, 1_050_000L);
+    idleAtInterval = _ -> 0.6;
+    assertThat(cycle()).containsOnly(0L);
   }
 
   @Test
-  void aSingleClientNeverWaitsAndNoClientWaitsLong() throws IOException {
-    assertThat(periods(1, 0, 0, 1_200)).isEqualTo("r");
-
-    assertThat(pace.nanos(3, now)).isZero();
-    assertThat(pace.nanos(4, now)).isEqualTo(1_000_000);
-    assertThat(pace.nanos(2_048, now)).isEqualTo(3_000_000);
+  void stopsForTheCycleIfWaitingLowersThroughput() {
+    requestsWithWaits = 700;
+    assertThat(cycle()).filteredOn(nanos -> nanos > 0).hasSize(2);
+    requestsWithWaits = 1_200;
+    assertThat(cycle()).containsOnlyOnce(0L);
   }
 
   @Test
-  void neverSleepsIfCpuTimesAreUnavailable() throws IOException {
-    assertThat(pace.nanos(100, now += Pace.PERIOD_NANOS)).isZero();
-    for (String text : new String[] {"", "cpu  0 0 0 0 0 0 0 0\n", "no numbers\n"}) {
-      Files.writeString(times, text);
-      assertThat(pace.nanos(100, now += Pace.PERIOD_NANOS)).isZero();
-    }
+  void aNodeWithoutClientsJudgesByAppliedEntries() {
+    clients = 0;
+    tasks = 100;
+    assertThat(cycle()).containsOnlyOnce(0L);
+    requestsWithWaits = 700;
+    assertThat(cycle()).filteredOn(nanos -> nanos > 0).hasSize(2);
   }
 
-  /**
-   * An {@code r} for each period after which it rests. A period has 100 ticks, and 1,000 tasks
-   * without rests.
-   */
-  private String periods(int count, int idle, int waiting, int tasksWithRests) throws IOException {
-    StringBuilder seen = new StringBuilder();
-    for (int i = 0; i < count; i++) {
-      busyTicks += 100 - idle - waiting;
-      idleTicks += idle;
-      waitTicks += waiting;
-      Files.writeString(
-          times,
-          "cpu  %d 0 0 %d %d 0 0 0 0 0\ncpu0 1\n".formatted(busyTicks, idleTicks, waitTicks));
+  @Test
+  void theFirstRequestAfterALullDoesNotWait() {
+    assertThat(cycle().getLast()).isPositive();
+    assertThat(pace.nanos(1, now + Pace.PERIOD_NANOS)).isZero();
+  }
+
+  private double idle() {
+    return idleAtInterval.applyAsDouble(interval);
+  }
+
+  /** The interval in each period of the next cycle. */
+  private List<Long> cycle() {
+    List<Long> intervals = new ArrayList<>();
+    for (int period = 0; period < Pace.PERIODS_PER_CYCLE; period++) {
+      interval = pace.nanos(tasks, now);
+      intervals.add(interval);
+      for (int i = interval > 0 ? requestsWithWaits : REQUESTS_WITHOUT_WAITS; i > 0; i--) {
+        if (clients == 0) {
+          pace.applied(++position);
+        } else {
+          pace.requested(i % clients);
+        }
+      }
       now += Pace.PERIOD_NANOS;
-      rests = pace.nanos(rests ? tasksWithRests : 1_000, now) > 0;
-      seen.append(rests ? 'r' : '.');
     }
-    return seen.toString();
+    return intervals;
   }
 }
