@@ -175,6 +175,9 @@ public final class ReferenceSystem
   public Command command(NodePlan plan) {
     List<String> options = new ArrayList<>(aotCacheOptions(classPath));
     if (!plan.settings().getOrDefault(ServerJvm.HEAP, "").isEmpty()) {
+      if (!options.isEmpty()) {
+        options.addAll(JvmFlags.of("resident"));
+      }
       options.addAll(largePages(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")));
     }
     return command(plan, System.getProperty("java.home"), options, classPath);
