@@ -11,6 +11,7 @@ package dev.assay.server.log;
 public record MemoryBudget(long historyBytes, int pieceBytes, long snapshotAfterBytes) {
   private static final int LEAST_PIECE = 4 << 10;
   private static final int MOST_PIECE = 1 << 20;
+  private static final int MOST_SPENT = 1 << 20;
 
   /** The number of pieces that may be in flight to a follower. */
   private static final int WINDOW = 4;
@@ -34,7 +35,7 @@ public record MemoryBudget(long historyBytes, int pieceBytes, long snapshotAfter
    * heap's young generation, and only full collections would free it.
    */
   long spentBytes() {
-    return historyBytes / 128;
+    return Math.min(historyBytes / 128, MOST_SPENT);
   }
 
   /** The limit on bytes in flight to one follower; the last message may exceed it. */
