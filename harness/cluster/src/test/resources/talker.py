@@ -53,6 +53,9 @@ if style == "autobound":
     target = ""
 if role != "call":
     listener = make()
+    if protocol == "tcp":
+        # A free port may still have an earlier server's connections in TIME_WAIT.
+        listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     listener.bind(target)
     if stream:
         listener.listen(50)

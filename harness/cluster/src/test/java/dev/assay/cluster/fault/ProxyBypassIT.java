@@ -16,6 +16,7 @@ import dev.assay.core.fault.FaultAction.Link;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,30 +41,38 @@ final class ProxyBypassIT {
 
   private final Map<String, List<Long>> pids = new ConcurrentSkipListMap<>();
   private final List<Process> processes = new ArrayList<>();
+  private Ports ports;
   private int port;
 
   @BeforeEach
   void choosePort() throws IOException {
+    ports = Ports.anywhere();
     assumeTrue(Program.isThere("python3"), "needs python3");
-    try (Ports ports = Ports.anywhere()) {
-      port = ports.take();
-    }
+    port = ports.take();
+    ports.release(port);
   }
 
   @AfterEach
   void stopNodes() {
     processes.forEach(Process::destroyForcibly);
+    ports.close();
   }
 
   private void start(String node, String role, String protocol, int to, String style)
       throws IOException {
+    if (protocol.equals("udp")) {
+      // The reservation is itself a UDP socket.
+      ports.close();
+    }
     String script = "src/test/resources/talker.py";
     Process process =
         new ProcessBuilder("python3", script, role, protocol, Integer.toString(to), style)
             .redirectErrorStream(true)
             .start();
     processes.add(process);
-    assertThat(process.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
+    Stream<String> lines = process.inputReader(StandardCharsets.UTF_8).lines();
+    assertThat(lines.takeWhile(line -> !line.equals("ready"))).as("errors of " + node).isEmpty();
+    assertThat(process.isAlive()).isTrue();
     pids.put(node, List.of(process.pid()));
   }
 
@@ -128,6 +138,18 @@ final class ProxyBypassIT {
     ProxyBypass bypass = detector(List.of(), status);
     start("n1", "serve", "tcp", port, "lasting");
     status.accept("n1");
+    assertThat(bypass.find()).isEmpty();
+  }
+
+  @Test
+  void connectionsOfThePortsPreviousServerAreNotABypass() throws Exception {
+    try (ServerSocket previous = new ServerSocket(port, 1, LOOPBACK);
+        Socket client = new Socket(LOOPBACK, port)) {
+      previous.accept().close();
+      assertThat(client.getInputStream().read()).isNegative();
+    }
+    ProxyBypass bypass = detector();
+    start("n1", "serve", "tcp", port, "lasting");
     assertThat(bypass.find()).isEmpty();
   }
 
