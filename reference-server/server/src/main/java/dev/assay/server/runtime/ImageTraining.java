@@ -1,12 +1,6 @@
 package dev.assay.server.runtime;
 
-import dev.assay.server.bytes.ByteWriter;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,29 +14,20 @@ import java.util.stream.Stream;
  * leader, and each serves sessions that write and read. The JVM saves the loaded and linked classes
  * in an AOT cache ({@code -XX:AOTCacheOutput}, JEP 514), which halves the start time.
  *
- * <p>The cache also records the compiled methods (JEP 515). If this runs with {@code
- * -XX:TieredStopAtLevel=2}, a server compiles those with C1 at once, and optimises them later.
+ * <p>The cache also records the compiled methods and their profiles (JEP 515). A server compiles
+ * those with C1 at once, and later optimises them without profiling them first.
  */
 public final class ImageTraining {
   private static final int SERVERS = 3;
-
-  /** Enough reads and writes per server for the JVM to compile their paths. */
-  private static final int ROUNDS = 400;
-
-  /** Larger trees and pipelined requests take other paths. */
-  private static final int SESSIONS = 16;
-
-  private static final int PIPELINED = 200;
-
   private static final Duration DEADLINE = Duration.ofSeconds(30);
-  private static final int SESSION_MILLIS = 10_000;
-  private static final int PASSWORD_BYTES = 16;
-  private static final int CREATE = 1;
-  private static final int GET_DATA = 4;
-  private static final int SET_DATA = 5;
-  private static final int CLOSE = -11;
-  private static final int WATCH_FIRED = -1;
-  private static final int ALL_PERMISSIONS = 31;
+
+  /** Each wave gives the optimising compiler time to catch up with the one before. */
+  private static final int WAVES = 6;
+
+  /** On a slow machine, no wave begins after this time. */
+  private static final Duration BUDGET = Duration.ofSeconds(5);
+
+  private static final int SESSIONS = 48;
 
   private ImageTraining() {}
 
@@ -72,13 +57,54 @@ public final class ImageTraining {
         if (server.awaitServing(DEADLINE).isEmpty()) {
           throw new IOException("no leader within " + DEADLINE + ": " + server.status());
         }
-        word(server.clientPort());
-        for (int number = 0; number < SESSIONS; number++) {
-          session(server.clientPort(), number);
-        }
+        TrainingSession.askForStatus(server.clientPort());
+      }
+      long end = SystemClock.nanos() + BUDGET.toNanos();
+      for (int wave = 0; wave < WAVES && SystemClock.nanos() - end < 0; wave++) {
+        wave(servers);
       }
     } finally {
       servers.forEach(ServerProcess::close);
+    }
+  }
+
+  /** Single, concurrent and pipelined requests take different paths. */
+  private static void wave(List<ServerProcess> servers) throws IOException {
+    List<TrainingSession> sessions = new ArrayList<>();
+    try {
+      for (int number = 0; number < SESSIONS; number++) {
+        sessions.add(new TrainingSession(servers.get(number % SERVERS).clientPort()));
+        sessions.getLast().begin();
+      }
+      for (TrainingSession session : sessions) {
+        exchange(List.of(session), 4, 1);
+      }
+      exchange(sessions, 30, 1);
+      exchange(sessions.subList(0, 3 * SERVERS), 3, 200);
+      for (TrainingSession session : sessions) {
+        session.end();
+      }
+    } finally {
+      for (TrainingSession session : sessions) {
+        session.close();
+      }
+    }
+  }
+
+  /** In each round, all sessions send {@code depth} writes and reads, and await the answers. */
+  private static void exchange(List<TrainingSession> sessions, int rounds, int depth)
+      throws IOException {
+    for (int step = 0; step < 2 * rounds; step++) {
+      for (TrainingSession session : sessions) {
+        if (step % 2 == 0) {
+          session.write(depth);
+        } else {
+          session.read(depth, step == 1);
+        }
+      }
+      for (TrainingSession session : sessions) {
+        session.awaitAnswers();
+      }
     }
   }
 
@@ -101,79 +127,10 @@ public final class ImageTraining {
     lines.add("dataDir=" + folder.resolve(Integer.toString(node)));
     lines.add("clientPort=0");
     lines.add("clientPortAddress=127.0.0.1");
-    lines.add("tickTime=200");
+    lines.add("tickTime=1000");
+    lines.add("snapCount=5000");
     Path file = folder.resolve(node + ".cfg");
     Files.write(file, lines);
     return List.of(file.toString());
-  }
-
-  private static Socket connect(int port) throws IOException {
-    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-    socket.setSoTimeout((int) DEADLINE.toMillis());
-    socket.setTcpNoDelay(true);
-    return socket;
-  }
-
-  private static void word(int port) throws IOException {
-    try (Socket socket = connect(port)) {
-      socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
-      socket.getInputStream().readAllBytes();
-    }
-  }
-
-  private static void session(int port, int number) throws IOException {
-    String path = "/of-" + port + "-" + number;
-    try (Socket socket = connect(port)) {
-      ByteWriter hello = new ByteWriter().int32(0).int64(0).int32(SESSION_MILLIS).int64(0);
-      send(socket, hello.bytes(new byte[PASSWORD_BYTES]).int8(0));
-      var _ = receive(socket);
-      ByteWriter create = request(CREATE).string(path).bytes(new byte[1]).int32(1);
-      ask(socket, create.int32(ALL_PERMISSIONS).string("world").string("anyone").int32(0));
-      for (int i = 0; i < ROUNDS / SESSIONS; i++) {
-        ask(socket, request(GET_DATA).string(path).int8(i % 2));
-        ask(socket, request(SET_DATA).string(path).bytes(new byte[100]).int32(-1));
-      }
-      pipeline(socket, request(SET_DATA).string(path).bytes(new byte[100]).int32(-1));
-      ask(socket, request(CLOSE));
-    }
-  }
-
-  private static void pipeline(Socket socket, ByteWriter request) throws IOException {
-    for (int i = 0; i < PIPELINED; i++) {
-      send(socket, request);
-    }
-    for (int i = 0; i < PIPELINED; i++) {
-      expectSuccess(socket);
-    }
-  }
-
-  private static ByteWriter request(int operation) {
-    return new ByteWriter().int32(1).int32(operation);
-  }
-
-  private static void ask(Socket socket, ByteWriter request) throws IOException {
-    send(socket, request);
-    expectSuccess(socket);
-  }
-
-  private static void expectSuccess(Socket socket) throws IOException {
-    // An answer begins with the request's number, a zxid and an error.
-    int error = receive(socket).getInt(Integer.BYTES + Long.BYTES);
-    if (error != 0) {
-      throw new IOException("a request failed with error " + error);
-    }
-  }
-
-  private static void send(Socket socket, ByteWriter frame) throws IOException {
-    socket.getOutputStream().write(new ByteWriter().bytes(frame.toBytes()).toBytes());
-  }
-
-  private static ByteBuffer receive(Socket socket) throws IOException {
-    DataInputStream in = new DataInputStream(socket.getInputStream());
-    ByteBuffer answer;
-    do {
-      answer = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-    } while (answer.getInt(0) == WATCH_FIRED);
-    return answer;
   }
 }
