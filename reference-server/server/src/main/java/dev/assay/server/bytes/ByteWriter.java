@@ -113,6 +113,11 @@ public final class ByteWriter {
     return Arrays.copyOf(buffer, size);
   }
 
+  /** The content, uncopied if it fills the array. The writer must not be used again. */
+  public byte[] finish() {
+    return size == buffer.length ? buffer : toBytes();
+  }
+
   /** Small enough for the fast compiler to inline. */
   private void reserve(int more) {
     if (more > buffer.length - size) {

@@ -202,20 +202,23 @@ public final class ServerNode implements Node {
 
   /** Decodes an entry; null if the node must stop there and apply nothing further. */
   private @Nullable Envelope understood(long position, byte[] entry) {
-    String where = "the log entry at zxid 0x" + Long.toHexString(position);
     try {
       int needed = EnvelopeCodec.level(entry);
       if (needed > level) {
         halt(
             "%s needs feature level %s, but this server supports only level %s: upgrade the server"
-                .formatted(where, needed, level));
+                .formatted(entryAt(position), needed, level));
         return null;
       }
       return EnvelopeCodec.decode(entry);
     } catch (IllegalArgumentException senseless) {
-      halt(where + " cannot be decoded: " + senseless.getMessage());
+      halt(entryAt(position) + " cannot be decoded: " + senseless.getMessage());
       return null;
     }
+  }
+
+  private static String entryAt(long position) {
+    return "the log entry at zxid 0x" + Long.toHexString(position);
   }
 
   private void halt(String reason) {

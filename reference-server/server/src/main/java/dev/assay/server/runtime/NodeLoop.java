@@ -5,7 +5,6 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -33,10 +32,7 @@ final class NodeLoop {
   private static final long END_SECONDS = 30;
 
   final Inbox.Shared reads = new Inbox.Shared();
-
-  /** All sockets are written from this buffer, in turn. */
-  final ByteBuffer writes = ByteBuffer.allocateDirect(Outbox.FLUSH_BYTES);
-
+  final Outbox.Shared writes = new Outbox.Shared();
   final Pace pace = new Pace(new IdleTime(Path.of("/proc/stat"))::share);
 
   private final Listener listener;

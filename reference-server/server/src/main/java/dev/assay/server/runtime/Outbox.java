@@ -25,7 +25,7 @@ final class Outbox {
   private static final int CHUNK_BYTES = 32 << 10;
 
   /** The most bytes in one flush: a buffer that is almost full, and one more small frame. */
-  static final int FLUSH_BYTES = 2 * FULL_BYTES + Integer.BYTES;
+  private static final int FLUSH_BYTES = 2 * FULL_BYTES + Integer.BYTES;
 
   private final Channel channel;
   private final NodeLoop loop;
@@ -35,6 +35,25 @@ final class Outbox {
   private @Nullable ByteWriter frames;
   private long unsent;
   private boolean writing;
+
+  /** The buffers that all connections of a loop use in turn. */
+  static final class Shared {
+    /** Each array is smaller than twice {@code FLUSH_BYTES}. */
+    private static final int MOST_FREE = 8;
+
+    private final ByteBuffer direct = ByteBuffer.allocateDirect(FLUSH_BYTES);
+    private final ArrayDeque<ByteWriter> free = new ArrayDeque<>();
+
+    private ByteWriter take() {
+      return free.isEmpty() ? new ByteWriter() : free.pop();
+    }
+
+    private void recycle(ByteWriter used) {
+      if (free.size() < MOST_FREE) {
+        free.push(used.clear());
+      }
+    }
+  }
 
   /** {@code progress} runs when the socket has taken bytes that had to wait. */
   Outbox(Channel channel, NodeLoop loop, Runnable progress) {
@@ -49,7 +68,7 @@ final class Outbox {
       return;
     }
     if (frames == null) {
-      frames = new ByteWriter();
+      frames = loop.writes.take();
       loop.atEndOfTurn(flush);
     }
     if (frames.bytes(frame).size() >= FULL_BYTES) {
@@ -79,16 +98,19 @@ final class Outbox {
 
   void flush() {
     if (frames != null) {
-      ByteBuffer bytes = frames.view();
+      ByteWriter taken = frames;
+      ByteBuffer bytes = taken.view();
       frames = null;
       if (unsent == 0) {
         writeAtOnce(bytes);
       }
       if (bytes.hasRemaining()) {
-        backlog.add(bytes);
+        // A copy, since the array may be far larger than the bytes that count as unsent.
         unsent += bytes.remaining();
+        backlog.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
         write();
       }
+      loop.writes.recycle(taken);
     }
   }
 
@@ -137,7 +159,7 @@ final class Outbox {
         && channel.unsafe() instanceof AbstractNioChannel.NioUnsafe inner
         && inner.ch() instanceof SocketChannel socket) {
       try {
-        int written = socket.write(loop.writes.clear().put(bytes).flip());
+        int written = socket.write(loop.writes.direct.clear().put(bytes).flip());
         bytes.position(written);
       } catch (IOException e) {
         bytes.position(bytes.limit());

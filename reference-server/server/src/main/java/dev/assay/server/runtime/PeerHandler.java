@@ -113,7 +113,15 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
     if (dialled.isEmpty() && peers.purpose() == Purpose.DATAGRAMS) {
       out.add(RECEIPT);
     }
-    loop.post(() -> receiver.message(message));
+    loop.post(new Delivery(receiver, message));
+  }
+
+  /** Not a lambda, since the fast compiler's code calls into the JVM to allocate one. */
+  private record Delivery(Receiver receiver, byte[] message) implements Runnable {
+    @Override
+    public void run() {
+      receiver.message(message);
+    }
   }
 
   @Override

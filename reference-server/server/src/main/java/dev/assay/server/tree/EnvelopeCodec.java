@@ -6,6 +6,7 @@ import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,8 @@ public final class EnvelopeCodec {
   private EnvelopeCodec() {}
 
   public static byte[] encode(Envelope envelope) {
-    return checked(draft(envelope, envelope.featureLevel()), envelope.featureLevel());
+    int level = envelope.featureLevel();
+    return sealed(draft(envelope, level), envelope.timeMillis(), level);
   }
 
   /**
@@ -81,7 +83,9 @@ public final class EnvelopeCodec {
             .int64(envelope.attachment())
             .int64(envelope.sequence())
             .int32(envelope.identities().size());
-    envelope.identities().forEach(writer::string);
+    for (String identity : envelope.identities()) {
+      writer.string(identity);
+    }
     write(writer, envelope.request(), full);
     return writer.toBytes();
   }
@@ -110,14 +114,6 @@ public final class EnvelopeCodec {
           default -> false;
         };
     return more && level < SPEAKS_FULL ? Code.UNIMPLEMENTED : Code.OK;
-  }
-
-  private static byte[] checked(byte[] bytes, int level) {
-    if (level < CHECKED) {
-      return bytes;
-    }
-    ByteBuffer longer = ByteBuffer.allocate(bytes.length + CHECK_BYTES);
-    return longer.put(bytes).putInt(checksum(bytes, bytes.length)).array();
   }
 
   private static int checksum(byte[] bytes, int length) {
@@ -162,14 +158,14 @@ public final class EnvelopeCodec {
     long session = reader.int64();
     long attachment = reader.int64();
     long sequence = reader.int64();
-    List<String> identities = new ArrayList<>();
-    for (int left = reader.count(SMALLEST_STRING); left > 0; left--) {
-      identities.add(reader.string());
+    String[] identities = new String[reader.count(SMALLEST_STRING)];
+    for (int index = 0; index < identities.length; index++) {
+      identities[index] = reader.string();
     }
     Request request = version == OF_MEMBERS ? readOfMembers(reader) : read(reader, version == FULL);
     reader.expectEnd();
     return new Envelope(
-        session, attachment, sequence, identities, timeMillis, featureLevel, request);
+        session, attachment, sequence, List.of(identities), timeMillis, featureLevel, request);
   }
 
   /** A copy of a draft (an envelope of level 0) with the time and feature level filled in. */
@@ -180,8 +176,14 @@ public final class EnvelopeCodec {
       throw new IllegalArgumentException(
           "a request of " + envelope.length + " bytes is too short or in an unknown format");
     }
-    ByteBuffer copy = ByteBuffer.wrap(envelope.clone()).position(SEAL_OFFSET);
-    return checked(copy.putInt(featureLevel).putLong(timeMillis).array(), featureLevel);
+    byte[] copy =
+        Arrays.copyOf(envelope, envelope.length + (featureLevel < CHECKED ? 0 : CHECK_BYTES));
+    ByteBuffer fields = ByteBuffer.wrap(copy).position(SEAL_OFFSET);
+    fields.putInt(featureLevel).putLong(timeMillis);
+    if (featureLevel >= CHECKED) {
+      fields.putInt(envelope.length, checksum(copy, envelope.length));
+    }
+    return copy;
   }
 
   /** The session of the client that sent a request; 0 if the server itself did. */

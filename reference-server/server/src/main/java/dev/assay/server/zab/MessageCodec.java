@@ -10,7 +10,7 @@ final class MessageCodec {
   private MessageCodec() {}
 
   static byte[] encode(Message message) {
-    ByteWriter out = new ByteWriter();
+    ByteWriter out = new ByteWriter(capacity(message));
     switch (message) {
       case Message.FollowerInfo m ->
           out.int8(1).int32(m.node()).int64(m.acceptedEpoch()).int32(m.level());
@@ -37,7 +37,17 @@ final class MessageCodec {
       case Message.BarrierDone m -> out.int8(18).int64(m.token()).int64(m.committed());
       case Message.Aside m -> out.int8(19).bytes(m.message());
     }
-    return out.toBytes();
+    return out.finish();
+  }
+
+  /** The exact size of the frequent messages. */
+  private static int capacity(Message message) {
+    if (message instanceof Message.Proposal proposal) {
+      return 1 + Long.BYTES + Integer.BYTES + proposal.payload().length;
+    }
+    return message instanceof Message.Submit submit
+        ? 1 + Integer.BYTES + submit.request().length
+        : 1 + Long.BYTES;
   }
 
   /** Throws {@link IllegalArgumentException} on malformed bytes. */
