@@ -114,6 +114,7 @@ public class Storage {
   /** The node has applied all entries up to here, and no longer needs them itself. */
   public void applied(long zxid) {
     applied = zxid;
+    wal.applied(zxid);
   }
 
   /** Notes a committed position; it is written with the next entry or by {@link #recordCommit}. */

@@ -17,8 +17,15 @@ class Wal {
   /** A batch ends with the record that reaches this size. */
   private static final int BATCH_BYTES = 4 << 20;
 
+  /** Batches up to this size are encoded in one reused array. */
+  private static final int SCRATCH_BYTES = 256 << 10;
+
+  /** With this much to write, a larger batch saves nothing. */
+  private static final int LINGER_BYTES = 64 << 10;
+
   private final Disk disk;
   private final long segmentBytes;
+  private final ByteWriter scratch = new ByteWriter();
 
   /** Numbers of the segments on disk with the last zxid before each. */
   private final ArrayDeque<Segment> segments = new ArrayDeque<>();
@@ -41,6 +48,12 @@ class Wal {
 
   /** The memory use in bytes of the entries that are not yet durable. */
   private long behind;
+
+  /** The last applied zxid, which is durable on a quorum. */
+  private long applied;
+
+  /** Whether the last batch was committed by other nodes before it was durable here. */
+  private boolean spare;
 
   private final TreeSet<Long> syncs = new TreeSet<>();
   long size;
@@ -142,6 +155,10 @@ class Wal {
     buffer.add(next);
   }
 
+  void applied(long zxid) {
+    applied = zxid;
+  }
+
   long durableZxid() {
     return durableZxid;
   }
@@ -171,6 +188,7 @@ class Wal {
     }
     if (!busy()) {
       beginning = false;
+      spare = !writing.isEmpty() && applied >= written.lastZxid();
       durableCount = writtenCount;
       durableZxid = written.lastZxid();
       for (KeptEntry written : writing) {
@@ -196,13 +214,19 @@ class Wal {
       roll();
       return;
     }
+    if (spare && behind < LINGER_BYTES) {
+      disk.linger();
+    }
     Segment segment = segments.getLast();
     disk.append(segment.file(), () -> batch(segment.number()));
     syncs.add(disk.sync(segment.file()));
   }
 
   private byte[] batch(long segment) {
-    ByteWriter frames = new ByteWriter((int) Math.min(behind, BATCH_BYTES));
+    ByteWriter frames =
+        behind > SCRATCH_BYTES
+            ? new ByteWriter((int) Math.min(behind, BATCH_BYTES))
+            : scratch.clear();
     while (!buffer.isEmpty() && frames.size() < BATCH_BYTES) {
       Appended next = buffer.remove();
       int start = frames.size();

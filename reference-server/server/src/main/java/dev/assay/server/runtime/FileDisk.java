@@ -12,9 +12,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -45,8 +45,7 @@ final class FileDisk implements Disk, AutoCloseable {
   /** The bytes written after which the waiting syncs are done. */
   private static final long MAX_BYTES_BEFORE_SYNC = 4 << 20;
 
-  /** The last task of the thread. */
-  private static final Task END = new Task("sync of", "all", () -> {});
+  private static final int WRITE_BYTES = 256 << 10;
 
   private final Path directory;
   private final DataDirectory.Folders folders;
@@ -54,18 +53,22 @@ final class FileDisk implements Disk, AutoCloseable {
   private final Executor later;
   private final Consumer<Event> events;
   private final long backlogLimit;
+  private final long lingerNanos;
   private final Queue<Task> queue = new ConcurrentLinkedQueue<>();
   private final AtomicLong backlog = new AtomicLong();
   private final AtomicBoolean failed = new AtomicBoolean();
   private final Thread thread;
+  private volatile boolean closing;
 
   // Caller's thread only: the tasks not yet handed over.
   private final Queue<Supplier<Task>> asked = new ArrayDeque<>();
   private final Runnable handOver = this::handOver;
 
-  // Disk thread only: the open files, and the waiting syncs by token.
+  // Disk thread only: the open files, and the waiting syncs with their files.
   private final Map<String, FileChannel> open = new LinkedHashMap<>();
-  private final Map<Long, String> waiting = new LinkedHashMap<>();
+  private final List<Event.Synced> waiting = new ArrayList<>();
+  private final List<String> unsynced = new ArrayList<>();
+  private final ByteBuffer direct = ByteBuffer.allocateDirect(WRITE_BYTES);
   private long bytesSinceSync;
   private boolean ended;
 
@@ -85,6 +88,7 @@ final class FileDisk implements Disk, AutoCloseable {
    * @param later hands calls over to the disk thread, in order, when the caller is done
    * @param events receives {@link Event.Synced} and {@link Event.DiskFailed}, on the disk thread
    * @param backlogLimitBytes a larger write backlog counts as a disk failure
+   * @param linger how long {@link #linger} delays the calls after it
    */
   FileDisk(
       String name,
@@ -93,7 +97,9 @@ final class FileDisk implements Disk, AutoCloseable {
       LongSupplier tokens,
       Executor later,
       Consumer<Event> events,
-      long backlogLimitBytes) {
+      long backlogLimitBytes,
+      Duration linger) {
+    this.lingerNanos = linger.toNanos();
     this.tokens = tokens;
     this.later = later;
     this.directory = directory;
@@ -123,11 +129,26 @@ final class FileDisk implements Disk, AutoCloseable {
           backlog.addAndGet(-bytes.length);
           bytesSinceSync += bytes.length;
           FileChannel channel = channel(file);
-          for (ByteBuffer left = ByteBuffer.wrap(bytes); left.hasRemaining(); ) {
-            channel.write(left);
+          for (int done = 0; done < bytes.length; ) {
+            int length = Math.min(WRITE_BYTES, bytes.length - done);
+            done += channel.write(direct.clear().put(bytes, done, length).flip());
           }
         };
     return new Task("append to", file, write);
+  }
+
+  @Override
+  public void linger() {
+    if (lingerNanos > 0) {
+      ask(() -> new Task("delay of", "a write", this::pause));
+    }
+  }
+
+  private void pause() {
+    long end = SystemClock.nanos() + lingerNanos;
+    for (long left = lingerNanos; left > 0; left = end - SystemClock.nanos()) {
+      LockSupport.parkNanos(left);
+    }
   }
 
   @Override
@@ -177,9 +198,16 @@ final class FileDisk implements Disk, AutoCloseable {
   @Override
   public long sync(String file) {
     long token = tokens.getAsLong();
-    Task task = new Task("sync of", checked(file), () -> waiting.put(token, file));
+    Task task = new Task("sync of", checked(file), () -> joinNextSync(file, token));
     ask(() -> task);
     return token;
+  }
+
+  private void joinNextSync(String file, long token) {
+    waiting.add(new Event.Synced(token));
+    if (!unsynced.contains(file)) {
+      unsynced.add(file);
+    }
   }
 
   @Override
@@ -241,7 +269,7 @@ final class FileDisk implements Disk, AutoCloseable {
   /** Finishes the tasks handed over so far, and ends the thread. */
   @Override
   public void close() {
-    queue.add(END);
+    closing = true;
     LockSupport.unpark(thread);
     try {
       if (!thread.join(Duration.ofSeconds(10))) {
@@ -305,10 +333,14 @@ final class FileDisk implements Disk, AutoCloseable {
   }
 
   private void work() {
+    boolean last = closing;
     Task next = queue.poll();
     // Syncs wait only as long as there is more to do right away.
     if (next == null && waiting.isEmpty()) {
-      LockSupport.park(this);
+      ended = last;
+      if (!ended) {
+        LockSupport.park(this);
+      }
       if (Thread.currentThread().isInterrupted()) {
         fail("the disk thread was interrupted");
         ended = true;
@@ -319,15 +351,13 @@ final class FileDisk implements Disk, AutoCloseable {
       if (next != null && !failed.get()) {
         next.step().run();
       }
-      ended = END.equals(next);
       if (next == null
-          || ended
           || waiting.size() >= MAX_WAITING_SYNCS
           || bytesSinceSync >= MAX_BYTES_BEFORE_SYNC) {
         finishSyncs();
       }
     } catch (IOException e) {
-      String what = next == null || ended ? "sync" : next.what() + " " + next.file();
+      String what = next == null ? "sync" : next.what() + " " + next.file();
       fail("%s failed in %s: %s".formatted(what, directory, e));
     }
   }
@@ -335,13 +365,14 @@ final class FileDisk implements Disk, AutoCloseable {
   private void finishSyncs() throws IOException {
     bytesSinceSync = 0;
     if (!failed.get()) {
-      for (String file : new LinkedHashSet<>(waiting.values())) {
-        channel(file).force(false);
+      for (int i = 0; i < unsynced.size(); i++) {
+        channel(unsynced.get(i)).force(false);
       }
-      for (long token : waiting.keySet()) {
-        events.accept(new Event.Synced(token));
+      for (int i = 0; i < waiting.size(); i++) {
+        events.accept(waiting.get(i));
       }
     }
+    unsynced.clear();
     waiting.clear();
   }
 

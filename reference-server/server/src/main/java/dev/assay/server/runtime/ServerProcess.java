@@ -47,6 +47,12 @@ public final class ServerProcess implements AutoCloseable {
 
   private static final Duration CLOSE_DEADLINE = Duration.ofSeconds(30);
 
+  /**
+   * The time between the syncs of a node that the quorum does not need. It leaves a shared disk and
+   * shared cores to the others. On separate machines it would gain nothing.
+   */
+  private static final Duration LINGER = Duration.ofMillis(8);
+
   /** The trace events that operators should see. The others grow with client traffic. */
   private static final Set<String> RARE =
       Set.of("malformed-message", "restored", "rolled-back", "torn-tail", "truncated");
@@ -86,8 +92,10 @@ public final class ServerProcess implements AutoCloseable {
     loop = new NodeLoop("node-" + config.node(), new LoopListener());
     network = new Network(loop);
     long backlogLimit = Runtime.getRuntime().maxMemory() / 4;
-    disk = disk("disk", data.folders().log(), backlogLimit);
-    snapshotDisk = disk("snapshots", data.folders().snapshots(), backlogLimit);
+    boolean oneMachine =
+        config.peers().values().stream().allMatch(peer -> peer.quorum().loopback());
+    disk = disk("disk", data.folders().log(), backlogLimit, oneMachine ? LINGER : Duration.ZERO);
+    snapshotDisk = disk("snapshots", data.folders().snapshots(), backlogLimit, Duration.ZERO);
     long maxUnsent = Math.max(MIN_UNSENT_BYTES, backlogLimit);
     links = new PeerLinks(peers(config, Purpose.LINK, Peer::quorum), maxUnsent, this::deliver);
     datagrams = new Datagrams(peers(config, Purpose.DATAGRAMS, Peer::election));
@@ -97,7 +105,7 @@ public final class ServerProcess implements AutoCloseable {
     monitor = new Monitor(config, data.folders(), loop, node, clients, standing);
   }
 
-  private FileDisk disk(String name, Path folder, long backlogLimit) {
+  private FileDisk disk(String name, Path folder, long backlogLimit, Duration linger) {
     return new FileDisk(
         name,
         folder,
@@ -105,7 +113,8 @@ public final class ServerProcess implements AutoCloseable {
         () -> ++lastSync,
         loop::atEndOfTurn,
         event -> loop.post(() -> deliver(event)),
-        backlogLimit);
+        backlogLimit,
+        linger);
   }
 
   /** Starts a server without an observer. */

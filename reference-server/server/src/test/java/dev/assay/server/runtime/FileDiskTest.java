@@ -7,6 +7,7 @@ import dev.assay.server.env.Event;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileDiskTest {
   private static final long LIMIT = 1 << 20;
+  private static final Duration LINGER = Duration.ofMillis(100);
 
   @TempDir private Path directory = Path.of("");
   private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
@@ -35,7 +37,8 @@ class FileDiskTest {
         () -> ++lastToken,
         task -> later.execute(task),
         events::add,
-        LIMIT);
+        LIMIT,
+        LINGER);
   }
 
   @BeforeEach
@@ -61,6 +64,26 @@ class FileDiskTest {
 
     assertThat(events.poll(60, TimeUnit.SECONDS)).isEqualTo(new Event.Synced(token));
     assertThat(text(disk.read("log", 0, 100))).isEqualTo("first, second");
+  }
+
+  @Test
+  void closingWaitsForADelayedWriteAndItsSync() {
+    long began = SystemClock.nanos();
+    disk.linger();
+    disk.append("log", bytes("late"));
+    long token = disk.sync("log");
+    disk.close();
+    assertThat(Duration.ofNanos(SystemClock.nanos() - began)).isGreaterThanOrEqualTo(LINGER);
+    assertThat(events).containsExactly(new Event.Synced(token));
+    assertThat(text(disk.read("log", 0, 100))).isEqualTo("late");
+  }
+
+  @Test
+  void anAppendLargerThanTheWriteBufferIsWhole() {
+    byte[] large = bytes("1234567".repeat(100_000));
+    disk.append("log", large);
+    disk.close();
+    assertThat(disk.read("log", 0, large.length + 1)).isEqualTo(large);
   }
 
   @Test

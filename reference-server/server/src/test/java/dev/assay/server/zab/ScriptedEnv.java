@@ -37,6 +37,9 @@ final class ScriptedEnv implements Env, Disk {
   /** How far the wall clock was set forward, or back. */
   long wallJumpMillis;
 
+  /** How many writes the log allowed to be delayed. */
+  int lingers;
+
   void drive(Consumer<Event> driven) {
     node = driven;
   }
@@ -180,6 +183,11 @@ final class ScriptedEnv implements Env, Disk {
     byte[] after = Arrays.copyOf(before, before.length + bytes.length);
     System.arraycopy(bytes, 0, after, before.length, bytes.length);
     files.put(file, after);
+  }
+
+  @Override
+  public void linger() {
+    lingers++;
   }
 
   @Override
