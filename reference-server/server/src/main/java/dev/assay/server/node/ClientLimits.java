@@ -16,6 +16,13 @@ public record ClientLimits(
     this(connections, pendingPerConnection, watchBytes, 64 << 20, Long.MAX_VALUE);
   }
 
+  /**
+   * The limit on {@link AbandonedRequests}. It is small, since new writes queue behind them anyway.
+   */
+  long abandonedBytes() {
+    return replyBytes / 8;
+  }
+
   /** Sessions outlive their connections, so they need a bound of their own. */
   long sessions() {
     return Math.max(10_000, treeBytes / 2_048);

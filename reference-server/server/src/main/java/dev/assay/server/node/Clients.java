@@ -42,8 +42,9 @@ class Clients {
   final Pipeline pipeline;
 
   private final ReplyMemory replies;
+  private final AbandonedRequests abandoned;
 
-  /** The connections whose next request waits for {@link ReplyMemory}, longest wait first. */
+  /** The connections whose next request waits for memory, longest wait first. */
   private final ArrayDeque<Connection> waiting = new ArrayDeque<>();
 
   private boolean active;
@@ -61,7 +62,8 @@ class Clients {
     this.broadcast = broadcast;
     this.touches = touches;
     replies = parts.replies();
-    table = new ConnectionTable(env, watchTable, replies);
+    abandoned = new AbandonedRequests(settings.limits().abandonedBytes());
+    table = new ConnectionTable(env, watchTable, replies, abandoned);
     watches = parts.watches(machine, watchTable, table);
     pipeline = parts.pipeline(machine, broadcast, table, watches);
   }
@@ -90,7 +92,7 @@ class Clients {
 
   /** After each event: gives freed memory to waiting connections. Those served go to the back. */
   void resume() {
-    while (!waiting.isEmpty() && active && replies.takeFreed()) {
+    while (!waiting.isEmpty() && active && (replies.takeFreed() || abandoned.takeFreed())) {
       List<Connection> all = List.copyOf(waiting);
       List<Connection> served = new ArrayList<>();
       waiting.clear();
@@ -151,11 +153,14 @@ class Clients {
           Request.SetMembers _ ->
           pipeline.decided(envelope, applied.result());
     }
+    // Last, since this very delivery may have ended the connection.
+    abandoned.delivered(envelope);
   }
 
   /** Resumes service: resubmits the pending requests, then takes those queued since. */
   void activate() {
     active = true;
+    abandoned.clear();
     pipeline.askAgain();
     table.all().stream().filter(connection -> !connection.waiting).forEach(this::takeEarly);
   }
@@ -197,6 +202,7 @@ class Clients {
   private void connect(long id, ClientRequest request) {
     if (!active
         || !(request instanceof ClientRequest.Connect connect)
+        || abandoned.blocksConnects()
         || table.size() >= settings.limits().connections()
         || (connect.session() == 0
             && machine.state().sessions().size() >= settings.limits().sessions())) {
@@ -287,7 +293,9 @@ class Clients {
 
   private void takeEarly(Connection connection) {
     while (active && connection.open() && !connection.early.isEmpty()) {
-      if (!replies.admit(connection, connection.early.element(), machine.state())) {
+      ClientRequest next = connection.early.element();
+      if ((next instanceof ClientRequest.Write && abandoned.blocksWrites())
+          || !replies.admit(connection, next, machine.state())) {
         connection.waiting = true;
         waiting.add(connection);
         return;

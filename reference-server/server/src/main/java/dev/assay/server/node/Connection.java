@@ -14,7 +14,7 @@ final class Connection {
   final long nonce;
   final byte[] password;
 
-  /** Whether its next request waits for {@link ReplyMemory}. */
+  /** Whether its next request waits for {@link ReplyMemory} or {@link AbandonedRequests}. */
   boolean waiting;
 
   /** Requests that could not be processed yet, in order. */
@@ -83,6 +83,7 @@ final class Connection {
     ended = true;
     open = false;
     early.clear();
+    pending.forEach(PendingRequest::abandon);
     pending.clear();
     submitted.clear();
     writesHeld = 0;

@@ -15,12 +15,13 @@ final class ConnectionTable {
   private final Env env;
   private final WatchTable watches;
   private final ReplyMemory replies;
+  private final AbandonedRequests abandoned;
   private final TreeMap<Long, Connection> connections = new TreeMap<>();
   private final TreeMap<Attachment, Connection> byAttachment = new TreeMap<>();
   private final TreeMap<Long, Connection> byNonce = new TreeMap<>();
 
   /** Identifies one connection of a session. */
-  private record Attachment(long session, long number) implements Comparable<Attachment> {
+  record Attachment(long session, long number) implements Comparable<Attachment> {
     @Override
     public int compareTo(Attachment other) {
       return session == other.session
@@ -33,7 +34,8 @@ final class ConnectionTable {
     }
   }
 
-  ConnectionTable(Env env, WatchTable watches, ReplyMemory replies) {
+  ConnectionTable(Env env, WatchTable watches, ReplyMemory replies, AbandonedRequests abandoned) {
+    this.abandoned = abandoned;
     this.replies = replies;
     this.env = env;
     this.watches = watches;
@@ -104,7 +106,10 @@ final class ConnectionTable {
   /** Removes a closed connection and its watches. */
   void forget(Connection connection) {
     connections.remove(connection.id);
-    byNonce.remove(connection.nonce, connection);
+    if (byNonce.remove(connection.nonce, connection)) {
+      abandoned.addConnect(connection.nonce);
+    }
+    abandoned.addWrites(connection);
     byAttachment.remove(Attachment.of(connection), connection);
     watches.remove(connection.id);
     replies.forget(connection.id);

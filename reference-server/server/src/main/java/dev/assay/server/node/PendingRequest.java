@@ -43,6 +43,9 @@ class PendingRequest {
     result = () -> decision;
   }
 
+  /** Called when the connection ends before the answer. */
+  void abandon() {}
+
   /** A ping, which is also answered in order. */
   static final class Ping extends PendingRequest {
     Ping() {
@@ -52,11 +55,17 @@ class PendingRequest {
 
   /** A quorum round: ready once it is done. */
   static final class Sync extends PendingRequest {
-    private final String path;
+    private String path;
 
     Sync(int xid, String path) {
       super(xid);
       this.path = path;
+    }
+
+    /** The quorum round outlives the connection, and must not keep a long path in memory. */
+    @Override
+    void abandon() {
+      path = "";
     }
 
     void reach() {
@@ -70,6 +79,9 @@ class PendingRequest {
 
     /** Its sequence number within the attachment; 0 until it is submitted. */
     long sequence;
+
+    /** Its encoded size, once it is submitted. */
+    int bytes;
 
     Write(int xid, Request request) {
       super(xid);

@@ -223,6 +223,7 @@ class Pipeline {
     } else {
       connection.sequenceUsed();
       write.sequence = sequence;
+      write.bytes = bytes.length;
       await(connection, write);
       broadcast.submit(bytes);
     }

@@ -16,7 +16,9 @@ import dev.assay.server.tree.State;
 import dev.assay.server.tree.StateMachine;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.LongSupplier;
@@ -47,6 +49,10 @@ public final class ServerNode implements Node {
   private final long containerNanos;
   private final int level;
   private final boolean recordsTerms;
+
+  /** The requests of this server that are submitted but not delivered. */
+  private final Set<OwnRequest> undelivered = new LinkedHashSet<>();
+
   private long timer = NO_TIMER;
   private long patience = NO_TIMER;
   private long containersSeen;
@@ -56,6 +62,8 @@ public final class ServerNode implements Node {
 
   /** Whether the log proves that an entry was committed before there was a lineage. */
   private boolean olderCommit;
+
+  private record OwnRequest(long session, Request request) {}
 
   /**
    * Creates an unstarted node. {@code readOnlyMode} offers reads to consenting clients while there
@@ -194,10 +202,15 @@ public final class ServerNode implements Node {
     }
   }
 
-  /** Submits a request on the server's own behalf. */
+  /**
+   * Submits a request on the server's own behalf. While commits stall, each beat finds the same
+   * work again, so duplicates are dropped.
+   */
   private void submit(long session, Request request) {
-    Envelope envelope = new Envelope(session, 0, 0, List.of(), 0, 0, request);
-    broadcast.submit(EnvelopeCodec.draft(envelope, machine.state().level()));
+    if (undelivered.add(new OwnRequest(session, request))) {
+      Envelope envelope = new Envelope(session, 0, 0, List.of(), 0, 0, request);
+      broadcast.submit(EnvelopeCodec.draft(envelope, machine.state().level()));
+    }
   }
 
   /** Decodes an entry; null if the node must stop there and apply nothing further. */
@@ -293,6 +306,9 @@ public final class ServerNode implements Node {
       }
       Applied applied = machine.apply(position, envelope);
       treeLimit.applied();
+      if (envelope.attachment() == 0 && !undelivered.isEmpty()) {
+        undelivered.remove(new OwnRequest(envelope.session(), envelope.request()));
+      }
       watchLife(envelope, applied.result());
       clients.delivered(envelope, applied);
     }
@@ -346,6 +362,7 @@ public final class ServerNode implements Node {
       expiry.follow();
       touches.clear();
       treeLimit.clear();
+      undelivered.clear();
       clients.suspend();
       patience = env.timer(Math.min(beatNanos, MOST_ELECTION_NANOS));
       readOnly.await();

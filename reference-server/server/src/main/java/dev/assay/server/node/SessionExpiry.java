@@ -50,7 +50,7 @@ class SessionExpiry {
     deadlines.remove(session);
   }
 
-  /** The expired sessions. Each is returned again a tick later, in case its close is lost. */
+  /** The expired sessions. Each is returned again every tick until it has ended. */
   List<Long> expired(long now) {
     List<Long> expired = new ArrayList<>();
     deadlines.forEach((session, deadline) -> {

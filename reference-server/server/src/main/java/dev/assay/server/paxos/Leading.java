@@ -556,7 +556,7 @@ class Leading implements Role {
 
   @Override
   public long heldBytes() {
-    return waitingBytes;
+    return waitingBytes + change.gate.heldBytes();
   }
 
   @Override

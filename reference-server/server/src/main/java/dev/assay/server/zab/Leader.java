@@ -183,6 +183,10 @@ class Leader extends Role {
     }
   }
 
+  long heldBytes() {
+    return gate.heldBytes();
+  }
+
   private boolean drained() {
     return zab.applied() >= storage.history().last() && zab.members().pending() == null;
   }

@@ -227,9 +227,10 @@ public class Zab implements AtomicBroadcast, Members.Host {
     return role instanceof Leader leader ? leader.progress() : Followers.NONE;
   }
 
-  /** How many bytes of the log are in memory. */
+  /** The bytes in memory of log entries, and of requests that wait to become entries. */
   public long heldBytes() {
-    return storage == null ? 0 : storage.history().heldBytes();
+    long waiting = role instanceof Leader leader ? leader.heldBytes() : 0;
+    return storage == null ? 0 : storage.history().heldBytes() + waiting;
   }
 
   // Used by the roles.

@@ -93,4 +93,18 @@ final class ContainersTest {
             1, new Request.Create("/t", null, CreateMode.PERSISTENT_WITH_TTL, true, Acl.OPEN, 5)));
     assertThat(NodeFixture.words(plain.take(1))).containsExactly("1 UNIMPLEMENTED");
   }
+
+  @Test
+  void aDeletionIsSubmittedOnceWhileCommitsStall() {
+    create("/t", CreateMode.PERSISTENT_WITH_TTL, 500);
+    fixture.env.wall += 1000;
+    fixture.send(1, NodeFixture.set(2, "/t", "used"));
+    fixture.pass(4000);
+    assertThat(fixture.broadcast.waiting()).as("the write and one deletion").isEqualTo(2);
+
+    fixture.broadcast.deliverAll();
+    assertThat(fixture.version("/t")).isOne();
+    pass(1000);
+    assertThat(fixture.version("/t")).isEqualTo(-1);
+  }
 }

@@ -139,4 +139,13 @@ class SimulationTest {
     assertThat(result.spec().faults()).contains("upgrade");
     assertThat(result.invariants()).isEmpty();
   }
+
+  /** Queued changes stalled commits, while the leader submitted each expiry again every tick. */
+  @Test
+  void expiriesBehindQueuedChangesDoNotExhaustTheLeadersMemory() {
+    Map<String, String> fixed = Map.of("reconfigEnabled", "true", "broadcast", "zab");
+    Simulation.Result result = Simulation.run(RandomSimulation.draw(12301976, "", "", fixed));
+
+    assertThat(SimulationBatch.seeded(result).anomaly()).isEmpty();
+  }
 }
