@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ class Wal {
   private final Disk disk;
   private final long segmentBytes;
   private final ByteWriter scratch = new ByteWriter();
+  private final Supplier<byte[]> nextBatch = this::batch;
 
   /** Numbers of the segments on disk with the last zxid before each. */
   private final ArrayDeque<Segment> segments = new ArrayDeque<>();
@@ -218,11 +220,13 @@ class Wal {
       disk.linger();
     }
     Segment segment = segments.getLast();
-    disk.append(segment.file(), () -> batch(segment.number()));
+    disk.append(segment.file(), nextBatch);
     syncs.add(disk.sync(segment.file()));
   }
 
-  private byte[] batch(long segment) {
+  /** Encodes a batch for the newest segment, which cannot change before that batch is durable. */
+  private byte[] batch() {
+    long segment = segments.getLast().number();
     ByteWriter frames =
         behind > SCRATCH_BYTES
             ? new ByteWriter((int) Math.min(behind, BATCH_BYTES))

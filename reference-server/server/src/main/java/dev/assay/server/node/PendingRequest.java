@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 class PendingRequest {
   final int xid;
   final boolean last;
-  private @Nullable Supplier<Result> result;
+  private final @Nullable Supplier<Result> local;
+  private @Nullable Result decision;
 
   /** For a request whose result depends on other nodes. */
   private PendingRequest(int xid) {
     this.xid = xid;
     this.last = false;
+    this.local = null;
   }
 
   /**
@@ -24,23 +26,26 @@ class PendingRequest {
   PendingRequest(int xid, Supplier<Result> result, boolean last) {
     this.xid = xid;
     this.last = last;
-    this.result = result;
+    this.local = result;
   }
 
   /** Whether it can be answered when its turn comes. */
   boolean ready() {
-    return result != null;
+    return decision != null || local != null;
   }
 
   Result result() {
-    if (result == null) {
+    if (decision != null) {
+      return decision;
+    }
+    if (local == null) {
       throw new IllegalStateException("the request with xid " + xid + " has no result yet");
     }
-    return result.get();
+    return local.get();
   }
 
-  void decided(Result decision) {
-    result = () -> decision;
+  void decided(Result result) {
+    decision = result;
   }
 
   /** Called when the connection ends before the answer. */

@@ -86,8 +86,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    loop.reads.offer(
-        channel,
+    DirectChannel.readInto(
+        context,
         () -> Math.max(receiving - in.unread().readableBytes(), all.readAhead(receiver.peers())));
     loop.after(
         limits.strangerMillis(),

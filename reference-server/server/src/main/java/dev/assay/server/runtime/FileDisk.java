@@ -61,7 +61,7 @@ final class FileDisk implements Disk, AutoCloseable {
   private volatile boolean closing;
 
   // Caller's thread only: the tasks not yet handed over.
-  private final Queue<Supplier<Task>> asked = new ArrayDeque<>();
+  private final Queue<Task> asked = new ArrayDeque<>();
   private final Runnable handOver = this::handOver;
 
   // Disk thread only: the open files, and the waiting syncs with their files.
@@ -73,7 +73,20 @@ final class FileDisk implements Disk, AutoCloseable {
   private boolean ended;
 
   /** A task for the disk thread, with its description for error messages. */
-  private record Task(String what, String file, Step step) {}
+  private abstract static class Task {
+    final String what;
+    final String file;
+
+    Task(String what, String file) {
+      this.what = what;
+      this.file = checked(file);
+    }
+
+    /** Runs on the caller's thread, when the task is handed over. */
+    void prepare() {}
+
+    abstract void run() throws IOException;
+  }
 
   private interface Step {
     void run() throws IOException;
@@ -116,31 +129,44 @@ final class FileDisk implements Disk, AutoCloseable {
 
   @Override
   public void append(String file, Supplier<byte[]> bytes) {
-    String name = checked(file);
-    ask(() -> write(name, bytes.get()));
+    ask(new Append(file, bytes));
   }
 
-  private Task write(String file, byte[] bytes) {
-    if (backlog.addAndGet(bytes.length) > backlogLimit) {
-      fail("it is too slow: %d MiB are waiting to be written".formatted(backlogLimit >> 20));
+  private final class Append extends Task {
+    private static final byte[] NONE = {};
+
+    private final Supplier<byte[]> source;
+    private byte[] bytes = NONE;
+
+    Append(String file, Supplier<byte[]> source) {
+      super("append to", file);
+      this.source = source;
     }
-    Step write =
-        () -> {
-          backlog.addAndGet(-bytes.length);
-          bytesSinceSync += bytes.length;
-          FileChannel channel = channel(file);
-          for (int done = 0; done < bytes.length; ) {
-            int length = Math.min(WRITE_BYTES, bytes.length - done);
-            done += channel.write(direct.clear().put(bytes, done, length).flip());
-          }
-        };
-    return new Task("append to", file, write);
+
+    @Override
+    void prepare() {
+      bytes = source.get();
+      if (backlog.addAndGet(bytes.length) > backlogLimit) {
+        fail("it is too slow: %d MiB are waiting to be written".formatted(backlogLimit >> 20));
+      }
+    }
+
+    @Override
+    void run() throws IOException {
+      backlog.addAndGet(-bytes.length);
+      bytesSinceSync += bytes.length;
+      FileChannel channel = channel(file);
+      for (int done = 0; done < bytes.length; ) {
+        int length = Math.min(WRITE_BYTES, bytes.length - done);
+        done += channel.write(direct.clear().put(bytes, done, length).flip());
+      }
+    }
   }
 
   @Override
   public void linger() {
     if (lingerNanos > 0) {
-      ask(() -> new Task("delay of", "a write", this::pause));
+      change("delay of", "a write", this::pause);
     }
   }
 
@@ -155,7 +181,7 @@ final class FileDisk implements Disk, AutoCloseable {
   public void truncate(String file, long size) {
     change(
         "truncation of",
-        checked(file),
+        file,
         () -> {
           FileChannel channel = channel(file);
           if (size > channel.size()) {
@@ -172,7 +198,7 @@ final class FileDisk implements Disk, AutoCloseable {
     Path target = folders.resolve(checked(to));
     change(
         "rename of",
-        checked(from),
+        from,
         () -> {
           forget(from);
           discard(to);
@@ -188,7 +214,7 @@ final class FileDisk implements Disk, AutoCloseable {
   public void delete(String file) {
     change(
         "delete of",
-        checked(file),
+        file,
         () -> {
           discard(file);
           Files.deleteIfExists(folders.resolve(file));
@@ -198,8 +224,13 @@ final class FileDisk implements Disk, AutoCloseable {
   @Override
   public long sync(String file) {
     long token = tokens.getAsLong();
-    Task task = new Task("sync of", checked(file), () -> joinNextSync(file, token));
-    ask(() -> task);
+    ask(
+        new Task("sync of", file) {
+          @Override
+          void run() {
+            joinNextSync(this.file, token);
+          }
+        });
     return token;
   }
 
@@ -287,17 +318,19 @@ final class FileDisk implements Disk, AutoCloseable {
     return file;
   }
 
-  /** Queues a change of a name or a size, which waits for all earlier syncs. */
+  /** Queues a step that waits for all earlier syncs. */
   private void change(String what, String file, Step step) {
-    Step inTurn =
-        () -> {
-          finishSyncs();
-          step.run();
-        };
-    ask(() -> new Task(what, file, inTurn));
+    ask(
+        new Task(what, file) {
+          @Override
+          void run() throws IOException {
+            finishSyncs();
+            step.run();
+          }
+        });
   }
 
-  private void ask(Supplier<Task> task) {
+  private void ask(Task task) {
     asked.add(task);
     if (asked.size() == 1) {
       later.execute(handOver);
@@ -307,7 +340,9 @@ final class FileDisk implements Disk, AutoCloseable {
   /** Wakes the thread once, when a write and its sync are both queued. */
   private void handOver() {
     while (!asked.isEmpty()) {
-      queue.add(asked.remove().get());
+      Task next = asked.remove();
+      next.prepare();
+      queue.add(next);
     }
     LockSupport.unpark(thread);
   }
@@ -349,7 +384,7 @@ final class FileDisk implements Disk, AutoCloseable {
     }
     try {
       if (next != null && !failed.get()) {
-        next.step().run();
+        next.run();
       }
       if (next == null
           || waiting.size() >= MAX_WAITING_SYNCS
@@ -357,7 +392,7 @@ final class FileDisk implements Disk, AutoCloseable {
         finishSyncs();
       }
     } catch (IOException e) {
-      String what = next == null ? "sync" : next.what() + " " + next.file();
+      String what = next == null ? "sync" : next.what + " " + next.file;
       fail("%s failed in %s: %s".formatted(what, directory, e));
     }
   }

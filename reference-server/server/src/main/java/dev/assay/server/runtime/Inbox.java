@@ -3,11 +3,8 @@ package dev.assay.server.runtime;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.CorruptedFrameException;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One connection's unprocessed input, as frames with a 4-byte length. Loop thread only. */
@@ -16,46 +13,6 @@ final class Inbox {
   private ByteBuf bytes = Unpooled.EMPTY_BUFFER;
   private boolean borrowed;
   private boolean closed;
-
-  /** The one buffer that all sockets of a loop are read into, in turn. */
-  static final class Shared {
-    private static final int BYTES = 64 << 10;
-    private static final int READS_AT_ONCE = 16;
-
-    private final ByteBuf buffer = Unpooled.directBuffer(BYTES, BYTES);
-
-    /** Installs it, except with TLS, which retains its buffers. {@code most} bounds each read. */
-    void offer(Channel channel, IntSupplier most) {
-      if (!Network.plain(channel)) {
-        return;
-      }
-      channel
-          .config()
-          .setRecvByteBufAllocator(
-              new DefaultMaxMessagesRecvByteBufAllocator(READS_AT_ONCE) {
-                @Override
-                public MaxMessageHandle newHandle() {
-                  return new MaxMessageHandle() {
-                    @Override
-                    public ByteBuf allocate(ByteBufAllocator unused) {
-                      int size = guess();
-                      return (size == BYTES ? buffer : buffer.slice(0, size)).clear().retain();
-                    }
-
-                    @Override
-                    public int guess() {
-                      return Math.min(BYTES, most.getAsInt());
-                    }
-                  };
-                }
-              });
-    }
-
-    /** Called when the loop has ended. */
-    void release() {
-      buffer.release();
-    }
-  }
 
   Inbox(ByteBufAllocator memory) {
     this.memory = memory;

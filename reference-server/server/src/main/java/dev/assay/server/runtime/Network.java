@@ -2,14 +2,12 @@ package dev.assay.server.runtime;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.resolver.AddressResolver;
 import io.netty.resolver.AddressResolverGroup;
 import io.netty.resolver.DefaultNameResolver;
@@ -42,6 +40,7 @@ final class Network implements AutoCloseable {
 
   final NodeLoop loop;
   private final Lookup lookup = new Lookup();
+  private final DirectChannel.Buffers buffers = new DirectChannel.Buffers();
 
   /** Netty's thread can end without closing these, but {@code close} must free the ports. */
   private final List<ServerSocketChannel> listening = new CopyOnWriteArrayList<>();
@@ -78,18 +77,13 @@ final class Network implements AutoCloseable {
     var _ =
         new Bootstrap()
             .group(loop.thread())
-            .channel(NioSocketChannel.class)
+            .channelFactory(() -> new DirectChannel(buffers))
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
             .option(ChannelOption.TCP_NODELAY, true)
             .resolver(lookup)
             .handler(initializer(pipeline))
             .connect(address.unresolved())
             .addListener(done -> Optional.ofNullable(done.cause()).ifPresent(failed));
-  }
-
-  /** Whether the connection has only one handler, so none for TLS. */
-  static boolean plain(Channel channel) {
-    return Objects.equals(channel.pipeline().first(), channel.pipeline().last());
   }
 
   /** Called when the loop has ended. */
@@ -108,7 +102,17 @@ final class Network implements AutoCloseable {
     try {
       ServerSocketChannel opened = ServerSocketChannel.open();
       listening.add(opened);
-      return new NioServerSocketChannel(opened);
+      return new NioServerSocketChannel(opened) {
+        @Override
+        protected int doReadMessages(List<Object> connections) throws IOException {
+          var accepted = opened.accept();
+          if (accepted == null) {
+            return 0;
+          }
+          connections.add(new DirectChannel(buffers, this, accepted));
+          return 1;
+        }
+      };
     } catch (IOException e) {
       throw new UncheckedIOException("cannot open a socket", e);
     }

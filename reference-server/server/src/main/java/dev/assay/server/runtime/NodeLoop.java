@@ -1,7 +1,7 @@
 package dev.assay.server.runtime;
 
 import io.netty.channel.EventLoop;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -31,22 +30,23 @@ final class NodeLoop {
 
   private static final long END_SECONDS = 30;
 
-  final Inbox.Shared reads = new Inbox.Shared();
   final Outbox.Shared writes = new Outbox.Shared();
   final Pace pace = new Pace(new IdleTime(Path.of("/proc/stat"))::share);
 
   private final Listener listener;
-  private final EventLoop thread;
+  private final LoopThread thread;
   private final Queue<Runnable> mailbox = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> urgentEndOfTurn = new ArrayDeque<>();
   private final Queue<Runnable> endOfTurn = new ArrayDeque<>();
   private final Runnable turn = this::turn;
 
-  /** Whether a turn is running or scheduled; {@code start} schedules the first. */
+  /** Whether a turn is running or needed. */
   private final AtomicBoolean due = new AtomicBoolean(true);
 
   private final AtomicBoolean stopped = new AtomicBoolean();
   private final Map<Long, Future<?>> timers = new HashMap<>();
   private long lastToken;
+  private boolean started;
 
   /** The loop's thread while it waits between two turns. */
   private volatile @Nullable Thread waiting;
@@ -68,10 +68,7 @@ final class NodeLoop {
 
   NodeLoop(String name, Listener listener) {
     this.listener = listener;
-    this.thread =
-        new MultiThreadIoEventLoopGroup(
-                1, new DefaultThreadFactory(name, true), NioIoHandler.newFactory())
-            .next();
+    this.thread = new LoopThread(name);
   }
 
   /** The event loop on which sockets are registered. */
@@ -81,7 +78,7 @@ final class NodeLoop {
 
   /** Starts running tasks. */
   void start() {
-    thread.execute(turn);
+    thread.execute(() -> started = true);
   }
 
   /** Posts a task, from any thread; does nothing once the loop has ended. */
@@ -99,13 +96,15 @@ final class NodeLoop {
     wake();
   }
 
+  /** Runs a task after the posted ones, but before those of {@link #atEndOfTurn}. */
+  void firstAtEndOfTurn(Runnable task) {
+    urgentEndOfTurn.add(task);
+    wake();
+  }
+
   private void wake() {
     if (!due.get() && due.compareAndSet(false, true)) {
-      try {
-        thread.execute(turn);
-      } catch (RejectedExecutionException _) {
-        mailbox.clear();
-      }
+      thread.wake();
     }
   }
 
@@ -148,10 +147,9 @@ final class NodeLoop {
   }
 
   private void end() {
-    Future<?> shutdown = thread.shutdownGracefully(0, 2, TimeUnit.SECONDS);
-    if (shutdown.awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS)) {
-      reads.release();
-    }
+    thread
+        .shutdownGracefully(0, 2, TimeUnit.SECONDS)
+        .awaitUninterruptibly(END_SECONDS, TimeUnit.SECONDS);
     listener.ended(crash);
   }
 
@@ -163,8 +161,8 @@ final class NodeLoop {
         mailbox.remove().run();
         listener.afterEach();
       }
-      while (!endOfTurn.isEmpty()) {
-        endOfTurn.remove().run();
+      for (Runnable task = nextAtEnd(); task != null; task = nextAtEnd()) {
+        task.run();
       }
     } catch (Throwable e) {
       crash = e;
@@ -180,8 +178,14 @@ final class NodeLoop {
     }
     due.set(false);
     if (!mailbox.isEmpty()) {
-      wake();
+      // As a task of Netty, the next turn comes before the next read.
+      thread.execute(turn);
     }
+  }
+
+  private @Nullable Runnable nextAtEnd() {
+    Runnable urgent = urgentEndOfTurn.poll();
+    return urgent == null ? endOfTurn.poll() : urgent;
   }
 
   /** Lets input gather in the sockets. A posted task, such as a finished sync, ends the wait. */
@@ -191,5 +195,41 @@ final class NodeLoop {
       LockSupport.parkNanos(nanos - SystemClock.nanos());
     }
     waiting = null;
+  }
+
+  /** Runs a turn directly after each read, which is cheaper than queueing it as a task. */
+  private final class LoopThread extends SingleThreadIoEventLoop {
+    LoopThread(String name) {
+      super(null, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
+    }
+
+    void wake() {
+      if (!inEventLoop()) {
+        wakeup(false);
+      }
+    }
+
+    private boolean turnDue() {
+      return started && due.get() && !stopped.get();
+    }
+
+    /** Netty waits for the sockets only if this is false. */
+    @Override
+    protected boolean hasTasks() {
+      return turnDue() || super.hasTasks();
+    }
+
+    @Override
+    protected int runIo() {
+      int handled = super.runIo();
+      while (turnDue()) {
+        turn();
+        if (super.hasTasks() || hasScheduledTasks() || stopped.get()) {
+          break;
+        }
+        handled = super.runIo();
+      }
+      return handled;
+    }
   }
 }

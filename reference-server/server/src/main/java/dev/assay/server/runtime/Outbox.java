@@ -4,11 +4,7 @@ import dev.assay.server.bytes.ByteWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.nio.AbstractNioChannel;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Outbox {
   /** Output of this size is flushed without waiting for the end of the turn. */
-  private static final int FULL_BYTES = 16 << 10;
+  private static final int FULL_BYTES = DirectChannel.BYTES / 4;
 
   private static final int CHUNK_BYTES = 32 << 10;
-
-  /** The most bytes in one flush: a buffer that is almost full, and one more small frame. */
-  private static final int FLUSH_BYTES = 2 * FULL_BYTES + Integer.BYTES;
 
   private final Channel channel;
   private final NodeLoop loop;
@@ -35,13 +28,13 @@ final class Outbox {
   private @Nullable ByteWriter frames;
   private long unsent;
   private boolean writing;
+  private boolean urgent;
 
   /** The buffers that all connections of a loop use in turn. */
   static final class Shared {
-    /** Each array is smaller than twice {@code FLUSH_BYTES}. */
+    /** Each held at most {@code FULL_BYTES} and one more small frame. */
     private static final int MOST_FREE = 8;
 
-    private final ByteBuffer direct = ByteBuffer.allocateDirect(FLUSH_BYTES);
     private final ArrayDeque<ByteWriter> free = new ArrayDeque<>();
 
     private ByteWriter take() {
@@ -62,6 +55,13 @@ final class Outbox {
     this.progress = progress;
   }
 
+  /** Output to another node goes first, so that its sync starts as early as this node's. */
+  static Outbox toPeer(Channel channel, NodeLoop loop) {
+    Outbox outbox = new Outbox(channel, loop, () -> {});
+    outbox.urgent = true;
+    return outbox;
+  }
+
   void add(byte[] frame) {
     if (frame.length >= FULL_BYTES) {
       add(List.of(ByteBuffer.wrap(frame)));
@@ -69,7 +69,11 @@ final class Outbox {
     }
     if (frames == null) {
       frames = loop.writes.take();
-      loop.atEndOfTurn(flush);
+      if (urgent) {
+        loop.firstAtEndOfTurn(flush);
+      } else {
+        loop.atEndOfTurn(flush);
+      }
     }
     if (frames.bytes(frame).size() >= FULL_BYTES) {
       flush();
@@ -101,8 +105,8 @@ final class Outbox {
       ByteWriter taken = frames;
       ByteBuffer bytes = taken.view();
       frames = null;
-      if (unsent == 0) {
-        writeAtOnce(bytes);
+      if (unsent == 0 && channel instanceof DirectChannel direct) {
+        direct.tryWrite(bytes);
       }
       if (bytes.hasRemaining()) {
         // A copy, since the array may be far larger than the bytes that count as unsent.
@@ -148,24 +152,6 @@ final class Outbox {
     flush();
     backlog.forEach(part -> unsent -= part.remaining());
     backlog.clear();
-  }
-
-  /** Writes directly to the socket, unless TLS is on or earlier bytes are pending. */
-  private void writeAtOnce(ByteBuffer bytes) {
-    ChannelOutboundBuffer earlier = channel.unsafe().outboundBuffer();
-    if (earlier != null
-        && earlier.totalPendingWriteBytes() == 0
-        && Network.plain(channel)
-        && channel.unsafe() instanceof AbstractNioChannel.NioUnsafe inner
-        && inner.ch() instanceof SocketChannel socket) {
-      try {
-        int written = socket.write(loop.writes.direct.clear().put(bytes).flip());
-        bytes.position(written);
-      } catch (IOException e) {
-        bytes.position(bytes.limit());
-        channel.pipeline().fireExceptionCaught(e);
-      }
-    }
   }
 
   /** Closes the connection after writing what the kernel takes at once. */

@@ -51,13 +51,13 @@ final class PeerHandler extends ChannelInboundHandlerAdapter {
     this.dialled = dialled;
     this.loop = peers.network().loop;
     this.in = new Inbox(channel.alloc());
-    this.out = new Outbox(channel, loop, () -> {});
+    this.out = Outbox.toPeer(channel, loop);
     this.receiver = receiver;
   }
 
   @Override
   public void channelActive(ChannelHandlerContext context) {
-    loop.reads.offer(context.channel(), () -> MAX_FRAME_BYTES);
+    DirectChannel.readInto(context, () -> MAX_FRAME_BYTES);
     loop.after(GREETING_MILLIS, () -> closeUnlessOpen(context));
     dialled.ifPresent(this::greet);
   }

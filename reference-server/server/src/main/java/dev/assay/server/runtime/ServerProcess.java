@@ -112,9 +112,17 @@ public final class ServerProcess implements AutoCloseable {
         data.folders(),
         () -> ++lastSync,
         loop::atEndOfTurn,
-        event -> loop.post(() -> deliver(event)),
+        event -> loop.post(new Delivery(this, event)),
         backlogLimit,
         linger);
+  }
+
+  /** Not a lambda, since the fast compiler's code calls into the JVM to allocate one. */
+  private record Delivery(ServerProcess to, Event event) implements Runnable {
+    @Override
+    public void run() {
+      to.deliver(event);
+    }
   }
 
   /** Starts a server without an observer. */

@@ -269,8 +269,8 @@ class Follower extends Role {
       // Durable first: the log through the zxid, before ACK. Acknowledgements of proposals cannot
       // overtake that of NEWLEADER, since durability comes in the order of the log
       // (ZOOKEEPER-4685).
-      case NEW_LEADER_SEEN -> storage.whenDurable(() -> acknowledge(proposal.zxid()));
-      case NEW_LEADER_ACKNOWLEDGED, BROADCAST -> whenLogged(() -> acknowledge(proposal.zxid()));
+      case NEW_LEADER_SEEN -> storage.whenDurable(new Durable(this, proposal.zxid()));
+      case NEW_LEADER_ACKNOWLEDGED, BROADCAST -> whenLogged(new Durable(this, proposal.zxid()));
     }
   }
 
@@ -284,7 +284,8 @@ class Follower extends Role {
   }
 
   /** One acknowledgement covers all entries that became durable together. */
-  private void acknowledge(long zxid) {
+  @Override
+  void durable(long zxid) {
     if (zab.plays(this) && zxid > acknowledged) {
       acknowledged = Math.max(zxid, storage.durableZxid());
       send(new Message.Ack(acknowledged));

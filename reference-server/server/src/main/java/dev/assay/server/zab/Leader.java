@@ -241,7 +241,7 @@ class Leader extends Role {
     }
     feed();
     // Durable first: the leader's own log through the zxid, before it counts itself.
-    whenDurable(() -> countItself(zxid));
+    whenDurable(new Durable(this, zxid));
   }
 
   int commonLevel() {
@@ -253,7 +253,8 @@ class Leader extends Role {
   }
 
   /** Acknowledges once for all entries that became durable together. */
-  private void countItself(long zxid) {
+  @Override
+  void durable(long zxid) {
     if (zab.plays(this) && zxid > ownDurable) {
       ownDurable = Math.max(zxid, storage.durableZxid());
       advance();

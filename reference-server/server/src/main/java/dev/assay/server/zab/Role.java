@@ -75,4 +75,15 @@ class Role {
   String mode() {
     return "looking";
   }
+
+  /** The log is durable through an entry that this role appended. */
+  void durable(long zxid) {}
+
+  /** Not a lambda, since the fast compiler's code calls into the JVM to allocate one. */
+  record Durable(Role role, long zxid) implements Runnable {
+    @Override
+    public void run() {
+      role.durable(zxid);
+    }
+  }
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class NodeLoopTest {
   private static final long MILLI = 1_000_000;
@@ -126,13 +127,24 @@ class NodeLoopTest {
   @Test
   void endOfTurnTasksRunAfterAllPostedTasks() throws InterruptedException {
     loop.post(() -> {
-      loop.atEndOfTurn(() -> fired.add(3L));
+      loop.atEndOfTurn(() -> fired.add(4L));
+      loop.firstAtEndOfTurn(() -> fired.add(3L));
       loop.post(() -> fired.add(2L));
       fired.add(1L);
     });
 
-    for (long next = 1; next <= 3; next++) {
+    for (long next = 1; next <= 4; next++) {
       assertThat(fired.poll(60, TimeUnit.SECONDS)).isEqualTo(next);
+    }
+  }
+
+  /** Each task arrives just as the loop is about to wait, which would last for a second. */
+  @Test
+  @Timeout(120)
+  void aTaskFromAnotherThreadWakesTheLoop() throws InterruptedException {
+    for (int task = 0; task < 5_000; task++) {
+      loop.post(() -> fired.add(1L));
+      assertThat(fired.take()).isOne();
     }
   }
 
