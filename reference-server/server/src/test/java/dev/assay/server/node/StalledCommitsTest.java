@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.server.client.ClientRequest;
 import dev.assay.server.env.Event;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -93,5 +94,27 @@ final class StalledCommitsTest {
     fixture.attach(CLIENTS + 1, session);
     fixture.broadcast.deliverAll();
     assertThat(replies(CLIENTS + 1)).containsExactly("connected");
+  }
+
+  @Test
+  void theSyncOfADisconnectedClientDoesNotKeepItsPathInMemory() {
+    fixture.open(1);
+    WeakReference<String> path = syncLongPath(1);
+    System.gc();
+    assertThat(path.refersTo(null)).as("collected while the client waits").isFalse();
+
+    fixture.node.on(new Event.ClientGone(1));
+    System.gc();
+    assertThat(path.refersTo(null)).as("collected after the disconnect").isTrue();
+
+    fixture.broadcast.reachBarrier();
+    assertThat(replies(1)).isEmpty();
+    assertThat(fixture.node.inconsistencies()).isEmpty();
+  }
+
+  private WeakReference<String> syncLongPath(long connection) {
+    String path = "/" + "x".repeat(LIMIT / 4);
+    fixture.send(connection, new ClientRequest.Sync(1, path));
+    return new WeakReference<>(path);
   }
 }
