@@ -30,12 +30,11 @@ public final class ByteReader {
   }
 
   public int int32() {
-    return intAt(take(4, "an int"));
+    return BigEndian.getInt(source, take(4, "an int"));
   }
 
   public long int64() {
-    int at = take(8, "a long");
-    return ((long) intAt(at) << 32) | (intAt(at + 4) & 0xffffffffL);
+    return BigEndian.getLong(source, take(8, "a long"));
   }
 
   /** What {@link ByteWriter#varint} wrote. */
@@ -123,11 +122,6 @@ public final class ByteReader {
     if (remaining() > 0) {
       throw new IllegalArgumentException(remaining() + " unexpected bytes at offset " + offset);
     }
-  }
-
-  private int intAt(int at) {
-    int high = (source[at] << 24) | ((source[at + 1] & 0xff) << 16);
-    return high | ((source[at + 2] & 0xff) << 8) | (source[at + 3] & 0xff);
   }
 
   /** Small enough for the fast compiler to inline. */

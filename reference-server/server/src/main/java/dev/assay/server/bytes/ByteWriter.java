@@ -30,17 +30,17 @@ public final class ByteWriter {
   @CanIgnoreReturnValue
   public ByteWriter int32(int value) {
     reserve(4);
-    buffer[size] = (byte) (value >>> 24);
-    buffer[size + 1] = (byte) (value >>> 16);
-    buffer[size + 2] = (byte) (value >>> 8);
-    buffer[size + 3] = (byte) value;
+    BigEndian.putInt(buffer, size, value);
     size += 4;
     return this;
   }
 
   @CanIgnoreReturnValue
   public ByteWriter int64(long value) {
-    return int32((int) (value >>> 32)).int32((int) value);
+    reserve(8);
+    BigEndian.putLong(buffer, size, value);
+    size += 8;
+    return this;
   }
 
   /** Seven bits per byte, lowest first. */

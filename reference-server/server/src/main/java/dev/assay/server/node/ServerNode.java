@@ -245,7 +245,8 @@ public final class ServerNode implements Node {
       alive(session);
     } else if (result instanceof Result.SessionAttached) {
       alive(envelope.session());
-    } else if (!machine.state().sessions().containsKey(envelope.session())) {
+    } else if (envelope.request() instanceof Request.CloseSession
+        && !machine.state().sessions().containsKey(envelope.session())) {
       expiry.ended(envelope.session());
     }
   }

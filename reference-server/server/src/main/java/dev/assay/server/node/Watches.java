@@ -38,6 +38,9 @@ class Watches {
 
   /** Notifies the watchers. Must run before any answer from the new state. */
   void fire(List<Change> changes) {
+    if (table.bytes() == 0) {
+      return;
+    }
     for (Change change : changes) {
       for (long id : fired(change)) {
         Connection connection = connections.find(id);

@@ -20,7 +20,7 @@ class Edit {
   private final long position;
   private final boolean counting;
   private final long timeMillis;
-  private final List<Change> changes = new ArrayList<>();
+  private final List<Change> changes = new ArrayList<>(2);
   private Tree tree;
   private TreePMap<Long, Session> sessions;
 

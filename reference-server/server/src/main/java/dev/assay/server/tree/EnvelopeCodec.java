@@ -2,9 +2,9 @@ package dev.assay.server.tree;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.assay.server.broadcast.Configuration;
+import dev.assay.server.bytes.BigEndian;
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -129,7 +129,7 @@ public final class EnvelopeCodec {
     }
     int length = bytes.length - CHECK_BYTES;
     if (length < SEAL_OFFSET + SEAL_BYTES
-        || ByteBuffer.wrap(bytes).getInt(length) != checksum(bytes, length)) {
+        || BigEndian.getInt(bytes, length) != checksum(bytes, length)) {
       throw new IllegalArgumentException("checksum mismatch");
     }
     return length;
@@ -178,10 +178,10 @@ public final class EnvelopeCodec {
     }
     byte[] copy =
         Arrays.copyOf(envelope, envelope.length + (featureLevel < CHECKED ? 0 : CHECK_BYTES));
-    ByteBuffer fields = ByteBuffer.wrap(copy).position(SEAL_OFFSET);
-    fields.putInt(featureLevel).putLong(timeMillis);
+    BigEndian.putInt(copy, SEAL_OFFSET, featureLevel);
+    BigEndian.putLong(copy, SEAL_OFFSET + Integer.BYTES, timeMillis);
     if (featureLevel >= CHECKED) {
-      fields.putInt(envelope.length, checksum(copy, envelope.length));
+      BigEndian.putInt(copy, envelope.length, checksum(copy, envelope.length));
     }
     return copy;
   }

@@ -2,7 +2,6 @@ package dev.assay.server.tree;
 
 import dev.assay.server.bytes.ByteReader;
 import dev.assay.server.bytes.ByteWriter;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The tree's in-memory form of a znode. Most are small leaves with the open ACL; each of those is
@@ -11,7 +10,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PackedZnode {
   private static final int MOST_DATA_BYTES = 512;
-  private static final int MOST_NUMBER_BYTES = 9 * 10;
+
+  /** Enough for the numbers of most znodes. */
+  private static final int NUMBER_BYTES = 40;
 
   private PackedZnode() {}
 
@@ -23,7 +24,7 @@ final class PackedZnode {
         || !node.acl().isOpen()) {
       return node;
     }
-    return new ByteWriter(MOST_NUMBER_BYTES + data.length)
+    return new ByteWriter(NUMBER_BYTES + data.length)
         .varint(node.czxid())
         .varint(node.ctime())
         .varint(node.aversion())
@@ -35,11 +36,6 @@ final class PackedZnode {
         .varint(node.ephemeralOwner())
         .raw(data)
         .toBytes();
-  }
-
-  /** Needs no unpacking, since only leaves are packed. */
-  static boolean hasChildren(@Nullable Object held) {
-    return held instanceof Znode node && node.children() > 0;
   }
 
   static Znode unpack(Object held) {

@@ -17,7 +17,7 @@ final class Quotas {
 
   /** The root of the nearest quota that covers a path; null if there is none. */
   private static @Nullable String root(Tree tree, String path) {
-    if (PackedZnode.hasChildren(tree.nodes().get(ZnodePath.QUOTA))) {
+    if (tree.hasQuotas()) {
       for (String at = path; !at.equals(ZnodePath.ROOT); at = ZnodePath.parent(at)) {
         if (tree.find(ZnodePath.QUOTA + at + LIMITS) != null) {
           return at;

@@ -54,6 +54,9 @@ public record State(
 
   /** Advances the time and the feature level to those of an envelope. */
   State at(Envelope envelope) {
+    if (envelope.timeMillis() <= lastTimeMillis && envelope.featureLevel() <= level) {
+      return this;
+    }
     return new State(
         tree,
         sessions,

@@ -30,6 +30,10 @@ final class StateCheck {
     }
     require(
         footprint == state.footprint(), "the recorded tree size", " is not the sum of all znodes");
+    require(
+        state.tree().hasQuotas() == !state.tree().below(ZnodePath.QUOTA).isEmpty(),
+        "the tree's quota flag disagrees with ",
+        ZnodePath.QUOTA);
     state.sessions().values().forEach(this::session);
     return found;
   }

@@ -19,9 +19,14 @@ import org.pcollections.TreePSet;
  * @param nodes in the form of {@link PackedZnode}
  * @param passing the containers and TTL nodes
  * @param footprint the sum of the {@link #cost} of all nodes
+ * @param hasQuotas whether the quota znode has children; saves each write a lookup
  */
 record Tree(
-    TreePMap<String, Object> nodes, TreePSet<String> passing, long footprint, Imports imports) {
+    TreePMap<String, Object> nodes,
+    TreePSet<String> passing,
+    long footprint,
+    Imports imports,
+    boolean hasQuotas) {
   private static final int NODE_BYTES = 160;
   private static final int ACL_ENTRY_BYTES = 80;
 
@@ -83,15 +88,17 @@ record Tree(
 
   /** Adds a node, and replaces its parent by one that counts it. */
   Tree added(String path, Znode node, Znode parent) {
+    String above = ZnodePath.parent(path);
     return new Tree(
-        nodes.plus(ZnodePath.parent(path), pack(parent)).plus(path, pack(node)),
+        nodes.plus(above, pack(parent)).plus(path, pack(node)),
         node.passing() ? passing.plus(path) : passing,
         footprint + cost(path, node),
-        imports);
+        imports,
+        hasQuotas || above.equals(ZnodePath.QUOTA));
   }
 
   Tree with(Imports changed) {
-    return new Tree(nodes, passing, footprint, changed);
+    return new Tree(nodes, passing, footprint, changed, hasQuotas);
   }
 
   /** Removes a node without children. */
@@ -103,7 +110,8 @@ record Tree(
         nodes.minus(path).plus(above, pack(parent)),
         node.passing() ? passing.minus(path) : passing,
         footprint - cost(path, node),
-        imports.afterDeleting(path));
+        imports.afterDeleting(path),
+        above.equals(ZnodePath.QUOTA) ? parent.children() > 0 : hasQuotas);
   }
 
   Tree replaced(String path, Znode node) {
@@ -113,7 +121,11 @@ record Tree(
   /** Saves a lookup; {@code before} is the cost of the present node. */
   Tree replaced(String path, Znode node, long before) {
     return new Tree(
-        nodes.plus(path, pack(node)), passing, footprint + cost(path, node) - before, imports);
+        nodes.plus(path, pack(node)),
+        passing,
+        footprint + cost(path, node) - before,
+        imports,
+        hasQuotas);
   }
 
   /** The names of a node's children, in order. Deeper subtrees are skipped. */
@@ -177,7 +189,12 @@ record Tree(
         }
         nodes.put(path, parent.withChildren(count[0], parent.pzxid(), parent.creations()));
       });
-      return new Tree(TreePMap.fromSortedMap(nodes), passing, footprint, Imports.NONE);
+      return new Tree(
+          TreePMap.fromSortedMap(nodes),
+          passing,
+          footprint,
+          Imports.NONE,
+          children.containsKey(ZnodePath.QUOTA));
     }
   }
 }

@@ -130,7 +130,11 @@ final class SnapshotTest {
         withTree(
             state,
             new Tree(
-                TreePMap.<String, Object>singleton("/", plain), TreePSet.empty(), 0, Imports.NONE));
+                TreePMap.<String, Object>singleton("/", plain),
+                TreePSet.empty(),
+                0,
+                Imports.NONE,
+                false));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> restored(1, new SnapshotWriter(bare)))
         .withMessageContaining("no node /zookeeper");

@@ -3,7 +3,9 @@ package dev.assay.server.tree;
 import static dev.assay.server.tree.Replica.newNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -12,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
-/** Each way in which a state may not fit together is told. */
+/** Each kind of inconsistent state is reported. */
 final class StateCheckTest {
   private static final Session SESSION = Session.opened(1, 4000, Replica.PASSWORD);
 
@@ -50,7 +52,8 @@ final class StateCheckTest {
             state.tree().nodes().minus(path),
             state.tree().passing(),
             state.tree().footprint() - Tree.cost(path, state.tree().existing(path)),
-            Imports.NONE),
+            Imports.NONE,
+            state.tree().hasQuotas()),
         state.sessions());
   }
 
@@ -62,6 +65,9 @@ final class StateCheckTest {
     return Stream.of(
         new Spoilt("there is no node /zookeeper/config", s -> without(s, "/zookeeper/config")),
         new Spoilt("/p/child is not counted by a parent znode", s -> without(s, "/p")),
+        new Spoilt(
+            "the tree's quota flag disagrees with /zookeeper/quota",
+            s -> with(s, "/zookeeper/quota/p", node(s, "/p/child"))),
         new Spoilt("/p has a wrong child count", s -> without(s, "/p/child")),
         new Spoilt(
             "/p/child is not counted by a parent znode",
@@ -116,5 +122,26 @@ final class StateCheckTest {
       state = with(state, "/lost-" + index, node(state, "/p/child"));
     }
     assertThat(state.inconsistencies(4)).hasSizeBetween(1, 50);
+  }
+
+  @Test
+  void theQuotaFlagFollowsCreatesDeletesAndSnapshots() {
+    Replica replica = new Replica();
+    List<Boolean> flags = new ArrayList<>();
+    for (Request request :
+        List.of(
+            newNode("/a"),
+            newNode("/zookeeper/quota/a"),
+            newNode("/zookeeper/quota/b"),
+            new Request.Delete("/a", -1),
+            new Request.Delete("/zookeeper/quota/a", -1),
+            new Request.Delete("/zookeeper/quota/b", -1))) {
+      replica.run(request);
+      flags.add(replica.machine.state().tree().hasQuotas());
+      StateMachine copy = new StateMachine(Set.of());
+      copy.restore(replica.machine.position(), replica.machine.snapshot());
+      assertThat(copy.state().tree().hasQuotas()).isEqualTo(flags.getLast());
+    }
+    assertThat(flags).containsExactly(false, true, true, true, true, false);
   }
 }
