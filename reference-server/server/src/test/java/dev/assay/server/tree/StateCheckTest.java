@@ -65,9 +65,6 @@ final class StateCheckTest {
     return Stream.of(
         new Spoilt("there is no node /zookeeper/config", s -> without(s, "/zookeeper/config")),
         new Spoilt("/p/child is not counted by a parent znode", s -> without(s, "/p")),
-        new Spoilt(
-            "the tree's quota flag disagrees with /zookeeper/quota",
-            s -> with(s, "/zookeeper/quota/p", node(s, "/p/child"))),
         new Spoilt("/p has a wrong child count", s -> without(s, "/p/child")),
         new Spoilt(
             "/p/child is not counted by a parent znode",
@@ -143,5 +140,12 @@ final class StateCheckTest {
       assertThat(copy.state().tree().hasQuotas()).isEqualTo(flags.getLast());
     }
     assertThat(flags).containsExactly(false, true, true, true, true, false);
+  }
+
+  @Test
+  void reportsAStaleQuotaFlag() {
+    State stale = with(sound(), "/zookeeper/quota/p", node(sound(), "/p/child"));
+    assertThat(stale.inconsistencies(4))
+        .contains("the tree's quota flag disagrees with /zookeeper/quota");
   }
 }
