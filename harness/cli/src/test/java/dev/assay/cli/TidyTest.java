@@ -141,8 +141,9 @@ final class TidyTest {
     Set<String> described =
         sources.stream()
             .filter(source -> source.file().endsWith("package-info.java"))
-            .filter(source ->
-                source.annotations().stream().anyMatch(one -> one.name().equals("NullMarked")))
+            .filter(
+                source ->
+                    source.annotations().stream().anyMatch(one -> one.name().equals("NullMarked")))
             .map(JavaSource::packageName)
             .collect(Collectors.toSet());
     Set<String> packages = new TreeSet<>();
@@ -182,6 +183,18 @@ final class TidyTest {
       }
     }
     assertThat(readers).containsExactlyInAnyOrderElementsOf(CLOCKS.keySet());
+  }
+
+  /** {@code ProcessTree} explains why. */
+  @Test
+  void noProductCodeListsProcessesThroughTheJdk() {
+    Pattern listing =
+        Pattern.compile(
+            "\\.descendants\\(\\)|::descendants|allProcesses\\("
+                + "|(?i:process|handle|current)\\w*(\\(\\))?(\\.|::)children\\b");
+    List<Path> product =
+        tree.ending(".java").stream().filter(file -> file.toString().contains("src/main")).toList();
+    assertThat(lines(product, listing.asPredicate())).isEmpty();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.assay.plugin;
 
+import dev.assay.core.run.ProcessTree;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -77,7 +78,7 @@ record Greeting(
                 BoundedCalls.call(() -> Objects.requireNonNullElse(lines.next(), ""), START_MILLIS))
             .orElse(NONE);
       } finally {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        ProcessTree.kill(process);
         process.destroyForcibly();
       }
     } catch (IOException _) {

@@ -1,5 +1,6 @@
 package dev.assay.plugin;
 
+import dev.assay.core.run.ProcessTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -372,9 +373,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
    * streams and lose the last output. A shell dies first, or it would report its children's deaths.
    */
   private void kill() {
-    List<ProcessHandle> children = process.descendants().toList();
-    process.toHandle().destroyForcibly();
-    children.forEach(ProcessHandle::destroyForcibly);
+    ProcessTree.kill(process);
   }
 
   @Override

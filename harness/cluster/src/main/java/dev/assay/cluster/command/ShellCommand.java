@@ -1,5 +1,6 @@
 package dev.assay.cluster.command;
 
+import dev.assay.core.run.ProcessTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -31,10 +32,7 @@ record ShellCommand(String line, int status, String output) {
       var _ = reader.join(OUTPUT_LIMIT);
       return new ShellCommand(line, process.exitValue(), String.valueOf(output.get()));
     } finally {
-      if (process.isAlive()) {
-        process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.toHandle().destroyForcibly();
-      }
+      ProcessTree.kill(process);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.assay.cluster.linux.KernelSocket.Inet;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.SocketDiag;
+import dev.assay.core.run.ProcessTree;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -107,9 +108,11 @@ public final class ProxyBypass {
     harmless.addAll(seen.portsOfHarmless(closed));
     return seen.sidePorts().stream()
         .filter(listener -> !harmless.contains(listener.local().getPort()))
-        .filter(listener ->
-            closed.stream()
-                .anyMatch(end -> listener.receives(end.local()) || listener.receives(end.remote())))
+        .filter(
+            listener ->
+                closed.stream()
+                    .anyMatch(
+                        end -> listener.receives(end.local()) || listener.receives(end.remote())))
         .toList();
   }
 
@@ -120,11 +123,12 @@ public final class ProxyBypass {
     Thread.ofPlatform()
         .daemon()
         .name("status-queries")
-        .start(() -> {
-          while (asking.get()) {
-            askStatus.accept(node);
-          }
-        });
+        .start(
+            () -> {
+              while (asking.get()) {
+                askStatus.accept(node);
+              }
+            });
     try {
       sample(
           seen,
@@ -155,7 +159,9 @@ public final class ProxyBypass {
         ProcessTable.find(ProcessHandle.current().pid()).map(ProcessState::session);
     all.put(
         NodeSockets.HARNESS,
-        Stream.concat(Stream.of(ProcessHandle.current()), ProcessHandle.current().descendants())
+        Stream.concat(
+                Stream.of(ProcessHandle.current()),
+                ProcessTree.descendants(ProcessHandle.current()).stream())
             .map(ProcessHandle::pid)
             .filter(pid -> nodes.values().stream().noneMatch(own -> own.contains(pid)))
             .filter(pid -> ProcessTable.find(pid).map(ProcessState::session).equals(session))

@@ -1,6 +1,7 @@
 package dev.assay.cluster.linux;
 
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.core.run.ProcessTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -82,13 +83,12 @@ public final class Program {
     // Reading blocks while the program runs, so the limit must not wait for it.
     var exit = process.onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
     var _ =
-        exit.exceptionally(_ -> {
-          // A child, such as a plugin of docker, would keep the output open.
-          List<ProcessHandle> children = process.descendants().toList();
-          process.toHandle().destroyForcibly();
-          children.forEach(ProcessHandle::destroyForcibly);
-          return process;
-        });
+        exit.exceptionally(
+            _ -> {
+              // A child, such as a plugin of docker, would keep the output open.
+              ProcessTree.kill(process);
+              return process;
+            });
     process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -2,6 +2,7 @@ package dev.assay.cluster.ssh;
 
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.linux.Program;
+import dev.assay.core.run.ProcessTree;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
@@ -110,19 +111,19 @@ final class Ssh implements AutoCloseable {
     CompletableFuture<Boolean> late = new CompletableFuture<>();
     var _ =
         late.completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS)
-            .thenAccept(expired -> {
-              if (expired) {
-                close();
-              }
-            });
+            .thenAccept(
+                expired -> {
+                  if (expired) {
+                    close();
+                  }
+                });
     return late;
   }
 
   @Override
   public void close() {
     // A proxy command may hold the output open.
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.toHandle().destroyForcibly();
+    ProcessTree.kill(process);
     Thread.startVirtualThread(process::destroyForcibly);
   }
 }

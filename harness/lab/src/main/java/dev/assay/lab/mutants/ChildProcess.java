@@ -1,5 +1,6 @@
 package dev.assay.lab.mutants;
 
+import dev.assay.core.run.ProcessTree;
 import dev.assay.engine.Stopwatch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,10 +40,11 @@ final class ChildProcess {
       return process.exitValue();
     } finally {
       if (process.isAlive()) {
-        List<ProcessHandle> descendants = new ArrayList<>(process.descendants().toList());
+        List<ProcessHandle> descendants =
+            new ArrayList<>(ProcessTree.descendants(process.toHandle()));
         process.destroy();
         if (!process.waitFor(CLEANUP)) {
-          descendants.addAll(process.descendants().toList());
+          descendants.addAll(ProcessTree.descendants(process.toHandle()));
           process.destroyForcibly();
         }
         descendants.forEach(ProcessHandle::destroy);

@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.run.ProcessTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -54,8 +55,7 @@ record Hook(String name, String script, Duration timeout) {
         return new Result(this, status, output.toString());
       }
     } finally {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.toHandle().destroyForcibly();
+      ProcessTree.kill(process);
     }
   }
 
