@@ -1,6 +1,7 @@
 package dev.assay.cli.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 import dev.assay.checker.formats.HistoryFiles;
 import dev.assay.checker.formats.HistoryFormat;
@@ -27,8 +28,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs, histories, schedules and descriptions of earlier versions. */
 final class StoredFilesTest {
-  static final Path STORED = Path.of("src/test/resources/compatibility/stored");
-
   private static final int LINES = 177;
 
   @TempDir private Path folder;
@@ -40,9 +39,9 @@ final class StoredFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"edn", "json", "bin"})
   void everyFormatIsReadWhole(String ending) throws IOException {
-    List<Entry> ours = entries(STORED.resolve("run/history.jsonl"));
+    List<Entry> ours = entries(Stored.FOLDER.resolve("run/history.jsonl"));
     assertThat(ours).hasSize(LINES);
-    assertThat(entries(STORED.resolve("history." + ending))).isEqualTo(ours);
+    assertThat(entries(Stored.FOLDER.resolve("history." + ending))).isEqualTo(ours);
   }
 
   @ParameterizedTest
@@ -53,6 +52,32 @@ final class StoredFilesTest {
     assertThat(AssayCall.of("report", run.toString()).exitCode()).isEqualTo(exitCode);
     assertThat(run.resolve("report.html")).isNotEmptyFile();
     assertThat(json(run, "verdict.json").path("verdict").asString()).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"groups", "stretches", "plugin"})
+  void aRunWithGroupsStretchesOrAPluginIsReadWholeAndKeepsItsVerdicts(String name)
+      throws Exception {
+    Stored.copy("71ee1c8d", folder);
+    Path run = folder.resolve(name);
+    Path history = run.resolve("history.jsonl");
+    assertThat(entries(history)).hasSameSizeAs(Files.readAllLines(history));
+    assertThat(RunSpecJson.read(run.resolve("run.json")).plan())
+        .hasSize(json(run, "run.json").path("plan").size());
+    List<String> before = verdicts(json(run, "verdict.json"));
+    String jar = Jars.path("71ee1c8d").toString();
+    AssayCall check = AssayCall.of("check", "--json", "--plugin", jar, run.toString());
+    assertThat(check.exitCode()).as(check.out()).isZero();
+    assertThat(before).hasSize(5);
+    assertThat(verdicts(JsonMapper.shared().readTree(check.out()))).containsAll(before);
+  }
+
+  private static List<String> verdicts(JsonNode judgement) {
+    return judgement
+        .path("guarantees")
+        .valueStream()
+        .map(each -> each.path("name").asString() + " " + each.path("verdict").asString())
+        .toList();
   }
 
   @ParameterizedTest
@@ -74,7 +99,7 @@ final class StoredFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"roles", "start"})
   void aScheduleGivesThePlanThatItsReleaseRecorded(String name) throws IOException {
-    Path schedules = STORED.resolve("1e6fade6/schedules");
+    Path schedules = Stored.FOLDER.resolve("1e6fade6/schedules");
     RunDescription before = RunSpecJson.read(schedules.resolve(name + ".json"));
     ScriptedRun now =
         FaultSchedule.read(schedules.resolve(name + ".schedule"))
@@ -85,17 +110,28 @@ final class StoredFilesTest {
 
   @Test
   void descriptionsAreRead() throws IOException {
-    Description local = Description.read(STORED.resolve("1e6fade6/described/assay.yaml"));
+    Description local = Description.read(Stored.FOLDER.resolve("1e6fade6/described/assay.yaml"));
     assertThat(local.changesMembers()).isTrue();
     assertThat(local.defaults().timeLimit()).contains(Duration.ofSeconds(2));
-    Description image = Description.read(STORED.resolve("1e6fade6/described/image.yaml"));
+    Description image = Description.read(Stored.FOLDER.resolve("1e6fade6/described/image.yaml"));
     assertThat(image.hasImage()).isTrue();
     assertThat(image.protocol()).contains("redis");
   }
 
+  @Test
+  void descriptionsWithGroupsAreRead() throws IOException {
+    Path described = Stored.FOLDER.resolve("71ee1c8d/described");
+    assertThat(Description.read(described.resolve("groups.yaml")).otherGroups())
+        .containsOnly(
+            entry("store", List.of("store-1")), entry("cache", List.of("cache-1", "cache-2")));
+    Description database = Description.read(described.resolve("database.yaml"));
+    assertThat(database.protocol()).contains("postgres");
+    assertThat(database.otherGroups()).containsOnlyKeys("etcd");
+  }
+
   private Path copied(String stored) throws IOException {
     Path run = Files.createDirectory(folder.resolve("run"));
-    try (Stream<Path> files = Files.list(STORED.resolve(stored))) {
+    try (Stream<Path> files = Files.list(Stored.FOLDER.resolve(stored))) {
       for (Path file : files.toList()) {
         Files.copy(file, run.resolve(file.getFileName()));
       }

@@ -69,17 +69,52 @@ final class StoredServerDataIT {
 
   @Test
   void aBackupOfAnEarlierVersionIsRestored() throws Exception {
-    String backup = StoredFilesTest.STORED.resolve("1e6fade6/backup").toString();
+    String backup = Stored.FOLDER.resolve("1e6fade6/backup").toString();
     assertThat(AssayCall.of("restore", backup, folder.resolve("data").toString()).exitCode())
         .isZero();
     requireStoredTree("zab", "845c9b8c70d5a9a6");
   }
 
+  /**
+   * The ensemble grew to three voters and shrank to one. The file names a second voter that never
+   * starts, so only the stored members give a quorum.
+   */
+  @ParameterizedTest
+  @CsvSource({"zab, 393297387157c765, 100000035", "paxos, 40ca007cd8c7cc71, 38"})
+  void theStoredMembersOverrideTheFile(String broadcast, String identity, String version)
+      throws Exception {
+    copyData("71ee1c8d/server-" + broadcast);
+    String[] settings = {
+      "myid=1",
+      "reconfigEnabled=true",
+      "standaloneEnabled=false",
+      "quorumListen=127.0.0.1:" + freePort(),
+      "electionListen=127.0.0.1:" + freePort(),
+      "server.1=127.0.0.1:%d:%d".formatted(freePort(), freePort()),
+      "server.2=127.0.0.1:%d:%d".formatted(freePort(), freePort())
+    };
+    requireStoredTree(broadcast, identity, settings);
+    try (LocalServer server = local(broadcast, settings)) {
+      assertThat(server.client().getConfig(false, null))
+          .asString()
+          .isEqualTo("server.1=127.0.0.1:2881:3881:participant\nversion=" + version);
+    }
+  }
+
+  private LocalServer local(String broadcast, String... more)
+      throws IOException, InterruptedException {
+    return new LocalServer(
+        folder.resolve("data"),
+        "broadcast=" + broadcast,
+        "4lw.commands.whitelist=envi",
+        String.join("\n", more));
+  }
+
   /** The second start reads the old files together with what this version has added. */
-  private void requireStoredTree(String broadcast, String identityPrefix) throws Exception {
-    String[] settings = {"broadcast=" + broadcast, "4lw.commands.whitelist=envi"};
+  private void requireStoredTree(String broadcast, String identityPrefix, String... settings)
+      throws Exception {
     for (int start = 0; start < 2; start++) {
-      try (LocalServer server = new LocalServer(folder.resolve("data"), settings)) {
+      try (LocalServer server = local(broadcast, settings)) {
         ZooKeeper client = server.client();
         assertThat(client.getChildren("/open", false)).hasSize(30);
         for (int i = 0; i < 30; i++) {
@@ -102,7 +137,7 @@ final class StoredServerDataIT {
 
   private void copyData(String stored) throws IOException {
     Path state = Files.createDirectories(folder.resolve("data/state"));
-    try (Stream<Path> files = Files.list(StoredFilesTest.STORED.resolve(stored).resolve("state"))) {
+    try (Stream<Path> files = Files.list(Stored.FOLDER.resolve(stored).resolve("state"))) {
       for (Path file : files.toList()) {
         Files.copy(file, state.resolve(file.getFileName()));
       }
