@@ -5,6 +5,7 @@ import dev.assay.cli.check.CheckCommand;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.RunLog;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.OutputException;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NoInputException;
@@ -111,7 +112,7 @@ public final class Main {
     }
     Exception explained = explained(failure);
     int code = code(explained);
-    String why = Objects.requireNonNullElse(explained.getMessage(), explained.toString());
+    String why = ErrorText.message(explained);
     complain(name, code == ExitCode.INTERNAL ? why + traced(failure) : why);
     return code;
   }

@@ -1,12 +1,12 @@
 package dev.assay.plugin;
 
+import dev.assay.core.run.ErrorText;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /** Calls user code, which may hang, with a timeout. */
 final class BoundedCalls {
@@ -21,19 +21,9 @@ final class BoundedCalls {
     } catch (TimeoutException late) {
       throw new IOException("no answer within " + millis + " ms", late);
     } catch (ExecutionException failed) {
-      throw new IOException(words(failed.getCause()), failed.getCause());
+      throw new IOException(ErrorText.of(failed.getCause()), failed.getCause());
     } finally {
       task.cancel(true);
     }
-  }
-
-  /** Describes an exception in one line. */
-  static String words(@Nullable Throwable thrown) {
-    if (thrown == null) {
-      return "unknown cause";
-    }
-    String message = String.valueOf(thrown.getMessage()).replaceAll("\\s*\\R\\s*", " ");
-    String name = thrown.getClass().getSimpleName();
-    return thrown.getMessage() == null ? name : name + ": " + message;
   }
 }

@@ -1,6 +1,7 @@
 package dev.assay.plugin;
 
 import dev.assay.checker.history.Events;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.runner.Steerable;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
@@ -39,7 +40,6 @@ final class OwnCalls implements Client, Steerable.PausingClient {
   private final WorkloadCalls workload;
   private final @Nullable SetUp setUp;
   private volatile String answeredBy = "";
-  private volatile boolean program;
   private @Nullable Opening opening;
   private @Nullable Thread calling;
   private @Nullable ExecutorService dedicated;
@@ -108,7 +108,7 @@ final class OwnCalls implements Client, Steerable.PausingClient {
       outcome = failure(surely);
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
       LOG.debug("{}", operation, e);
-      outcome = new Outcome.Info(error(e));
+      outcome = new Outcome.Info(ErrorText.of(e));
     }
     completion.accept(outcome);
   }
@@ -123,12 +123,6 @@ final class OwnCalls implements Client, Steerable.PausingClient {
         : new Outcome.Fail(
             (surely.isRefusal() ? "" : Events.NOT_DONE) + surely.getMessage(),
             surely.answered(workload.refusals()));
-  }
-
-  /** The errors of a client program name no Java class. */
-  private String error(Throwable thrown) {
-    String words = BoundedCalls.words(thrown);
-    return program ? words.replaceFirst("^IOException: ", "") : words;
   }
 
   private static boolean nothingCameOf(Outcome outcome) {
@@ -154,13 +148,12 @@ final class OwnCalls implements Client, Steerable.PausingClient {
       synchronized (this) {
         opening = null;
       }
-      throw new NotDoneException("cannot open a client: " + BoundedCalls.words(failed.getCause()));
+      throw new NotDoneException("cannot open a client: " + ErrorText.of(failed.getCause()));
     }
     synchronized (this) {
       if (closed) {
         throw new NotDoneException("the client was closed");
       }
-      program = opened instanceof ProgramClient;
       return opened;
     }
   }

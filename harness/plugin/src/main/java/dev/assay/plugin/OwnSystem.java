@@ -2,6 +2,7 @@ package dev.assay.plugin;
 
 import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
@@ -120,8 +121,7 @@ public final class OwnSystem implements SystemUnderTest {
     } catch (RuntimeException e) {
       throw e;
     } catch (Exception e) {
-      throw new IllegalStateException(
-          name + " failed to build its command: " + BoundedCalls.words(e), e);
+      throw new IllegalStateException(name + " failed to build its command: " + ErrorText.of(e), e);
     }
   }
 
@@ -279,14 +279,15 @@ public final class OwnSystem implements SystemUnderTest {
         server.operations().contains(OperationClient.SET_UP)
             ? new OwnCalls.SetUp(scope, workload)
             : null;
-    return Optional.of((process, node) -> {
-      String at = address.apply(node);
-      return new OwnCalls(
-          () -> notReady(server, at),
-          () -> server.open(at),
-          WorkloadCalls.of(workload, scope, process),
-          setUp);
-    });
+    return Optional.of(
+        (process, node) -> {
+          String at = address.apply(node);
+          return new OwnCalls(
+              () -> notReady(server, at),
+              () -> server.open(at),
+              WorkloadCalls.of(workload, scope, process),
+              setUp);
+        });
   }
 
   @Override

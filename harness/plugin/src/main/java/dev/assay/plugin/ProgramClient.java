@@ -104,7 +104,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   void awaitReady(long millis) throws IOException, InterruptedException {
     Completion completion = ask("read", READY, null, millis);
     if (completion.type() == Completion.Type.INFO) {
-      throw new IOException("the client reports: " + completion.error());
+      throw completion.unknown();
     }
   }
 
@@ -364,7 +364,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     return switch (completion.type()) {
       case OK -> completion;
       case FAIL -> throw completion.failure();
-      case INFO -> throw new IOException("the client reports: " + completion.error());
+      case INFO -> throw completion.unknown();
     };
   }
 
@@ -426,9 +426,20 @@ public final class ProgramClient implements OwnClient, OperationClient {
           json.path("answeredBy").isString() ? shown(json.path("answeredBy").asString()) : "");
     }
 
+    IOException unknown() {
+      return new IOException(report());
+    }
+
+    /** The text of many a timeout, such as Python's {@code TimeoutError}, is empty. */
+    private String report() {
+      String word = type.name().toLowerCase(Locale.ROOT);
+      return error.isBlank()
+          ? "the client program answered " + word + " and left its error empty"
+          : "the client reports: " + error;
+    }
+
     NotDoneException failure() {
-      String message =
-          (NotDoneException.REFUSALS.contains(error) ? "" : "the client reports: ") + error;
+      String message = NotDoneException.REFUSALS.contains(error) ? error : report();
       return answered == null
           ? new NotDoneException(message)
           : new NotDoneException(message, answered);

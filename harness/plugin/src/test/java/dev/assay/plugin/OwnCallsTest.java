@@ -136,10 +136,10 @@ class OwnCallsTest {
     fake.thrown = new NotDoneException("full");
     assertThat(outcome(calls, WRITE)).isEqualTo(new Outcome.Fail("not done: full", false));
     fake.thrown = new IOException("broken\n pipe");
-    assertThat(outcome(calls, WRITE)).isEqualTo(new Outcome.Info("IOException: broken pipe"));
+    assertThat(outcome(calls, WRITE)).isEqualTo(new Outcome.Info("broken pipe"));
     assertThat(outcome(calls, READ)).isInstanceOf(Outcome.Info.class);
     fake.thrown = new IllegalStateException();
-    assertThat(outcome(calls, CAS)).isEqualTo(new Outcome.Info("IllegalStateException"));
+    assertThat(outcome(calls, CAS).toString()).contains("Info", "without a message, thrown in");
   }
 
   @Test

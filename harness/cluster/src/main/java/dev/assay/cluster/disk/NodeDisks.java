@@ -10,6 +10,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlanStep;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
@@ -203,9 +204,10 @@ public final class NodeDisks implements AutoCloseable {
       boolean restarts = !Boolean.FALSE.equals(action.parameters().get("restart"));
       List<String> told =
           action.nodes().stream()
-              .filter(node ->
-                  (restarts && disk(node).troubles().refusals() > counts.getOrDefault(node, 0L))
-                      || processes.node(node).running().isEmpty())
+              .filter(
+                  node ->
+                      (restarts && disk(node).troubles().refusals() > counts.getOrDefault(node, 0L))
+                          || processes.node(node).running().isEmpty())
               .toList();
       // Allow starts first: another fault may kill the new process and must start the next.
       action.nodes().forEach(name -> processes.allow(name, action.id()));
@@ -346,7 +348,7 @@ public final class NodeDisks implements AutoCloseable {
         var _ = disk(name).probe();
         return "";
       } catch (IOException e) {
-        return String.valueOf(e.getMessage());
+        return ErrorText.message(e);
       }
     }
 
@@ -382,9 +384,10 @@ public final class NodeDisks implements AutoCloseable {
       long millis = action.figure(PlanStep.WAIT_MILLIS, PATIENCE.toMillis());
       boolean hit =
           Deadline.in(Duration.ofMillis(millis))
-              .poll(() ->
-                  action.nodes().stream()
-                      .noneMatch(name -> disk(name).troubles().pends(action.id())));
+              .poll(
+                  () ->
+                      action.nodes().stream()
+                          .noneMatch(name -> disk(name).troubles().pends(action.id())));
       String where = String.join(", ", action.nodes());
       return new Evidence(
           hit && !action.nodes().isEmpty(),

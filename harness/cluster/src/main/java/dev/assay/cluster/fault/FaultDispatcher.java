@@ -6,6 +6,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.Traffic;
+import dev.assay.core.run.ErrorText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -127,10 +128,10 @@ public final class FaultDispatcher implements AutoCloseable {
       Thread.currentThread().interrupt();
       return Evidence.unproven("interrupted");
     } catch (IOException e) {
-      return new Evidence(false, String.valueOf(e.getMessage()), HARNESS_FAILED);
+      return new Evidence(false, ErrorText.message(e), HARNESS_FAILED);
     } catch (RuntimeException e) {
       LOG.error("{} failed", action, e);
-      return new Evidence(false, e.toString(), HARNESS_FAILED);
+      return new Evidence(false, ErrorText.of(e), HARNESS_FAILED);
     }
   }
 

@@ -10,6 +10,7 @@ import dev.assay.cluster.proxy.Route;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.StillBroken;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.system.ServerDefinition;
@@ -129,7 +130,7 @@ public final class EndpointCluster extends RealCluster {
       return "no such host";
     } catch (IOException e) {
       boolean silent = e instanceof SocketTimeoutException && socket.isConnected();
-      return silent ? "" : String.valueOf(e.getMessage());
+      return silent ? "" : ErrorText.message(e);
     }
   }
 
@@ -140,8 +141,9 @@ public final class EndpointCluster extends RealCluster {
     Map<Endpoint, CompletableFuture<String>> looks = new LinkedHashMap<>();
     // Daemon threads, since looking up a name has no time limit.
     Executor threads = Thread.ofPlatform().daemon().name("endpoint-check")::start;
-    endpoints.forEach(each ->
-        looks.put(each, CompletableFuture.supplyAsync(() -> connect(each, false), threads)));
+    endpoints.forEach(
+        each ->
+            looks.put(each, CompletableFuture.supplyAsync(() -> connect(each, false), threads)));
     for (Map.Entry<Endpoint, CompletableFuture<String>> look : looks.entrySet()) {
       String wrong;
       try {

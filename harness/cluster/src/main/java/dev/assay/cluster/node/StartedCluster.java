@@ -17,6 +17,7 @@ import dev.assay.cluster.resource.ResourceFaults;
 import dev.assay.cluster.resource.ResourceLimiter;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.system.Abilities;
@@ -164,13 +165,13 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     try {
       return start.run();
     } catch (IOException e) {
-      return String.valueOf(e.getMessage());
+      return ErrorText.message(e);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return "interrupted";
     } catch (RuntimeException e) {
       LOG.error("cannot start the system under test", e);
-      return String.valueOf(e.getMessage());
+      return ErrorText.message(e);
     }
   }
 

@@ -14,6 +14,7 @@ import dev.assay.cluster.reaper.Reaper;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
@@ -103,10 +104,11 @@ final class Agent implements AgentCalls {
     lacking.putAll(Loader.lacking());
     local
         .lacking()
-        .forEach((kind, why) -> {
-          boolean denied = why.startsWith("it needs root") || why.endsWith("not allowed");
-          lacking.put(kind, denied && !root.isEmpty() ? root : why);
-        });
+        .forEach(
+            (kind, why) -> {
+              boolean denied = why.startsWith("it needs root") || why.endsWith("not allowed");
+              lacking.put(kind, denied && !root.isEmpty() ? root : why);
+            });
     Set<String> addresses =
         NetworkInterface.networkInterfaces()
             .flatMap(NetworkInterface::inetAddresses)
@@ -278,7 +280,7 @@ final class Agent implements AgentCalls {
       new RunFiles(directory.resolve(RUN)).requireWritable();
       return "";
     } catch (OutputException full) {
-      return String.valueOf(full.getMessage());
+      return ErrorText.message(full);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.linux.Libraries;
 import dev.assay.cluster.packet.NetworkStack;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.JvmFlags;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
@@ -103,7 +104,7 @@ final class HostConnection {
       this.pid = agent.pid();
       this.facts = agent.examine(survey.noRoot());
     } catch (IOException e) {
-      String why = ssh.failure(String.valueOf(e.getMessage()));
+      String why = ssh.failure(ErrorText.message(e));
       ssh.close();
       throw host().problem("Assay's agent process did not start: " + why);
     }
@@ -169,7 +170,7 @@ final class HostConnection {
       agent.open(order);
       opened = true;
     } catch (IOException e) {
-      throw host().problem(String.valueOf(e.getMessage()));
+      throw host().problem(ErrorText.message(e));
     }
   }
 
@@ -237,7 +238,7 @@ final class HostConnection {
         bundle.write(tar.process().getOutputStream());
       } catch (IOException e) {
         LOG.debug("the copy to {} failed", host().name(), e);
-        why = e.toString();
+        why = ErrorText.of(e);
       }
       boolean done = tar.process().waitFor(COPY_LIMIT) && tar.process().exitValue() == 0;
       late.complete(false);

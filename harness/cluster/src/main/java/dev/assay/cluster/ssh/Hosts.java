@@ -6,6 +6,7 @@ import dev.assay.cluster.Parallel;
 import dev.assay.cluster.packet.LinkEnd;
 import dev.assay.cluster.packet.PacketRules;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.ErrorText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,8 +40,9 @@ public final class Hosts {
       each.facts
           .capabilities()
           .lacking()
-          .forEach((kind, why) ->
-              lacking.putIfAbsent(kind, "on host " + each.host().name() + " " + why));
+          .forEach(
+              (kind, why) ->
+                  lacking.putIfAbsent(kind, "on host " + each.host().name() + " " + why));
     }
     lacking.put(ActionKind.MEMBERSHIP, "it is not supported with --hosts");
     return connected.getFirst().facts.capabilities().without(lacking);
@@ -137,7 +139,7 @@ public final class Hosts {
             new Tunnel(opened, PacketRules.FIRST_PROBE_PORT).close();
             OPEN.put(host, opened);
           } catch (EnvironmentException e) {
-            problems.put(host, String.valueOf(e.getMessage()));
+            problems.put(host, ErrorText.message(e));
           }
         });
     List<HostConnection> usable =

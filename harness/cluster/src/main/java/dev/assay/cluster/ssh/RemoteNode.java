@@ -5,6 +5,7 @@ import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.packet.NetworkStack;
 import dev.assay.cluster.packet.NetworkedNode;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest;
@@ -97,7 +98,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
         mirror.replace(name, host.agent.read(name));
       }
     } catch (IOException e) {
-      return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
+      return new NodeStatus(false, "", -1, ErrorText.message(e));
     }
     return server.probe().status(statusPlan);
   }

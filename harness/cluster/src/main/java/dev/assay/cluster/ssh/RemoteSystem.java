@@ -1,5 +1,6 @@
 package dev.assay.cluster.ssh;
 
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.DurableFiles;
@@ -86,7 +87,7 @@ record RemoteSystem(AgentCalls.Order order, HarnessCalls harness)
     try {
       return harness.status();
     } catch (IOException e) {
-      return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
+      return new NodeStatus(false, "", -1, ErrorText.message(e));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.assay.cluster.ssh;
 
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.MonotonicClock;
+import dev.assay.core.run.ErrorText;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -175,7 +176,7 @@ final class RpcChannel {
       Throwable cause = e instanceof InvocationTargetException call ? call.getTargetException() : e;
       boolean plain =
           cause.getClass() == IOException.class || cause instanceof EnvironmentException;
-      send(failure(request.id(), plain ? String.valueOf(cause.getMessage()) : cause.toString()));
+      send(failure(request.id(), plain ? ErrorText.message(cause) : ErrorText.of(cause)));
     }
   }
 
@@ -194,7 +195,7 @@ final class RpcChannel {
         }
       }
     } catch (IOException | RuntimeException e) {
-      close(e instanceof EOFException ? "the other end closed it" : e.toString());
+      close(e instanceof EOFException ? "the other end closed it" : ErrorText.of(e));
     }
   }
 

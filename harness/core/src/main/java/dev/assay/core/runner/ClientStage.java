@@ -1,6 +1,7 @@
 package dev.assay.core.runner;
 
 import dev.assay.checker.history.Entry;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.runner.Scheduler.OpenOperation;
 import dev.assay.core.runner.Scheduler.Recorder;
 import dev.assay.core.runner.Scheduler.SchedulerStep;
@@ -174,7 +175,7 @@ final class ClientStage {
     try {
       client = client(open);
     } catch (RuntimeException | Error e) {
-      complete(open, new Outcome.Fail("no client: " + e, false));
+      complete(open, new Outcome.Fail("no client: " + ErrorText.of(e), false));
       return;
     }
     try {
@@ -185,7 +186,7 @@ final class ClientStage {
       }
     } catch (RuntimeException | Error e) {
       // The client may be a plugin, and may have sent the operation before it threw.
-      complete(open, new Outcome.Info("the client threw " + e));
+      complete(open, new Outcome.Info("the client threw " + ErrorText.of(e)));
     }
   }
 
@@ -201,25 +202,27 @@ final class ClientStage {
   }
 
   private void complete(OpenOperation open, Outcome outcome) {
-    turns.soon(() -> {
-      if (!over) {
-        scheduler.completed(turns.now(), open.op(), outcome);
-        pump();
-      }
-    });
+    turns.soon(
+        () -> {
+          if (!over) {
+            scheduler.completed(turns.now(), open.op(), outcome);
+            pump();
+          }
+        });
   }
 
   /** Records a notice under the process that the client was opened for, unless it is closed. */
   @SuppressWarnings("ReferenceEquality") // This very client, not one like it.
   private void noticed(OpenOperation first, Client client, Client.Notice notice) {
     String session = client.session();
-    turns.soon(() -> {
-      if (!over && clients[first.slot()] == client) {
-        Entry event = journal.noticed(first.process(), first.node(), session, notice);
-        scheduler.noticed(turns.now(), event);
-        pump();
-      }
-    });
+    turns.soon(
+        () -> {
+          if (!over && clients[first.slot()] == client) {
+            Entry event = journal.noticed(first.process(), first.node(), session, notice);
+            scheduler.noticed(turns.now(), event);
+            pump();
+          }
+        });
   }
 
   private String session(int slot) {

@@ -7,6 +7,7 @@ import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.fault.Stretch;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Nemesis;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -149,8 +150,9 @@ final class FaultTrack {
         && turns.now() >= resumeNanos
         && gate.isOpen(isIdle())
         && ahead(fault)
-            .allMatch(each ->
-                turns.now() - each.invokedNanos < each.fault.durationNanos() + OVERDUE_NANOS);
+            .allMatch(
+                each ->
+                    turns.now() - each.invokedNanos < each.fault.durationNanos() + OVERDUE_NANOS);
   }
 
   /** The faults that must end before the nemesis injects this one. */
@@ -351,7 +353,7 @@ final class FaultTrack {
           fault, answer -> turns.soon(() -> write.accept(received(fault, phase, answer), "")));
     } catch (RuntimeException | Error e) {
       // The nemesis may be a plugin, and may have done something before it threw.
-      failed.accept("the nemesis threw " + e);
+      failed.accept("the nemesis threw " + ErrorText.of(e));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.docker.ContainerEngine;
 import dev.assay.cluster.docker.DockerCluster;
 import dev.assay.cluster.node.RealCluster;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.SystemUnderTest.Image;
@@ -32,7 +33,7 @@ final class DockerBackend extends RealBackend {
       ContainerEngine.open().close();
       return "";
     } catch (IOException missing) {
-      return String.valueOf(missing.getMessage());
+      return ErrorText.message(missing);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.assay.cluster.node.Endpoint;
 import dev.assay.cluster.node.EndpointCluster;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StillBroken;
@@ -73,7 +74,7 @@ final class EndpointBackend extends RealBackend {
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     } catch (IOException refused) {
-      throw new EnvironmentException(String.valueOf(refused.getMessage()));
+      throw new EnvironmentException(ErrorText.message(refused));
     }
     String client = own.client();
     String wrong =

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.linux.StandardError;
 import dev.assay.cluster.process.SandboxReset;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.HistoryWriter;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
@@ -25,7 +26,6 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -57,7 +57,7 @@ public final class RecorderMain {
       if (keyword.equals("failed")) {
         LoggerFactory.getLogger(RecorderMain.class).error("the run failed", failure);
       }
-      report(keyword, Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+      report(keyword, ErrorText.message(failure));
     }
     System.exit(0);
   }

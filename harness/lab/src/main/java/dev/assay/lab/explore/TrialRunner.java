@@ -1,5 +1,6 @@
 package dev.assay.lab.explore;
 
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunFiles;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.DataLimit;
@@ -56,7 +57,7 @@ record TrialRunner(
     } catch (NotStartedException failed) {
       // Some servers do not start with the library that fakes their clock.
       Seen seen = new Seen(List.of(), List.of(), "", 0, !job.script().clockKinds().isEmpty());
-      String reason = String.valueOf(failed.getMessage());
+      String reason = ErrorText.message(failed);
       return new Result(
           new Outcome(job, Status.ERROR, false, "", "", reason, seen, "", watch.millis(), 0), null);
     }

@@ -2,6 +2,7 @@ package dev.assay.lab.suite;
 
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.RepeatCommand;
 import dev.assay.engine.RunResult;
@@ -46,7 +47,7 @@ public record SuiteRun(
 
   /** A run that could not finish, which implies nothing about the system. */
   static SuiteRun broken(PlannedRun planned, Throwable cause) {
-    String reason = String.valueOf(cause.getMessage());
+    String reason = ErrorText.message(cause);
     return new SuiteRun(planned, Status.ERROR, reason, null, List.of(), cause);
   }
 

@@ -1,6 +1,7 @@
 package dev.assay.plugin.description;
 
 import dev.assay.checker.txn.Consistency;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.RunningCluster;
@@ -97,7 +98,7 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
         attempt.make(Duration.ofNanos(Math.max(0, left)));
         return;
       } catch (IOException e) {
-        String error = String.valueOf(e.getMessage());
+        String error = ErrorText.message(e);
         if (deadline - MonotonicClock.nanos() <= INIT_PAUSE.toNanos() || !allRun.getAsBoolean()) {
           String earlier = before.isEmpty() || before.equals(error) ? "" : "; earlier: " + before;
           throw new IOException(
@@ -134,10 +135,11 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
           .or(() -> Optional.ofNullable(protocol).map(own -> own.claims().transactions()))
           .flatMap(Consistency::of)
           .filter(model -> !model.keepsTotals())
-          .ifPresent(model ->
-              unsupported.putIfAbsent(
-                  "bank",
-                  "claims.transactions is " + model.word() + ", which lets the total change"));
+          .ifPresent(
+              model ->
+                  unsupported.putIfAbsent(
+                      "bank",
+                      "claims.transactions is " + model.word() + ", which lets the total change"));
     }
     return unsupported;
   }

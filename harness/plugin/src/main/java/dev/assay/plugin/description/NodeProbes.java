@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.StatusProbe;
@@ -86,7 +87,7 @@ final class NodeProbes implements StatusProbe {
       Hook.Result ready = hooks.has("ready") ? hooks.call("ready", node) : null;
       return ready != null && ready.status() != 0 ? open("looking", ready.text()) : role(node);
     } catch (IOException e) {
-      return open("looking", String.valueOf(e.getMessage()));
+      return open("looking", ErrorText.message(e));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new NodeStatus(false, "", -1, "interrupted");
@@ -154,10 +155,11 @@ final class NodeProbes implements StatusProbe {
   private void keep(NodePlan node, ProgramClient client) {
     Idle again = new Idle(client, MonotonicClock.nanos());
     idle.put(node.name(), again);
-    WHEN_IDLE.execute(() -> {
-      if (idle.remove(node.name(), again)) {
-        client.close();
-      }
-    });
+    WHEN_IDLE.execute(
+        () -> {
+          if (idle.remove(node.name(), again)) {
+            client.close();
+          }
+        });
   }
 }

@@ -1,5 +1,6 @@
 package dev.assay.systems.etcd;
 
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.InstalledServer;
@@ -272,7 +273,7 @@ public final class EtcdSystem
       try {
         return of(Members.send(url, "maintenance/status", "{}", LIMIT).body());
       } catch (IOException e) {
-        return new NodeStatus(false, "", -1, e.toString());
+        return new NodeStatus(false, "", -1, ErrorText.of(e));
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         return new NodeStatus(false, "", -1, "interrupted");

@@ -1,6 +1,7 @@
 package dev.assay.systems.etcd;
 
 import com.google.protobuf.ByteString;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.RunningCluster;
@@ -109,7 +110,7 @@ final class SecuredMembers {
         return status(channel);
       }
     } catch (StatusRuntimeException e) {
-      return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
+      return new NodeStatus(false, "", -1, ErrorText.message(e));
     } finally {
       channel.shutdownNow();
     }

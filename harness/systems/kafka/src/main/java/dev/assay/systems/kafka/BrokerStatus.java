@@ -1,5 +1,6 @@
 package dev.assay.systems.kafka;
 
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -33,7 +34,7 @@ final class BrokerStatus {
       byte[] response = in.readNBytes(Math.clamp(in.readInt(), 0, MOST_BYTES));
       return parse(new DataInputStream(new ByteArrayInputStream(response)), names);
     } catch (IOException e) {
-      return new NodeStatus(false, "", -1, e.toString());
+      return new NodeStatus(false, "", -1, ErrorText.of(e));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.assay.systems.kafka;
 
+import dev.assay.core.run.ErrorText;
 import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.OperationClient;
 import java.io.IOException;
@@ -158,7 +159,7 @@ final class LogClient implements OperationClient {
     try {
       var _ = consumer().endOffsets(partitions, LIMIT);
     } catch (KafkaException e) {
-      throw new NotDoneException("no leader answered: " + e.getClass().getSimpleName(), false);
+      throw new NotDoneException("no leader answered: " + ErrorText.of(e), false);
     }
   }
 

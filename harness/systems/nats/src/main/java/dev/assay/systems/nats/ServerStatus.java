@@ -1,5 +1,6 @@
 package dev.assay.systems.nats;
 
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import java.io.BufferedReader;
@@ -40,7 +41,7 @@ final class ServerStatus implements AutoCloseable {
       server.send("CONNECT {\"verbose\":false,\"user\":\"sys\",\"pass\":\"sys\"}");
       return of(server.request("$SYS.REQ.SERVER." + id + ".JSZ", ASKED));
     } catch (IOException | JacksonException e) {
-      return new NodeStatus(false, "", -1, e.toString());
+      return new NodeStatus(false, "", -1, ErrorText.of(e));
     }
   }
 
@@ -58,7 +59,7 @@ final class ServerStatus implements AutoCloseable {
       }
       return led(own, answer.at("/cluster/leader").asString(""));
     } catch (IOException | JacksonException e) {
-      return new NodeStatus(false, "", -1, e.toString());
+      return new NodeStatus(false, "", -1, ErrorText.of(e));
     }
   }
 

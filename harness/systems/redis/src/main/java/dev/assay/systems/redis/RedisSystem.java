@@ -1,6 +1,7 @@
 package dev.assay.systems.redis;
 
 import dev.assay.checker.txn.Consistency;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.InstalledServer;
@@ -179,10 +180,11 @@ public final class RedisSystem extends InstalledSystem {
         .filter(node -> !node.equals(first(plan)))
         .forEach(node -> text.append("sentinel known-replica assay " + server(plan, node) + "\n"));
     plan.peers()
-        .forEach((node, ports) ->
-            text.append(
-                "sentinel known-sentinel assay %s %s %s\n"
-                    .formatted(plan.hosts().get(node), ports.get(SENTINEL), id(plan, node))));
+        .forEach(
+            (node, ports) ->
+                text.append(
+                    "sentinel known-sentinel assay %s %s %s\n"
+                        .formatted(plan.hosts().get(node), ports.get(SENTINEL), id(plan, node))));
     return text.toString();
   }
 
@@ -210,7 +212,7 @@ public final class RedisSystem extends InstalledSystem {
               : info.contains("master_link_status:up") ? "follower" : "looking";
       return new NodeStatus(true, mode, -1, info.strip().replaceAll("\\s+", " "));
     } catch (JedisException e) {
-      return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
+      return new NodeStatus(false, "", -1, ErrorText.message(e));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.assay.systems.zookeeper.client;
 import static dev.assay.systems.zookeeper.client.ErrorMeanings.reply;
 import static dev.assay.systems.zookeeper.client.ErrorMeanings.stat;
 
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Reply;
@@ -31,7 +32,7 @@ record Calls(ZooKeeper client, boolean plainCreate) {
     try {
       call(request, completion);
     } catch (IllegalArgumentException e) {
-      completion.accept(new Reply.NotDone(String.valueOf(e.getMessage())));
+      completion.accept(new Reply.NotDone(ErrorText.message(e)));
     }
   }
 

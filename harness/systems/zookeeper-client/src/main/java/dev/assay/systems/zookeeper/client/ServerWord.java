@@ -1,5 +1,6 @@
 package dev.assay.systems.zookeeper.client;
 
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +22,7 @@ public final class ServerWord {
     try {
       return parse(send(host, port, "srvr"));
     } catch (IOException e) {
-      return new NodeStatus(false, "", -1, String.valueOf(e.getMessage()));
+      return new NodeStatus(false, "", -1, ErrorText.message(e));
     }
   }
 
