@@ -132,12 +132,14 @@ final class ReconfigIT {
   private static void awaitRewrittenFile(ChangingEnsemble servers, int node) {
     await()
         .atMost(ChangingEnsemble.LIMIT)
-        .untilAsserted(() ->
-            assertThat(servers.file(node))
-                .content()
-                .contains(
-                    "# kept", "zoo.cfg.dynamic." + config(servers, node).replaceAll("(?s).*=", ""))
-                .doesNotContain("server."));
+        .untilAsserted(
+            () ->
+                assertThat(servers.file(node))
+                    .content()
+                    .contains(
+                        "# kept",
+                        "zoo.cfg.dynamic." + config(servers, node).replaceAll("(?s).*=", ""))
+                    .doesNotContain("server."));
   }
 
   @Test
@@ -160,8 +162,9 @@ final class ReconfigIT {
       await().atMost(ChangingEnsemble.LIMIT).until(() -> servers.mode(3).equals("observer"));
 
       long version = Long.parseLong(config(servers, 1).replaceAll("(?s).*=", ""), 16);
-      assertThatThrownBy(() ->
-              servers.call(1, false, client -> client.reconfigure("", "3", "", -1, new Stat())))
+      assertThatThrownBy(
+              () ->
+                  servers.call(1, false, client -> client.reconfigure("", "3", "", -1, new Stat())))
           .isInstanceOf(KeeperException.NoAuthException.class);
       assertThatThrownBy(
               () -> servers.call(1, false, client -> client.reconfigure("", "3", "", 1, null)))
@@ -198,6 +201,27 @@ final class ReconfigIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"zab", "paxos"})
+  void anEnsembleOfOneGrowsFromTheMembersThatItLists(String broadcast) throws Exception {
+    try (ChangingEnsemble servers = new ChangingEnsemble(folder, broadcast)) {
+      String dynamic = "standaloneEnabled=false,";
+      servers.start(1, dynamic + "reconfigEnabled=false," + servers.voters(1));
+      String one = config(servers, 1);
+      assertThat(one).isEqualTo(servers.voters(1) + "\nversion=0");
+      await().atMost(ChangingEnsemble.LIMIT).until(() -> servers.mode(1).equals("leader"));
+      servers.kill(1);
+
+      servers.start(1, dynamic + servers.voters(1));
+      servers.start(2, dynamic + one + "," + servers.voters(2));
+      change(servers, 1, servers.voters(2).replace("server.", ""), "", "");
+      assertThat(config(servers, 1)).contains(servers.voters(1), servers.voters(2));
+
+      change(servers, 1, "", "", one);
+      assertThat(config(servers, 1)).contains(servers.voters(1)).doesNotContain("server.2");
+    }
+  }
+
   /** Creates znodes through Curator, whose {@code EnsembleTracker} watches the members. */
   private static final class Writer implements AutoCloseable {
     final Queue<String> acknowledged = new ConcurrentLinkedQueue<>();
@@ -228,9 +252,10 @@ final class ReconfigIT {
       List<String> expected = addresses.toList();
       await()
           .atMost(ChangingEnsemble.LIMIT)
-          .untilAsserted(() ->
-              assertThat(curator.getZookeeperClient().getCurrentConnectionString().split(","))
-                  .containsExactlyInAnyOrderElementsOf(expected));
+          .untilAsserted(
+              () ->
+                  assertThat(curator.getZookeeperClient().getCurrentConnectionString().split(","))
+                      .containsExactlyInAnyOrderElementsOf(expected));
     }
 
     @Override

@@ -34,7 +34,14 @@ public record Configuration(long version, long token, SortedMap<Integer, String>
           "(%1$s:%2$s:%2$s)(?::(participant|observer))?((?:;(?:(?:%1$s:)?%2$s)?){0,2})"
               .formatted(HOST, PORT),
           Pattern.CASE_INSENSITIVE);
-  private static final Pattern SERVER = Pattern.compile("server\\.(\\d{1,9})\\s*=\\s*(.*)");
+  private static final Pattern JOINING = Pattern.compile("(?:server\\.)?(\\d{1,9})\\s*=\\s*(.*)");
+
+  /** What separates a key from its value in a properties file. */
+  private static final String SEPARATOR = "(?:\\s*[=:]|\\s)\\s*+";
+
+  private static final Pattern MEMBER = Pattern.compile("server\\.(\\d{1,9})" + SEPARATOR + "(.*)");
+  private static final Pattern VERSION =
+      Pattern.compile("version" + SEPARATOR + "\\p{XDigit}{1,16}");
 
   public Configuration {
     servers = Collections.unmodifiableSortedMap(new TreeMap<>(servers));
@@ -64,8 +71,12 @@ public record Configuration(long version, long token, SortedMap<Integer, String>
   }
 
   /**
-   * Applies the comma-separated arguments of {@code reconfig}; throws {@link
-   * IllegalArgumentException} if they are malformed, or would move a member to another address.
+   * Applies the arguments of {@code reconfig}; throws {@link IllegalArgumentException} if they are
+   * malformed, or would move a member to another address.
+   *
+   * @param joining comma-separated {@code server.N=...} or {@code N=...}
+   * @param leaving comma-separated ids
+   * @param whole the text of a dynamic configuration file, in which a comma also ends a line
    */
   public Configuration changed(String joining, String leaving, String whole, long newToken) {
     require(
@@ -73,8 +84,8 @@ public record Configuration(long version, long token, SortedMap<Integer, String>
         "give either a change or all members");
     SortedMap<Integer, String> next = whole.isBlank() ? new TreeMap<>(servers) : new TreeMap<>();
     items(leaving).forEach(id -> next.remove(Integer.valueOf(id)));
-    for (String item : items(joining + whole)) {
-      Matcher server = SERVER.matcher(item);
+    for (String item : whole.isBlank() ? items(joining) : memberLines(whole)) {
+      Matcher server = (whole.isBlank() ? JOINING : MEMBER).matcher(item);
       require(server.matches(), "not server.N=...");
       int id = Integer.parseInt(server.group(1));
       String line = normalised(server.group(2));
@@ -92,6 +103,22 @@ public record Configuration(long version, long token, SortedMap<Integer, String>
   private static List<String> items(String list) {
     String[] items = list.split(",", 2 * MOST_SERVERS);
     return Stream.of(items).map(String::strip).filter(item -> !item.isEmpty()).toList();
+  }
+
+  /**
+   * The lines of a properties file, without comments and escapes. As in ZooKeeper, a {@code
+   * version} line is ignored: only the request's own version makes a change conditional.
+   */
+  private static List<String> memberLines(String file) {
+    String text =
+        file.replace(',', '\n')
+            .replaceAll("(?m)^\\h*+[#!].*", "")
+            .replaceAll("\\\\\\R\\h*+", "")
+            .replaceAll("\\\\(\\p{Punct})", "$1");
+    return Stream.of(text.split("\\R", -1))
+        .map(String::strip)
+        .filter(line -> !line.isEmpty() && !VERSION.matcher(line).matches())
+        .toList();
   }
 
   /** The line with an explicit role; throws {@link IllegalArgumentException} if it is malformed. */
@@ -112,19 +139,17 @@ public record Configuration(long version, long token, SortedMap<Integer, String>
     }
   }
 
-  /**
-   * The content of {@code /zookeeper/config}; empty for a server that has always been the only
-   * voter.
-   */
+  /** The members in the format of {@code /zookeeper/config}; empty if there are none. */
   public String text() {
     StringBuilder text = new StringBuilder();
-    servers.forEach((id, line) -> {
-      String[] parts = line.split(";", -1);
-      String client = parts.length > 1 ? parts[1] : "";
-      String host = client.isEmpty() ? "" : client.contains(":") ? ";" : ";0.0.0.0:";
-      text.append("server." + id + "=" + parts[0] + host + client + "\n");
-    });
-    return version == 0 && voters().size() < 2 ? "" : text + "version=" + Long.toHexString(version);
+    servers.forEach(
+        (id, line) -> {
+          String[] parts = line.split(";", -1);
+          String client = parts.length > 1 ? parts[1] : "";
+          String host = client.isEmpty() ? "" : client.contains(":") ? ";" : ";0.0.0.0:";
+          text.append("server." + id + "=" + parts[0] + host + client + "\n");
+        });
+    return version == 0 && servers.isEmpty() ? "" : text + "version=" + Long.toHexString(version);
   }
 
   public void write(ByteWriter out) {

@@ -315,7 +315,7 @@ class Pipeline {
     if (read.watch() && watches.full()) {
       return new Result.Failed(Code.THROTTLED);
     }
-    State state = seenBy(read).showing(reconfiguration.members(machine.state()), read);
+    State state = seenBy(read).showing(reconfiguration.shown(machine.state()), read);
     Result result = state.read(read, caller(connection), settings.limits().replyBytes());
     watches.set(connection.id, read, result);
     return result;

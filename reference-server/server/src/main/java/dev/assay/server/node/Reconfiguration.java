@@ -1,5 +1,6 @@
 package dev.assay.server.node;
 
+import dev.assay.server.broadcast.AtomicBroadcast.Status;
 import dev.assay.server.broadcast.Configuration;
 import dev.assay.server.broadcast.Members;
 import dev.assay.server.tree.Caller;
@@ -20,10 +21,17 @@ public final class Reconfiguration {
   private final boolean enabled;
   private final long ignoredVersion;
 
+  /** A server with fewer voters in its file is standalone, and no change may leave fewer. */
+  private final int fewestVoters;
+
+  private final boolean fileHasEnsemble;
+
   public Reconfiguration(ServerSettings settings) {
     this.settings = settings;
     this.enabled = settings.flags().on("reconfigEnabled", "false");
     this.ignoredVersion = settings.flags().ignoredMembersVersion();
+    this.fewestVoters = settings.flags().on("standaloneEnabled", "true") ? 2 : 1;
+    this.fileHasEnsemble = settings.members().voters().size() >= fewestVoters;
   }
 
   /**
@@ -34,6 +42,22 @@ public final class Reconfiguration {
     return state.members().version() > ignoredVersion && !settings.members().servers().isEmpty()
         ? state.members()
         : settings.members();
+  }
+
+  /**
+   * The members that clients and operators see: none for a standalone server. This depends on the
+   * server's own settings, so it must never enter the replicated state.
+   */
+  public Configuration shown(State state) {
+    Configuration members = members(state);
+    return members.version() > 0 || fileHasEnsemble ? members : Configuration.NONE;
+  }
+
+  /** The status that operators see: the only voter of an ensemble is its leader. */
+  Status shown(Status status) {
+    return fileHasEnsemble && status.mode().equals("standalone")
+        ? new Status("leader", status.epoch(), status.position())
+        : status;
   }
 
   /**
@@ -110,9 +134,7 @@ public final class Reconfiguration {
     try {
       Configuration next =
           members(state).changed(asked.joining(), asked.leaving(), asked.members(), token);
-      return next.voters().size() < (settings.flags().on("standaloneEnabled", "true") ? 2 : 1)
-          ? null
-          : next;
+      return next.voters().size() < fewestVoters ? null : next;
     } catch (IllegalArgumentException malformed) {
       return null;
     }

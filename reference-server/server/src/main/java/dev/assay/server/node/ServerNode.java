@@ -94,10 +94,11 @@ public final class ServerNode implements Node {
     broadcast.start();
     if (recordsTerms && machine.position() == 0) {
       // Older logs do not record commits, but a client's request follows that of its session.
-      broadcast.open((entry, _) ->
-          olderCommit |=
-              EnvelopeCodec.level(entry) < StateMachine.LINEAGE_LEVEL
-                  && EnvelopeCodec.client(entry) != 0);
+      broadcast.open(
+          (entry, _) ->
+              olderCommit |=
+                  EnvelopeCodec.level(entry) < StateMachine.LINEAGE_LEVEL
+                      && EnvelopeCodec.client(entry) != 0);
     }
   }
 
@@ -131,7 +132,7 @@ public final class ServerNode implements Node {
 
   @Override
   public AtomicBroadcast.Status status() {
-    return (readOnly.readers() == null ? broadcast : readOnly).status();
+    return reconfiguration.shown((readOnly.readers() == null ? broadcast : readOnly).status());
   }
 
   @Override

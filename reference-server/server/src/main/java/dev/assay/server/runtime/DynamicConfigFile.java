@@ -22,13 +22,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes a reconfiguration's members to {@code zoo.cfg.dynamic.VERSION}, and points {@code zoo.cfg}
- * to that file, as ZooKeeper does. The data has the members too, so a failure only causes a
+ * to that file. As in ZooKeeper, earlier files remain, and a {@code zoo.cfg} that lists servers is
+ * first copied to {@code zoo.cfg.bak}. The data has the members too, so a failure only causes a
  * warning.
  */
 final class DynamicConfigFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DynamicConfigFile.class);
-  private static final Pattern REPLACED =
-      Pattern.compile("\\s*(server\\.\\d+|" + ZooCfgParser.DYNAMIC + ")[\\s=:].*", Pattern.DOTALL);
+  private static final Pattern SERVER = setting("server\\.\\d+");
+  private static final Pattern POINTER = setting(ZooCfgParser.DYNAMIC);
 
   private final ServerConfig config;
 
@@ -47,56 +48,62 @@ final class DynamicConfigFile implements AutoCloseable {
     this.config = config;
   }
 
+  private static Pattern setting(String key) {
+    return Pattern.compile("\\s*" + key + "[\\s=:].*", Pattern.DOTALL);
+  }
+
   /** Returns at once. */
   void update(long version, SortedMap<Integer, String> servers) {
     LOG.info("the members, at version {}: {}", Long.toHexString(version), servers);
     config
         .file()
         .filter(_ -> !config.keepsPeerAddresses())
-        .ifPresent(file ->
-            writer.execute(() -> {
-              try {
-                write(file.toRealPath(), version, servers);
-              } catch (IOException e) {
-                LOG.warn(
-                    "cannot update the members in {}, so only the data has them: {}",
-                    file,
-                    e.toString());
-              }
-            }));
+        .ifPresent(
+            file ->
+                writer.execute(
+                    () -> {
+                      try {
+                        write(file.toRealPath(), version, servers);
+                      } catch (IOException e) {
+                        LOG.warn(
+                            "cannot update the members in {}, so only the data has them: {}",
+                            file,
+                            e.toString());
+                      }
+                    }));
   }
 
   private void write(Path file, long version, SortedMap<Integer, String> servers)
       throws IOException {
-    String prefix = file.getFileName() + ".dynamic.";
-    Path dynamic = file.resolveSibling(prefix + Long.toHexString(version));
+    Path dynamic =
+        file.resolveSibling(file.getFileName() + ".dynamic." + Long.toHexString(version));
     StringBuilder text = new StringBuilder();
     withOwnLine(servers).forEach((id, line) -> text.append("server." + id + "=" + line + "\n"));
     replace(dynamic, text.toString().getBytes(StandardCharsets.UTF_8), file);
+    byte[] before = Files.readAllBytes(file);
     // Latin-1 keeps the bytes of the other lines, whatever their encoding.
-    StringBuilder kept = new StringBuilder();
-    String before = "";
-    for (String setting :
-        Files.readString(file, StandardCharsets.ISO_8859_1).split("(?<=\n)(?<!\\\\\r?\n)", -1)) {
-      before =
-          setting.startsWith(ZooCfgParser.DYNAMIC)
-              ? setting.substring(setting.lastIndexOf('/') + 1).strip()
-              : before;
-      kept.append(REPLACED.matcher(setting).matches() ? "" : setting);
+    List<String> settings =
+        List.of(new String(before, StandardCharsets.ISO_8859_1).split("(?<=\n)(?<!\\\\\r?\n)", -1));
+    if (settings.stream().anyMatch(SERVER.asMatchPredicate())) {
+      replace(file.resolveSibling(file.getFileName() + ".bak"), before, file);
     }
+    StringBuilder kept = new StringBuilder();
+    settings.stream()
+        .filter(SERVER.asMatchPredicate().or(POINTER.asMatchPredicate()).negate())
+        .forEach(kept::append);
     kept.append(kept.toString().endsWith("\n") ? "" : "\n")
         .append(ZooCfgParser.DYNAMIC)
         .append('=');
     dynamic
         .toString()
         .chars()
-        .forEach(c ->
-            kept.append(
-                c == '\\' || c < ' ' || c > '~' ? "\\u%04x".formatted(c) : Character.toString(c)));
+        .forEach(
+            c ->
+                kept.append(
+                    c == '\\' || c < ' ' || c > '~'
+                        ? "\\u%04x".formatted(c)
+                        : Character.toString(c)));
     replace(file, kept.append('\n').toString().getBytes(StandardCharsets.ISO_8859_1), file);
-    if (before.matches(Pattern.quote(prefix) + "\\p{XDigit}+") && !dynamic.endsWith(before)) {
-      Files.deleteIfExists(file.resolveSibling(before));
-    }
   }
 
   /**

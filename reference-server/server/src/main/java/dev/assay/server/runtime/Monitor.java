@@ -190,15 +190,17 @@ record Monitor(
       case DUMP -> sessions(seen.state().sessions().values());
       case WCHS, WCHC, WCHP -> watches(word, ask(node::watched));
       case CRST ->
-          ask(() -> {
-            clients.views().forEach(client -> client.own.reset());
-            return "Connection stats reset.\n";
-          });
+          ask(
+              () -> {
+                clients.views().forEach(client -> client.own.reset());
+                return "Connection stats reset.\n";
+              });
       case SRST ->
-          ask(() -> {
-            clients.traffic.reset();
-            return "Server stats reset.\n";
-          });
+          ask(
+              () -> {
+                clients.traffic.reset();
+                return "Server stats reset.\n";
+              });
       case RUOK, ENVI, GTMK, STMK -> throw new IllegalArgumentException("needs no node: " + word);
     };
   }
@@ -255,7 +257,7 @@ record Monitor(
     lines.put("serverId", config.node());
     lines.put("initLimit", limits.initTicks());
     lines.put("syncLimit", limits.syncTicks());
-    String members = members(seen).text();
+    String members = new Reconfiguration(config.core()).shown(seen.state()).text();
     return lines(lines, "%s=%s%n") + (members.isEmpty() ? "" : "membership: \n" + members + "\n");
   }
 
@@ -287,15 +289,16 @@ record Monitor(
 
   private static String watches(FourLetterWord word, SortedMap<Long, SortedSet<String>> watched) {
     Map<String, Set<String>> byFirst = new TreeMap<>();
-    watched.forEach((session, paths) -> {
-      for (String path : paths) {
-        String watcher = "0x" + Long.toHexString(session);
-        boolean byPath = word != FourLetterWord.WCHC;
-        byFirst
-            .computeIfAbsent(byPath ? path : watcher, _ -> new TreeSet<>())
-            .add(byPath ? watcher : path);
-      }
-    });
+    watched.forEach(
+        (session, paths) -> {
+          for (String path : paths) {
+            String watcher = "0x" + Long.toHexString(session);
+            boolean byPath = word != FourLetterWord.WCHC;
+            byFirst
+                .computeIfAbsent(byPath ? path : watcher, _ -> new TreeSet<>())
+                .add(byPath ? watcher : path);
+          }
+        });
     if (word == FourLetterWord.WCHS) {
       return "%d connections watching %d paths%nTotal watches:%d%n"
           .formatted(

@@ -45,6 +45,38 @@ final class ConfigurationTest {
   }
 
   @Test
+  void aJoiningServerMayBeNamedByItsIdAlone() {
+    assertThat(THREE.changed("4=d:1:2;2181, 5 = e:1:2", "", "", 0))
+        .isEqualTo(THREE.changed("server.4=d:1:2;2181,server.5=e:1:2", "", "", 0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "server.1=a:1:2\nserver.4=d:1:2\nversion=100000000\n",
+        "# server.9=x:1:2\r\nserver.1=a:1:2\r\n\r\n ! note \\\r\n  server.4 = d:1:2\r\n",
+        "version=1f,server.1: a:1:2\nserver.4 d:1:2",
+        "server.1=a\\:1\\:2\nserver.4=\\\n  d:1:2"
+      })
+  void allMembersMayBeGivenAsTheTextOfADynamicFile(String file) {
+    assertThat(THREE.changed("", "", file, 0))
+        .isEqualTo(THREE.changed("", "", "server.1=a:1:2,server.4=d:1:2", 0));
+  }
+
+  @Test
+  void theTextThatClientsReadIsAValidListOfMembers() {
+    assertThat(THREE.changed("", "", THREE.text(), 0).at(0x1f).text()).isEqualTo(THREE.text());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"4=d:1:2", "skipACL=yes", "version=new", "weight.1=1", "server.4=\\u0064:1:2"})
+  void aFileWithAnyOtherLineIsRefused(String line) {
+    assertThatThrownBy(() -> THREE.changed("", "", "server.1=a:1:2\n" + line, 0))
+        .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
   void itSurvivesEncoding() {
     ByteWriter out = new ByteWriter();
     THREE.write(out);

@@ -3,11 +3,14 @@ package dev.assay.server.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.server.node.Reconfiguration;
+import dev.assay.server.tree.StateMachine;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,8 +72,20 @@ class ZooKeeperConfigTest {
         .isEqualTo(
             "server.1=a:1:2:participant\nserver.2=b:1:2:participant;0.0.0.0:2181\n"
                 + "server.30=[::1]:1:2:observer;c:7\nversion=0");
-    assertThat(load(ONE + "server.1=a:1:2\nserver.2=b:1:2:observer").core().members().text())
-        .isEmpty();
+  }
+
+  @Test
+  void aSingleVoterIsListedOnlyIfItMayNotRunStandalone() throws IOException {
+    assertThat(shownMembers("server.1=a:1:2\nserver.2=b:1:2:observer")).isEmpty();
+    assertThat(shownMembers("standaloneEnabled=false")).isEmpty();
+    assertThat(shownMembers("standaloneEnabled=false\nserver.1=a:1:2"))
+        .isEqualTo("server.1=a:1:2:participant\nversion=0");
+  }
+
+  private String shownMembers(String lines) throws IOException {
+    return new Reconfiguration(load(ONE + lines).core())
+        .shown(new StateMachine(Set.of()).state())
+        .text();
   }
 
   @Test
