@@ -89,7 +89,7 @@ public abstract class ProtocolSystem implements SystemProvider, Launcher, Status
   }
 
   @Override
-  public final Map<String, String> unsupportedWorkloads() {
+  public Map<String, String> unsupportedWorkloads() {
     return WorkloadCalls.unsupported(operations);
   }
 

@@ -11,6 +11,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Asks one broker for its own view, with version 4 of the Metadata request. The library's admin
@@ -24,15 +26,15 @@ final class BrokerStatus {
 
   private BrokerStatus() {}
 
-  /** The broker advertises one of {@code names}. Without a topic, it has no role. */
-  static NodeStatus ask(String host, int port, List<String> names, String topic) {
+  /** Without a topic, the broker has no role. */
+  static NodeStatus ask(String host, int port, BrokerIdentity identity, String topic) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(host, port), MILLIS);
       socket.setSoTimeout(MILLIS);
       socket.getOutputStream().write(request(topic));
       DataInputStream in = new DataInputStream(socket.getInputStream());
       byte[] response = in.readNBytes(Math.clamp(in.readInt(), 0, MOST_BYTES));
-      return parse(new DataInputStream(new ByteArrayInputStream(response)), names);
+      return parse(new DataInputStream(new ByteArrayInputStream(response)), identity);
     } catch (IOException e) {
       return new NodeStatus(false, "", -1, ErrorText.of(e));
     }
@@ -56,20 +58,26 @@ final class BrokerStatus {
         .array();
   }
 
-  private static NodeStatus parse(DataInputStream in, List<String> names) throws IOException {
+  private static NodeStatus parse(DataInputStream in, BrokerIdentity identity) throws IOException {
     in.skipNBytes(2L * Integer.BYTES); // correlation id, throttle time
-    int own = -1;
+    Map<Integer, BrokerAddress> brokers = new TreeMap<>();
     for (int left = in.readInt(); left > 0; left--) {
-      int id = in.readInt();
-      own = names.contains(in.readUTF()) ? id : own;
-      in.skipNBytes(Integer.BYTES); // port
+      brokers.put(in.readInt(), new BrokerAddress(in.readUTF(), in.readInt()));
       skipText(in); // rack
     }
     skipText(in); // cluster id
     in.skipNBytes(Integer.BYTES); // controller
-    if (own < 0) {
-      return status("looking", "no registered broker advertises " + String.join(" or ", names));
-    }
+    List<Integer> candidates = identity.candidates(brokers);
+    return candidates.size() == 1
+        ? role(in, candidates.getFirst())
+        : status(
+            "looking",
+            "cannot find %s among the registered brokers %s"
+                .formatted(identity.expected(), brokers));
+  }
+
+  /** Reads the rest of the response, which describes the topic. */
+  private static NodeStatus role(DataInputStream in, int own) throws IOException {
     if (in.readInt() == 0) {
       return status("serving", "the topic has not been created yet");
     }

@@ -41,6 +41,13 @@ public final class KafkaSystem extends ProtocolSystem {
   }
 
   @Override
+  public Map<String, String> unsupportedWorkloads() {
+    Map<String, String> unsupported = new TreeMap<>(super.unsupportedWorkloads());
+    options.obstacleToTransactions().ifPresent(why -> unsupported.put("kafka-txn", why));
+    return unsupported;
+  }
+
+  @Override
   public boolean followsLeader() {
     return true;
   }
@@ -59,12 +66,15 @@ public final class KafkaSystem extends ProtocolSystem {
     return BrokerStatus.ask(
         "127.0.0.1",
         plan.clientPort(),
-        List.of(plan.name(), plan.hosts().getOrDefault(plan.name(), "")),
+        new BrokerIdentity.Started(
+            List.of(plan.name(), plan.hosts().getOrDefault(plan.name(), ""))),
         topic);
   }
 
   @Override
   public NodeStatus statusOf(String host, int port) {
-    return BrokerStatus.ask(host, port, List.of(host), topic);
+    List<BrokerAddress> all = addresses().values().stream().map(BrokerAddress::parse).toList();
+    return BrokerStatus.ask(
+        host, port, new BrokerIdentity.Endpoint(new BrokerAddress(host, port), all), topic);
   }
 }
