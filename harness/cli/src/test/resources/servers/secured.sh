@@ -57,7 +57,8 @@ secured_etcd() {
     auth role/add "\"name\":\"$name\""
     auth user/grant "\"user\":\"$name\",\"role\":\"$name\""
   done
-  auth role/grant '"name":"tester","perm":{"permType":"READWRITE","key":"AA==","range_end":"AA=="}'
+  # The prefix /assay.
+  auth role/grant '"name":"tester","perm":{"permType":"READWRITE","key":"L2Fzc2F5","range_end":"L2Fzc2F6"}'
   auth enable
   try etcd rsa
 }

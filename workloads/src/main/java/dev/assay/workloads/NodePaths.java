@@ -1,5 +1,6 @@
 package dev.assay.workloads;
 
+import dev.assay.core.system.Clients.TreeWorkload;
 import java.util.List;
 
 /**
@@ -11,11 +12,13 @@ import java.util.List;
  * @param moving whether the znodes may change owner on a ring, which restarts their positions
  */
 record NodePaths(String root, String prefix, List<String> folders, boolean moving) {
-  private static final String TOP = "/assay";
-
   /** Paths in the run's own folder. */
   NodePaths(String scope) {
-    this(TOP + "/" + scope, TOP + "/" + scope + "/", List.of(TOP, TOP + "/" + scope), false);
+    this(
+        TreeWorkload.folder(scope),
+        TreeWorkload.folder(scope) + "/",
+        List.of(TreeWorkload.TOP, TreeWorkload.folder(scope)),
+        false);
   }
 
   /** Paths below one key of a ring, so that all have the same owner. */

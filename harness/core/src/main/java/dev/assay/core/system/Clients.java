@@ -52,7 +52,15 @@ public interface Clients {
 
   /** A workload that translates its operations into requests on a tree. */
   interface TreeWorkload extends Workload {
-    /** A client whose znodes are in the folder {@code scope}. */
+    /** The parent of every run's folder. */
+    String TOP = "/assay";
+
+    /** The folder that holds all data of a run. */
+    static String folder(String scope) {
+      return TOP + "/" + scope;
+    }
+
+    /** A client whose znodes are in the {@link #folder} of {@code scope}. */
     Client client(Coordination session, String scope);
   }
 
@@ -60,10 +68,17 @@ public interface Clients {
   interface Sessions extends Clients {
     Coordination.Factory sessions(Function<String, String> address, long timeoutMillis);
 
+    /** Sessions whose requests stay in {@code folder}, except to create its ancestors. */
+    default Coordination.Factory sessionsIn(
+        String folder, Function<String, String> address, long timeoutMillis) {
+      return sessions(address, timeoutMillis);
+    }
+
     @Override
     default Client.Factory clients(
         Workload workload, Function<String, String> address, String scope, long timeoutMillis) {
-      Coordination.Factory sessions = sessions(address, timeoutMillis);
+      Coordination.Factory sessions =
+          sessionsIn(TreeWorkload.folder(scope), address, timeoutMillis);
       return (_, node) -> ((TreeWorkload) workload).client(sessions.open(node), scope);
     }
   }

@@ -46,7 +46,7 @@ final class Attachment {
   private final long timeToLiveSeconds;
   private final Consumer<Notice> listener;
   private final SessionWatches watching;
-  private final WriteFence fence = new WriteFence();
+  private final WriteFence fence;
   private String node;
   private @Nullable Client client;
   private @Nullable TransactionCalls calls;
@@ -59,6 +59,7 @@ final class Attachment {
   Attachment(
       Function<String, ClientBuilder> clients,
       String node,
+      String folder,
       long timeoutMillis,
       Consumer<Notice> listener,
       Consumer<Runnable> later) {
@@ -66,7 +67,8 @@ final class Attachment {
     this.node = node;
     this.timeToLiveSeconds = Math.max(1, Math.ceilDiv(timeoutMillis, 1_000));
     this.listener = listener;
-    this.watching = new SessionWatches(listener, later);
+    this.watching = new SessionWatches(folder, listener, later);
+    this.fence = new WriteFence(folder);
   }
 
   static void quietTransport() {

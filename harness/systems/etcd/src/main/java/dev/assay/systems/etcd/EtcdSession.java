@@ -30,12 +30,17 @@ final class EtcdSession implements Coordination {
     record News(Runnable news) implements Work {}
   }
 
-  /** Connects with its first request. {@code clients} configures a client of a node. */
-  EtcdSession(Function<String, ClientBuilder> clients, String node, long timeoutMillis) {
+  /**
+   * Connects with its first request. {@code clients} configures a client of a node, and {@code
+   * folder} holds all nodes that the session may watch.
+   */
+  EtcdSession(
+      Function<String, ClientBuilder> clients, String node, String folder, long timeoutMillis) {
     attachment =
         new Attachment(
             clients,
             node,
+            folder,
             timeoutMillis,
             notice -> listener.accept(notice),
             news -> waiting.add(new Work.News(news)));

@@ -254,13 +254,20 @@ public final class EtcdSystem
 
   @Override
   public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
+    return sessionsIn("/", address, timeoutMillis);
+  }
+
+  /** The sessions write and watch only keys in the folder, so a role needs no other permission. */
+  @Override
+  public Coordination.Factory sessionsIn(
+      String folder, Function<String, String> address, long timeoutMillis) {
     SecuredMembers members = secured;
     Function<String, ClientBuilder> clients =
         node ->
             members == null
                 ? Client.builder().endpoints("http://" + address.apply(node))
                 : members.client(node, address.apply(node));
-    return node -> new EtcdSession(clients, node, timeoutMillis);
+    return node -> new EtcdSession(clients, node, folder, timeoutMillis);
   }
 
   /** Reads a member's status from the JSON gateway of its maintenance service. */

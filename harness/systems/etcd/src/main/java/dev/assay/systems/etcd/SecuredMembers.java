@@ -5,6 +5,7 @@ import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.RunningCluster;
+import dev.assay.core.system.Clients.TreeWorkload;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.ClientBuilder;
@@ -12,9 +13,9 @@ import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
+import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -68,23 +69,46 @@ final class SecuredMembers {
                 .build();
   }
 
-  /** Logs in to every member, and reads a key. */
+  /** Logs in to every member, and checks the permission to read and write the runs' keys. */
   void check() throws IOException {
     if (security.user().isEmpty() && !security.password().isEmpty()) {
       throw new IllegalArgumentException("a password for etcd also needs --connect user=NAME");
     }
-    RangeRequest read = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("/assay")).build();
     for (Map.Entry<String, InetSocketAddress> node : cluster.nodes().entrySet()) {
       ManagedChannel channel = channel(cluster.host(node.getKey()), node.getValue().getPort());
       try {
         logIn(channel, LOGIN);
-        var _ = KVGrpc.newBlockingStub(withToken(channel)).withDeadlineAfter(LOGIN).range(read);
+        var _ =
+            KVGrpc.newBlockingStub(withToken(channel)).withDeadlineAfter(LOGIN).txn(accessProbe());
       } catch (StatusRuntimeException e) {
+        if (e.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
+          throw new IOException(
+              "etcd denies access: the user's role needs readwrite permission for the prefix "
+                  + TreeWorkload.TOP,
+              e);
+        }
         throw cluster.refused(node.getKey(), e);
       } finally {
         channel.shutdownNow();
       }
     }
+  }
+
+  /**
+   * A transaction without effect: it has no condition, so its failure branch never runs. etcd still
+   * checks the permissions that the branch needs.
+   */
+  private static TxnRequest accessProbe() {
+    ByteString first = ByteString.copyFromUtf8(TreeWorkload.TOP + "/");
+    ByteString end = ByteString.copyFromUtf8(TreeWorkload.TOP + (char) ('/' + 1));
+    TxnRequest.Builder probe = TxnRequest.newBuilder();
+    probe.addFailureBuilder().getRequestRangeBuilder().setKey(first).setRangeEnd(end);
+    probe.addFailureBuilder().getRequestPutBuilder().setKey(first);
+    probe
+        .addFailureBuilder()
+        .getRequestPutBuilder()
+        .setKey(ByteString.copyFromUtf8(TreeWorkload.TOP));
+    return probe.build();
   }
 
   /** A client that connects to the address, and verifies the certificate for the node's host. */

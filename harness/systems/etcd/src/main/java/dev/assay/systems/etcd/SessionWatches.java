@@ -16,15 +16,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session's one-shot watches. One etcd watch on the whole tree feeds them in revision order; etcd
- * guarantees no order across watches. A watch fires on the first change after its read's revision,
- * so changes between the read and the watch are not missed.
+ * A session's one-shot watches. One etcd watch on its whole folder feeds them in revision order;
+ * etcd guarantees no order across watches. A watch fires on the first change after its read's
+ * revision, so changes between the read and the watch are not missed.
  *
  * <p>This class resumes the stream after the last change received. The client would resume too, but
  * from the revision at which the server accepted the watch, which may skip earlier changes.
  * Everything except the client's callbacks runs on the session's thread.
  */
 final class SessionWatches {
+  private final String watched;
   private final Consumer<Notice> listener;
   private final Consumer<Runnable> later;
   private final Map<Place, Long> armed = new HashMap<>();
@@ -40,7 +41,8 @@ final class SessionWatches {
   private record Heard(Change change, long revision) {}
 
   /** The listener runs on the session's thread, for which {@code later} queues a task. */
-  SessionWatches(Consumer<Notice> listener, Consumer<Runnable> later) {
+  SessionWatches(String folder, Consumer<Notice> listener, Consumer<Runnable> later) {
+    this.watched = folder;
     this.listener = listener;
     this.later = later;
   }
@@ -113,7 +115,7 @@ final class SessionWatches {
       Stream opened = new Stream();
       stream = opened;
       WatchOption option = WatchOption.builder().isPrefix(true).withRevision(next).build();
-      opened.watcher = watch.watch(TreeKeys.key("/"), option, opened);
+      opened.watcher = watch.watch(TreeKeys.key(watched), option, opened);
     }
   }
 

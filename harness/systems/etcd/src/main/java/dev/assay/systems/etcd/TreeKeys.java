@@ -30,7 +30,15 @@ final class TreeKeys {
    * creation order, whatever the prefix. It outlives the node, so names are never reused.
    */
   static ByteSequence counter(String parent) {
-    return key("sequence:" + parent);
+    return key(hidden(parent, "sequence"));
+  }
+
+  /**
+   * A key for the client's own use. It has the folder's prefix, so the same permission covers it.
+   * Its path has an empty component, so it is never a node or a node's child.
+   */
+  static String hidden(String folder, String name) {
+    return folder + "//" + name;
   }
 
   /** Empty for a child of the root, which is always there. */

@@ -12,8 +12,14 @@ import org.jspecify.annotations.Nullable;
  * response, the client creates that key before its next write. Used by one thread.
  */
 final class WriteFence {
+  private final String folder;
   private long writes;
   private @Nullable String unanswered;
+
+  /** The fence's keys are in this folder. */
+  WriteFence(String folder) {
+    this.folder = folder;
+  }
 
   /** Returns the condition of the next write, once no earlier one can still take effect. */
   Cmp begin(KV keys, AnswerTimeout patience, long lease)
@@ -23,7 +29,7 @@ final class WriteFence {
           patience.await(
               keys.txn().Then(TreeKeys.put(TreeKeys.key(unanswered), new byte[0], 0)).commit());
     }
-    unanswered = "fence:" + TreeKeys.session(lease) + ":" + writes++;
+    unanswered = TreeKeys.hidden(folder, "fence/" + TreeKeys.session(lease) + "/" + writes++);
     return TreeKeys.absent(unanswered);
   }
 

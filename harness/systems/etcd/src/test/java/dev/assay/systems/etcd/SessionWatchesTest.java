@@ -26,7 +26,7 @@ final class SessionWatchesTest {
 
   private final List<Notice> told = new ArrayList<>();
   private final Queue<Runnable> queue = new ArrayDeque<>();
-  private final SessionWatches watching = new SessionWatches(told::add, queue::add);
+  private final SessionWatches watching = new SessionWatches("/f", told::add, queue::add);
   private final Streams streams = new Streams();
 
   /** The streams that were asked for. */
@@ -36,7 +36,7 @@ final class SessionWatchesTest {
 
     @Override
     public Watcher watch(ByteSequence key, WatchOption option, Listener listener) {
-      assertThat(key).hasToString("/");
+      assertThat(key).hasToString("/f");
       assertThat(option.isPrefix()).isTrue();
       revisions.add(option.getRevision());
       listeners.add(listener);

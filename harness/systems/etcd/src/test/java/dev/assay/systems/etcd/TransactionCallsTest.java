@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Transactions against a map from keys to etcd's versions, which start at 1. */
 final class TransactionCallsTest {
   private final Map<String, Long> versions = new HashMap<>();
-  private final WriteFence fence = new WriteFence();
+  private final WriteFence fence = new WriteFence("/a");
   private final List<TxnRequest> delayed = new ArrayList<>();
   private boolean partitioned;
 
@@ -41,7 +41,7 @@ final class TransactionCallsTest {
                 KV.class.getClassLoader(),
                 new Class<?>[] {KV.class},
                 (_, _, _) -> TxnImpl.newTxn(this::execute, ByteSequence.EMPTY));
-    SessionWatches watches = new SessionWatches(_ -> {}, Runnable::run);
+    SessionWatches watches = new SessionWatches("/a", _ -> {}, Runnable::run);
     return new TransactionCalls(keys, new AnswerTimeout(1_000), watches, fence).call(request, 7);
   }
 
@@ -144,6 +144,6 @@ final class TransactionCallsTest {
     }
     assertThat(versions).containsEntry("/a", 2L);
     assertThat(ask(write)).isInstanceOf(Reply.Done.class);
-    assertThat(versions).containsEntry("/a", 3L).hasSize(2);
+    assertThat(versions).containsEntry("/a", 3L).containsOnlyKeys("/a", "/a//fence/0x7/0");
   }
 }

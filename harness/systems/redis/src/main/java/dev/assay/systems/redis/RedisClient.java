@@ -19,9 +19,10 @@ import redis.clients.jedis.util.IOUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Runs each operation as one script on a master, followed by {@code WAIT}. Every script writes, so
- * reads and refusals also complete only once the replicas have everything that they observed. If
- * too few replicas acknowledge, the outcome is unknown. {@code answeredBy} is the master's name.
+ * Runs each operation as one script on a master, followed by {@code WAIT}. Every script sets and
+ * deletes a key, so reads and refusals also complete only once the replicas have everything that
+ * they observed. If too few replicas acknowledge, the outcome is unknown. {@code answeredBy} is the
+ * master's name.
  */
 record RedisClient(Jedis master, int awaited, String answeredBy) implements OperationClient {
   static final int MILLIS = 2_000;
@@ -31,7 +32,8 @@ record RedisClient(Jedis master, int awaited, String answeredBy) implements Oper
   private static final String SCRIPT =
       """
       local f, key, value, call = ARGV[1], KEYS[1], cjson.decode(ARGV[2]), redis.call
-      call('INCR', 'assay-operations')
+      call('SET', key .. '-barrier', 1)
+      call('DEL', key .. '-barrier')
       local function is(expected) return tonumber(call('GET', key)) == expected end
       if f == 'read' or f == 'count' then return call('GET', key)
       elseif f == 'write' then call('SET', key, value)
