@@ -1,6 +1,7 @@
 package dev.assay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cluster.docker.UsersContainers;
@@ -62,6 +63,14 @@ class DefinedSystemsIT {
     assertThat(request.place().settings()).containsEntry("tickTime", "2000");
     request.settings = Map.of("tickTime", "500");
     assertThat(request.place().settings()).containsEntry("tickTime", "500");
+  }
+
+  @Test
+  void adviceToSetAnOlderVersionDoesNotHideThatTheClusterCannotUpgrade() {
+    request.system = "zookeeper";
+    request.containers = new UsersContainers(List.of("a", "b", "c"), 2181);
+    request.faults = List.of("upgrade");
+    assertThatThrownBy(request::tests).hasMessageContaining("it needs containers made by Assay");
   }
 
   @Test

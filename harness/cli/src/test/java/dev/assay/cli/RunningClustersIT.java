@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cluster.Ports;
 import dev.assay.cluster.linux.Program;
+import dev.assay.cluster.process.Sandbox;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -207,6 +208,56 @@ class RunningClustersIT {
         .contains("may promote any Redis replica", "master alone: 64")
         .containsPattern("recovers +valid");
     assertThat(folder.resolve("promoted")).isNotEmptyFile();
+  }
+
+  @Test
+  @Tag("outside")
+  void aRoleForThePrefixSufficesForEtcdsWritesCountersAndWatches() throws Exception {
+    need("etcd", "curl");
+    assertThat(run(0, "source \"$SCRIPTS/limited-role.sh\""))
+        .contains("readwrite permission for the prefix /assay", "reader: 75", "2 valid");
+  }
+
+  @Test
+  @Tag("outside")
+  void aRedisRunLeavesOnlyKeysThatBeginWithItsName() throws Exception {
+    need("redis-server", "redis-cli");
+    String script =
+        """
+        set -eu
+        port=${PORTS%% *}
+        redis-server --bind 127.0.0.1 --port $port --save '' >server.log &
+        trap "kill -9 $!" EXIT
+        timeout 30 sh -c "until redis-cli -p $port ping; do sleep 0.1; done"
+        assay run --system redis --endpoints 127.0.0.1:$port --faults none --time-limit 2s
+        redis-cli -p $port keys '*' >keys
+        """;
+    var _ = run(0, script);
+    String name = folder.resolve("results/latest").toRealPath().getFileName().toString();
+    assertThat(Files.readAllLines(folder.resolve("keys")))
+        .isNotEmpty()
+        .allMatch(key -> key.startsWith(name) && !key.endsWith("-barrier"));
+  }
+
+  @Test
+  @Tag("outside")
+  void adviceAboutADescribedRedisNamesNoOptionOfRunningClusters() throws Exception {
+    need("redis-server", "iptables-restore");
+    assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
+    String script =
+        """
+        cat >assay.yaml <<'END'
+        name: masters
+        port: 6379
+        command: exec redis-server --bind {{host}} --protected-mode no --dir {{data}}
+        client: {protocol: redis}
+        claims: {recovery: 5s}
+        END
+        assay run --file assay.yaml --nodes 2 --faults none
+        """;
+    assertThat(run(ExitCode.ENVIRONMENT, script))
+        .contains("protocol: redis", "2 masters among 2 nodes", "client program")
+        .doesNotContain("--endpoints", "--connect");
   }
 
   @ParameterizedTest

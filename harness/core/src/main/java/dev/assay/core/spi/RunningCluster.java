@@ -25,7 +25,10 @@ public record RunningCluster(
     return Objects.requireNonNull(nodes.get(node)).getHostString();
   }
 
-  /** For {@link SystemUnderTest#attached}: a one-line error that names the node and the cause. */
+  /**
+   * For {@link SystemUnderTest#attached}: a one-line error that names the node and the cause. The
+   * harness adds advice that fits how the run was started.
+   */
   public IOException refused(String node, Throwable error) {
     Throwable cause = error;
     while (cause.getCause() != null && cause.getCause().getMessage() != null) {
@@ -33,7 +36,7 @@ public record RunningCluster(
     }
     String why = Objects.requireNonNullElse(cause.getMessage(), "no answer");
     return new IOException(
-        "cannot connect to the endpoint %s:%d: %s; check --system and --connect"
+        "cannot connect to %s:%d: %s"
             .formatted(
                 host(node),
                 Objects.requireNonNull(nodes.get(node)).getPort(),

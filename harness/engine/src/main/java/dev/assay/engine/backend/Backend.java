@@ -4,6 +4,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.fault.NodeVersions;
+import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
@@ -165,7 +166,12 @@ public interface Backend {
         Sharding.of(tested)
             .map(shards -> shards.capabilities(here))
             .orElse(Sharding.withChanges(here, 1));
-    can = can.without(NodeVersions.unsupportedActions(settings, tested.server()));
+    Map<ActionKind, String> why = NodeVersions.unsupportedActions(settings, tested.server());
+    // Advice about the server alone is useless if the cluster cannot inject the fault either.
+    can.lacking()
+        .forEach(
+            (kind, lack) -> why.computeIfPresent(kind, (_, first) -> first + "; also, " + lack));
+    can = can.without(why);
     Claims claims = tested.claims();
     FaultPolicy usual =
         FaultFit.usual(claims.pacesFaults() ? claims.failoverMillis() : 0, claims.keepsData());

@@ -74,7 +74,8 @@ final class EndpointBackend extends RealBackend {
     } catch (IllegalArgumentException unfit) {
       throw new UsageException(unfit);
     } catch (IOException refused) {
-      throw new EnvironmentException(ErrorText.message(refused));
+      throw new EnvironmentException(
+          ErrorText.message(refused) + "; check --endpoints, --system and --connect");
     }
     String client = own.client();
     String wrong =

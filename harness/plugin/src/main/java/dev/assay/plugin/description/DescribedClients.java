@@ -79,8 +79,13 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
     if (builtIn != null) {
       // Redis finds its master and NATS its number of replicas, as on a running cluster.
       RunningCluster cluster = new RunningCluster(addresses, ClientSecurity.NONE, false);
-      repeat(
-          _ -> builtIn.clients().attach(builtIn, cluster), description.claims.recovery(), allRun);
+      try {
+        repeat(
+            _ -> builtIn.clients().attach(builtIn, cluster), description.claims.recovery(), allRun);
+      } catch (IOException e) {
+        throw new IOException(
+            "protocol: %s cannot use the nodes: %s".formatted(builtIn.name(), e.getMessage()), e);
+      }
     }
   }
 

@@ -40,8 +40,8 @@ public final class NatsSystem extends InstalledSystem {
   private static final String UNSYNCED =
       "JetStream acknowledges a write before it is on disk, and by default syncs every minute"
           + " (every two minutes from version 2.10 on). A power loss can therefore lose"
-          + " acknowledged writes or the whole stream. From 2.10 on, use --set"
-          + " jetstream.sync_interval=always.";
+          + " acknowledged writes or the whole stream. From 2.10 on, the server's setting"
+          + " jetstream.sync_interval=always prevents this.";
 
   private static final String SAME_REVISION =
       "Up to version 2.9.20, a cluster checks the expected revision only before it replicates a"
@@ -106,8 +106,10 @@ public final class NatsSystem extends InstalledSystem {
         List.of(),
         List.of(),
         names.stream()
-            .filter(name ->
-                name.matches(".*/streams/[^/]+/msgs/\\d+\\.blk|.*/snapshots/snap\\.\\d+\\.\\d+"))
+            .filter(
+                name ->
+                    name.matches(
+                        ".*/streams/[^/]+/msgs/\\d+\\.blk|.*/snapshots/snap\\.\\d+\\.\\d+"))
             .sorted()
             .toList());
   }
@@ -169,8 +171,9 @@ public final class NatsSystem extends InstalledSystem {
     StringBuilder text = new StringBuilder(serverLines(plan.name(), host, plan.clientPort()));
     List<String> routes = new ArrayList<>();
     plan.peers()
-        .forEach((node, ports) ->
-            routes.add("\"nats://" + plan.hosts().get(node) + ":" + ports.get(ROUTE) + "\""));
+        .forEach(
+            (node, ports) ->
+                routes.add("\"nats://" + plan.hosts().get(node) + ":" + ports.get(ROUTE) + "\""));
     if (!routes.isEmpty()) {
       text.append(
           clusterLines(
@@ -182,9 +185,10 @@ public final class NatsSystem extends InstalledSystem {
         .own(
             plan.settings(),
             Set.of("server_name", "listen", "port", "cluster", "jetstream", "jetstream.store_dir"))
-        .forEach((key, value) ->
-            (key.startsWith(JETSTREAM) ? jetstream : text)
-                .append(key.replace(JETSTREAM, "") + ": " + value + "\n"));
+        .forEach(
+            (key, value) ->
+                (key.startsWith(JETSTREAM) ? jetstream : text)
+                    .append(key.replace(JETSTREAM, "") + ": " + value + "\n"));
     Files.writeString(plan.folder().resolve("nats.conf"), text.append(jetstream).append("}\n"));
     return List.of(program.word(plan.settings()), "-c", "nats.conf");
   }

@@ -35,8 +35,9 @@ record RunningRedis(RunningCluster cluster) {
     }
     if (masters != 1) {
       throw new IOException(
-          "--endpoints must name one Redis master and its replicas, but names %d masters"
-              .formatted(masters));
+          ("the Redis client needs one master with its replicas, but found %d masters among %d"
+                  + " nodes; any other topology needs a client program (docs/clients.md)")
+              .formatted(masters, cluster.nodes().size()));
     }
     if (cluster.nodeFaults() && replicas >= cluster.nodes().size()) {
       throw new IllegalArgumentException(
