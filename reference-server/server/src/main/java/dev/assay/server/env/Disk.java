@@ -20,9 +20,6 @@ public interface Disk extends ReadableDisk {
     append(file, bytes.get());
   }
 
-  /** Hints that other nodes form the quorum, so the next calls may wait for a few milliseconds. */
-  default void linger() {}
-
   /** Truncates a file; the size must not exceed its current size. */
   void truncate(String file, long size);
 

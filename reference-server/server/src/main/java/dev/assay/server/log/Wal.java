@@ -21,9 +21,6 @@ class Wal {
   /** Batches up to this size are encoded in one reused array. */
   private static final int SCRATCH_BYTES = 256 << 10;
 
-  /** With this much to write, a larger batch saves nothing. */
-  private static final int LINGER_BYTES = 64 << 10;
-
   private final Disk disk;
   private final long segmentBytes;
   private final ByteWriter scratch = new ByteWriter();
@@ -50,12 +47,6 @@ class Wal {
 
   /** The memory use in bytes of the entries that are not yet durable. */
   private long behind;
-
-  /** The last applied zxid, which is durable on a quorum. */
-  private long applied;
-
-  /** Whether the last batch was committed by other nodes before it was durable here. */
-  private boolean spare;
 
   private final TreeSet<Long> syncs = new TreeSet<>();
   long size;
@@ -157,10 +148,6 @@ class Wal {
     buffer.add(next);
   }
 
-  void applied(long zxid) {
-    applied = zxid;
-  }
-
   long durableZxid() {
     return durableZxid;
   }
@@ -190,7 +177,6 @@ class Wal {
     }
     if (!busy()) {
       beginning = false;
-      spare = !writing.isEmpty() && applied >= written.lastZxid();
       durableCount = writtenCount;
       durableZxid = written.lastZxid();
       for (KeptEntry written : writing) {
@@ -215,9 +201,6 @@ class Wal {
     if (size >= segmentBytes) {
       roll();
       return;
-    }
-    if (spare && behind < LINGER_BYTES) {
-      disk.linger();
     }
     Segment segment = segments.getLast();
     disk.append(segment.file(), nextBatch);

@@ -1,7 +1,6 @@
 package dev.assay.server.runtime;
 
 import io.netty.util.NetUtil;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /** A host and a port, written {@code host:port} or {@code [::1]:port}. */
@@ -55,11 +54,5 @@ record Address(String host, int port) {
   @Override
   public String toString() {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
-  }
-
-  /** Whether the host is written as a loopback address; looks up no name. */
-  boolean loopback() {
-    InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
-    return literal == null ? host.equals("localhost") : literal.isLoopbackAddress();
   }
 }

@@ -99,10 +99,11 @@ final class Clients {
     var _ =
         channel
             .closeFuture()
-            .addListener(_ -> {
-              open.remove(channel);
-              hosts.computeIfPresent(host, (_, count) -> count == 1 ? null : count - 1);
-            });
+            .addListener(
+                _ -> {
+                  open.remove(channel);
+                  hosts.computeIfPresent(host, (_, count) -> count == 1 ? null : count - 1);
+                });
     boolean full = open.size() > limits.clientConnections();
     boolean onlyWords = full || ofHost > limits.connectionsPerHost();
     if (onlyWords) {
@@ -155,7 +156,6 @@ final class Clients {
         introduced = true;
         known.put(id, this);
       }
-      loop.pace.requested(id);
       post(new Event.FromClient(id, request));
     }
 
@@ -165,11 +165,12 @@ final class Clients {
     }
 
     private void post(Event event) {
-      loop.post(() -> {
-        if (known.containsKey(id)) {
-          events.accept(event);
-        }
-      });
+      loop.post(
+          () -> {
+            if (known.containsKey(id)) {
+              events.accept(event);
+            }
+          });
     }
 
     /** The number of open client connections. */
@@ -192,11 +193,12 @@ final class Clients {
     }
 
     void closed() {
-      loop.post(() -> {
-        if (known.remove(id) != null) {
-          events.accept(new Event.ClientGone(id));
-        }
-      });
+      loop.post(
+          () -> {
+            if (known.remove(id) != null) {
+              events.accept(new Event.ClientGone(id));
+            }
+          });
     }
   }
 }

@@ -53,7 +53,6 @@ final class FileDisk implements Disk, AutoCloseable {
   private final Executor later;
   private final Consumer<Event> events;
   private final long backlogLimit;
-  private final long lingerNanos;
   private final Queue<Task> queue = new ConcurrentLinkedQueue<>();
   private final AtomicLong backlog = new AtomicLong();
   private final AtomicBoolean failed = new AtomicBoolean();
@@ -101,7 +100,6 @@ final class FileDisk implements Disk, AutoCloseable {
    * @param later hands calls over to the disk thread, in order, when the caller is done
    * @param events receives {@link Event.Synced} and {@link Event.DiskFailed}, on the disk thread
    * @param backlogLimitBytes a larger write backlog counts as a disk failure
-   * @param linger how long {@link #linger} delays the calls after it
    */
   FileDisk(
       String name,
@@ -110,9 +108,7 @@ final class FileDisk implements Disk, AutoCloseable {
       LongSupplier tokens,
       Executor later,
       Consumer<Event> events,
-      long backlogLimitBytes,
-      Duration linger) {
-    this.lingerNanos = linger.toNanos();
+      long backlogLimitBytes) {
     this.tokens = tokens;
     this.later = later;
     this.directory = directory;
@@ -160,20 +156,6 @@ final class FileDisk implements Disk, AutoCloseable {
         int length = Math.min(WRITE_BYTES, bytes.length - done);
         done += channel.write(direct.clear().put(bytes, done, length).flip());
       }
-    }
-  }
-
-  @Override
-  public void linger() {
-    if (lingerNanos > 0) {
-      change("delay of", "a write", this::pause);
-    }
-  }
-
-  private void pause() {
-    long end = SystemClock.nanos() + lingerNanos;
-    for (long left = lingerNanos; left > 0; left = end - SystemClock.nanos()) {
-      LockSupport.parkNanos(left);
     }
   }
 

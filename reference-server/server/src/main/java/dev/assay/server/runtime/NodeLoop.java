@@ -5,7 +5,6 @@ import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,7 +12,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +29,6 @@ final class NodeLoop {
   private static final long END_SECONDS = 30;
 
   final Outbox.Shared writes = new Outbox.Shared();
-  final Pace pace = new Pace(new IdleTime(Path.of("/proc/stat"))::share);
 
   private final Listener listener;
   private final LoopThread thread;
@@ -47,9 +44,6 @@ final class NodeLoop {
   private final Map<Long, Future<?>> timers = new HashMap<>();
   private long lastToken;
   private boolean started;
-
-  /** The loop's thread while it waits between two turns. */
-  private volatile @Nullable Thread waiting;
 
   private volatile @Nullable Throwable crash;
 
@@ -86,7 +80,6 @@ final class NodeLoop {
     if (!stopped.get()) {
       mailbox.add(task);
       wake();
-      LockSupport.unpark(waiting);
     }
   }
 
@@ -154,10 +147,8 @@ final class NodeLoop {
   }
 
   private void turn() {
-    long began = SystemClock.nanos();
-    int tasks = 0;
     try {
-      for (; tasks < TURN && !stopped.get() && !mailbox.isEmpty(); tasks++) {
+      for (int tasks = 0; tasks < TURN && !stopped.get() && !mailbox.isEmpty(); tasks++) {
         mailbox.remove().run();
         listener.afterEach();
       }
@@ -172,10 +163,6 @@ final class NodeLoop {
       mailbox.clear();
       return;
     }
-    long interval = pace.nanos(tasks, began);
-    if (interval > 0) {
-      waitUntil(began + interval);
-    }
     due.set(false);
     if (!mailbox.isEmpty()) {
       // As a task of Netty, the next turn comes before the next read.
@@ -186,15 +173,6 @@ final class NodeLoop {
   private @Nullable Runnable nextAtEnd() {
     Runnable urgent = urgentEndOfTurn.poll();
     return urgent == null ? endOfTurn.poll() : urgent;
-  }
-
-  /** Lets input gather in the sockets. A posted task, such as a finished sync, ends the wait. */
-  private void waitUntil(long nanos) {
-    waiting = Thread.currentThread();
-    if (mailbox.isEmpty()) {
-      LockSupport.parkNanos(nanos - SystemClock.nanos());
-    }
-    waiting = null;
   }
 
   /** Runs a turn directly after each read, which is cheaper than queueing it as a task. */

@@ -47,12 +47,6 @@ public final class ServerProcess implements AutoCloseable {
 
   private static final Duration CLOSE_DEADLINE = Duration.ofSeconds(30);
 
-  /**
-   * The time between the syncs of a node that the quorum does not need. It leaves a shared disk and
-   * shared cores to the others. On separate machines it would gain nothing.
-   */
-  private static final Duration LINGER = Duration.ofMillis(8);
-
   /** The trace events that operators should see. The others grow with client traffic. */
   private static final Set<String> RARE =
       Set.of("malformed-message", "restored", "rolled-back", "torn-tail", "truncated");
@@ -92,10 +86,8 @@ public final class ServerProcess implements AutoCloseable {
     loop = new NodeLoop("node-" + config.node(), new LoopListener());
     network = new Network(loop);
     long backlogLimit = Runtime.getRuntime().maxMemory() / 4;
-    boolean oneMachine =
-        config.peers().values().stream().allMatch(peer -> peer.quorum().loopback());
-    disk = disk("disk", data.folders().log(), backlogLimit, oneMachine ? LINGER : Duration.ZERO);
-    snapshotDisk = disk("snapshots", data.folders().snapshots(), backlogLimit, Duration.ZERO);
+    disk = disk("disk", data.folders().log(), backlogLimit);
+    snapshotDisk = disk("snapshots", data.folders().snapshots(), backlogLimit);
     long maxUnsent = Math.max(MIN_UNSENT_BYTES, backlogLimit);
     links = new PeerLinks(peers(config, Purpose.LINK, Peer::quorum), maxUnsent, this::deliver);
     datagrams = new Datagrams(peers(config, Purpose.DATAGRAMS, Peer::election));
@@ -105,7 +97,7 @@ public final class ServerProcess implements AutoCloseable {
     monitor = new Monitor(config, data.folders(), loop, node, clients, standing);
   }
 
-  private FileDisk disk(String name, Path folder, long backlogLimit, Duration linger) {
+  private FileDisk disk(String name, Path folder, long backlogLimit) {
     return new FileDisk(
         name,
         folder,
@@ -113,8 +105,7 @@ public final class ServerProcess implements AutoCloseable {
         () -> ++lastSync,
         loop::atEndOfTurn,
         event -> loop.post(new Delivery(this, event)),
-        backlogLimit,
-        linger);
+        backlogLimit);
   }
 
   /** Not a lambda, since the fast compiler's code calls into the JVM to allocate one. */
@@ -207,11 +198,12 @@ public final class ServerProcess implements AutoCloseable {
   /** Waits for a mode and an epoch; empty on timeout. */
   public Optional<Status> await(Predicate<Status> wanted, Duration deadline) {
     CompletableFuture<Optional<Status>> answer = new CompletableFuture<>();
-    loop.post(() -> {
-      waiting.add(
-          now -> answer.isDone() || (wanted.test(now) && answer.complete(Optional.of(now))));
-      answer(node.status());
-    });
+    loop.post(
+        () -> {
+          waiting.add(
+              now -> answer.isDone() || (wanted.test(now) && answer.complete(Optional.of(now))));
+          answer(node.status());
+        });
     return answer
         .completeOnTimeout(Optional.empty(), deadline.toMillis(), TimeUnit.MILLISECONDS)
         .join();
@@ -399,7 +391,6 @@ public final class ServerProcess implements AutoCloseable {
     @Override
     public void afterEach() {
       Status now = node.status();
-      loop.pace.applied(now.position());
       if (standing.changed(now)) {
         answer(now);
       }

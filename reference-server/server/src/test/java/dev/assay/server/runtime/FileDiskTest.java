@@ -7,7 +7,6 @@ import dev.assay.server.env.Event;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileDiskTest {
   private static final long LIMIT = 1 << 20;
-  private static final Duration LINGER = Duration.ofMillis(100);
 
   @TempDir private Path directory = Path.of("");
   private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
@@ -37,8 +35,7 @@ class FileDiskTest {
         () -> ++lastToken,
         task -> later.execute(task),
         events::add,
-        LIMIT,
-        LINGER);
+        LIMIT);
   }
 
   @BeforeEach
@@ -67,13 +64,10 @@ class FileDiskTest {
   }
 
   @Test
-  void closingWaitsForADelayedWriteAndItsSync() {
-    long began = SystemClock.nanos();
-    disk.linger();
+  void closingWaitsForAWriteAndItsSync() {
     disk.append("log", bytes("late"));
     long token = disk.sync("log");
     disk.close();
-    assertThat(Duration.ofNanos(SystemClock.nanos() - began)).isGreaterThanOrEqualTo(LINGER);
     assertThat(events).containsExactly(new Event.Synced(token));
     assertThat(text(disk.read("log", 0, 100))).isEqualTo("late");
   }

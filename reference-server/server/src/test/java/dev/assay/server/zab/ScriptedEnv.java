@@ -37,9 +37,6 @@ final class ScriptedEnv implements Env, Disk {
   /** How far the wall clock was set forward, or back. */
   long wallJumpMillis;
 
-  /** How many writes the log allowed to be delayed. */
-  int lingers;
-
   void drive(Consumer<Event> driven) {
     node = driven;
   }
@@ -183,11 +180,6 @@ final class ScriptedEnv implements Env, Disk {
     byte[] after = Arrays.copyOf(before, before.length + bytes.length);
     System.arraycopy(bytes, 0, after, before.length, bytes.length);
     files.put(file, after);
-  }
-
-  @Override
-  public void linger() {
-    lingers++;
   }
 
   @Override
