@@ -220,7 +220,7 @@ class LauncherTest {
     assertThat(exit(launch("server"))).isZero();
     assertThat(content("java").lines())
         .last(STRING)
-        .contains(" -Da=b * ", String.join(" ", JvmFlags.of("portable", "trained", "resident")));
+        .contains(" -Da=b * ", String.join(" ", JvmFlags.of("portable", "trained")));
     Files.delete(file);
     assertThat(exit(launch("server"))).isEqualTo(75);
     assertThat(messages()).contains("assay: cannot read " + file);

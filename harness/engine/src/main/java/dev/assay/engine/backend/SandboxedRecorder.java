@@ -212,7 +212,6 @@ final class SandboxedRecorder {
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(option -> !option.matches("-agent.*|-javaagent.*|-XX:AOTCacheOutput.*"))
-        .filter(option -> !JvmFlags.of("patient").contains(option))
         .forEach(words::add);
     words.addAll(JvmFlags.of("sandboxed"));
     words.addAll(JvmFlags.of(usesQuickCompiler(spec) ? "paced" : "unpaced"));

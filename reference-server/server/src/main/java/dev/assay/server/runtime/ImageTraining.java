@@ -11,23 +11,12 @@ import java.util.stream.Stream;
 
 /**
  * The training run made when the server or its image is built: three in-process servers elect a
- * leader, and each serves sessions that write and read. The JVM saves the loaded and linked classes
- * in an AOT cache ({@code -XX:AOTCacheOutput}, JEP 514), which halves the start time.
- *
- * <p>The cache also records the compiled methods and their profiles (JEP 515). A server compiles
- * those with C1 at once, and later optimises them without profiling them first.
+ * leader, and each serves a session that writes and reads. The JVM saves the loaded and linked
+ * classes in an AOT cache ({@code -XX:AOTCacheOutput}, JEP 514), which halves the start time.
  */
 public final class ImageTraining {
   private static final int SERVERS = 3;
   private static final Duration DEADLINE = Duration.ofSeconds(30);
-
-  /** Each wave gives the optimising compiler time to catch up with the one before. */
-  private static final int WAVES = 6;
-
-  /** On a slow machine, no wave begins after this time. */
-  private static final Duration BUDGET = Duration.ofSeconds(5);
-
-  private static final int SESSIONS = 48;
 
   private ImageTraining() {}
 
@@ -58,53 +47,10 @@ public final class ImageTraining {
           throw new IOException("no leader within " + DEADLINE + ": " + server.status());
         }
         TrainingSession.askForStatus(server.clientPort());
-      }
-      long end = SystemClock.nanos() + BUDGET.toNanos();
-      for (int wave = 0; wave < WAVES && SystemClock.nanos() - end < 0; wave++) {
-        wave(servers);
+        TrainingSession.sendEachRequest(server.clientPort());
       }
     } finally {
       servers.forEach(ServerProcess::close);
-    }
-  }
-
-  /** Single, concurrent and pipelined requests take different paths. */
-  private static void wave(List<ServerProcess> servers) throws IOException {
-    List<TrainingSession> sessions = new ArrayList<>();
-    try {
-      for (int number = 0; number < SESSIONS; number++) {
-        sessions.add(new TrainingSession(servers.get(number % SERVERS).clientPort()));
-        sessions.getLast().begin();
-      }
-      for (TrainingSession session : sessions) {
-        exchange(List.of(session), 4, 1);
-      }
-      exchange(sessions, 30, 1);
-      exchange(sessions.subList(0, 3 * SERVERS), 3, 200);
-      for (TrainingSession session : sessions) {
-        session.end();
-      }
-    } finally {
-      for (TrainingSession session : sessions) {
-        session.close();
-      }
-    }
-  }
-
-  /** In each round, all sessions send {@code depth} writes and reads, and await the answers. */
-  private static void exchange(List<TrainingSession> sessions, int rounds, int depth)
-      throws IOException {
-    for (int step = 0; step < 2 * rounds; step++) {
-      for (TrainingSession session : sessions) {
-        if (step % 2 == 0) {
-          session.write(depth);
-        } else {
-          session.read(depth, step == 1);
-        }
-      }
-      for (TrainingSession session : sessions) {
-        session.awaitAnswers();
-      }
     }
   }
 
@@ -128,7 +74,6 @@ public final class ImageTraining {
     lines.add("clientPort=0");
     lines.add("clientPortAddress=127.0.0.1");
     lines.add("tickTime=1000");
-    lines.add("snapCount=5000");
     Path file = folder.resolve(node + ".cfg");
     Files.write(file, lines);
     return List.of(file.toString());

@@ -25,10 +25,8 @@ final class TrainingSession implements AutoCloseable {
 
   private final Socket socket;
   private final DataInputStream in;
-  private String path = "/training-";
-  private int unanswered;
 
-  TrainingSession(int port) throws IOException {
+  private TrainingSession(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout(DEADLINE_MILLIS);
     socket.setTcpNoDelay(true);
@@ -42,38 +40,32 @@ final class TrainingSession implements AutoCloseable {
     }
   }
 
-  /** Opens the session and creates its znode. */
-  void begin() throws IOException {
-    ByteWriter hello = new ByteWriter().int32(0).int64(0).int32(DEADLINE_MILLIS).int64(0);
-    send(hello.bytes(new byte[PASSWORD_BYTES]).int8(0), 1);
-    in.skipNBytes(in.readInt());
-    unanswered--;
-    ByteWriter create = request(CREATE).string(path).bytes(new byte[1]).int32(1);
-    send(create.int32(ALL_PERMISSIONS).string("world").string("anyone").int32(SEQUENTIAL), 1);
-    path = answer().string();
-  }
-
-  void write(int times) throws IOException {
-    send(request(SET_DATA).string(path).bytes(new byte[100]).int32(-1), times);
-  }
-
-  void read(int times, boolean watch) throws IOException {
-    send(request(GET_DATA).string(path).int8(watch ? 1 : 0), times);
-  }
-
-  /** Sends the rarer requests, and closes the session. */
-  void end() throws IOException {
-    send(request(PING), 1);
-    send(request(SYNC).string(path), 1);
-    send(request(CLOSE), 1);
-    awaitAnswers();
-  }
-
-  /** Throws if a request has failed. */
-  void awaitAnswers() throws IOException {
-    while (unanswered > 0) {
-      var _ = answer();
+  /** Sends each common kind of request once, and throws if one fails. */
+  static void sendEachRequest(int port) throws IOException {
+    try (TrainingSession session = new TrainingSession(port)) {
+      String path = session.begin();
+      session.call(request(SET_DATA).string(path).bytes(new byte[1]).int32(-1));
+      session.call(request(GET_DATA).string(path).int8(1));
+      session.call(request(SET_DATA).string(path).bytes(new byte[1]).int32(-1));
+      session.call(request(PING));
+      session.call(request(SYNC).string(path));
+      session.call(request(CLOSE));
     }
+  }
+
+  /** Opens the session, and returns the path of a new znode. */
+  private String begin() throws IOException {
+    ByteWriter hello = new ByteWriter().int32(0).int64(0).int32(DEADLINE_MILLIS).int64(0);
+    send(hello.bytes(new byte[PASSWORD_BYTES]).int8(0));
+    in.skipNBytes(in.readInt());
+    ByteWriter create = request(CREATE).string("/training-").bytes(new byte[1]).int32(1);
+    send(create.int32(ALL_PERMISSIONS).string("world").string("anyone").int32(SEQUENTIAL));
+    return answer().string();
+  }
+
+  private void call(ByteWriter request) throws IOException {
+    send(request);
+    var _ = answer();
   }
 
   @Override
@@ -85,13 +77,8 @@ final class TrainingSession implements AutoCloseable {
     return new ByteWriter().int32(1).int32(operation);
   }
 
-  private void send(ByteWriter frame, int times) throws IOException {
-    ByteWriter all = new ByteWriter();
-    for (int i = 0; i < times; i++) {
-      all.bytes(frame.toBytes());
-    }
-    socket.getOutputStream().write(all.toBytes());
-    unanswered += times;
+  private void send(ByteWriter frame) throws IOException {
+    socket.getOutputStream().write(new ByteWriter().bytes(frame.toBytes()).toBytes());
   }
 
   /** The next answer, after its header: the request's number, a zxid and an error. */
@@ -105,7 +92,6 @@ final class TrainingSession implements AutoCloseable {
     if (error != 0) {
       throw new IOException("a request failed with error " + error);
     }
-    unanswered--;
     return answer;
   }
 }

@@ -25,7 +25,6 @@ import dev.assay.systems.zookeeper.client.ZooCfgWriter;
 import dev.assay.systems.zookeeper.client.ZooKeeperSession;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -173,24 +172,10 @@ public final class ReferenceSystem
 
   @Override
   public Command command(NodePlan plan) {
-    List<String> options = new ArrayList<>(aotCacheOptions(classPath));
-    if (!plan.settings().getOrDefault(ServerJvm.HEAP, "").isEmpty()) {
-      if (!options.isEmpty()) {
-        options.addAll(JvmFlags.of("resident"));
-      }
-      options.addAll(largePages(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")));
-    }
+    // Benchmarks set the heap, and ZooKeeper must then run with the same JVM options.
+    boolean ownHeap = !plan.settings().getOrDefault(ServerJvm.HEAP, "").isEmpty();
+    List<String> options = ownHeap ? List.of() : aotCacheOptions(classPath);
     return command(plan, System.getProperty("java.home"), options, classPath);
-  }
-
-  /** Like the launcher, requests huge pages if Linux grants them only on {@code madvise}. */
-  static List<String> largePages(Path policy) {
-    try {
-      boolean asked = Files.readString(policy).contains("[madvise]");
-      return asked ? JvmFlags.of("pages") : List.of();
-    } catch (IOException _) {
-      return List.of();
-    }
   }
 
   /**

@@ -33,16 +33,6 @@ final class ReferenceSystemTest {
   }
 
   @Test
-  void largePagesAreAskedForOnlyWhereThatIsNeeded(@TempDir Path folder) throws IOException {
-    Path policy = folder.resolve("enabled");
-    assertThat(ReferenceSystem.largePages(policy)).isEmpty();
-    assertThat(ReferenceSystem.largePages(Files.writeString(policy, "always madvise [never]\n")))
-        .isEmpty();
-    assertThat(ReferenceSystem.largePages(Files.writeString(policy, "always [madvise] never\n")))
-        .containsExactly("-XX:+UseTransparentHugePages");
-  }
-
-  @Test
   void theAotCacheIsUsedOnlyWhileNoJarIsNewer(@TempDir Path dist) throws IOException {
     Path jar = Files.createFile(Files.createDirectory(dist.resolve("server")).resolve("a.jar"));
     assertThat(ReferenceSystem.aotCacheOptions(jar.toString())).isEmpty();
