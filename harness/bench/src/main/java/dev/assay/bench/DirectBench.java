@@ -28,9 +28,6 @@ final class DirectBench implements AutoCloseable {
   private static final Map<String, String> SHIPPED =
       Map.of("heap", "1g", "tickTime", "2000", "initLimit", "10", "snapCount", "100000");
 
-  /** The warm-up lasts this many measurements: two minutes by default. */
-  private static final int WARM_UP = 40;
-
   private static final int KILLS = 3;
   private static final long NEW_SESSION_MILLIS = 20;
   private static final int MOST_NEW_SESSIONS = 50;
@@ -73,15 +70,6 @@ final class DirectBench implements AutoCloseable {
   Rates started() throws IOException, InterruptedException {
     var _ = startAll();
     return rates();
-  }
-
-  /** Measures warm servers with both generators. */
-  List<Reading> warm(long millis) throws IOException, InterruptedException {
-    Rates rates = started();
-    rates.warmUp(WARM_UP * millis);
-    List<Reading> all = new ArrayList<>(rates.withLibrary("warm.", millis));
-    all.addAll(rates.withLightLoad("warm.light.", millis));
-    return all;
   }
 
   private Rates rates() throws IOException, InterruptedException {

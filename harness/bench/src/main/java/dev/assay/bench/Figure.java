@@ -52,14 +52,27 @@ public record Figure(
     return new Figure(name, value, unit, who, its, value / its, least, most, low, high);
   }
 
+  /** The figure with only as many digits as the range of its rounds supports. */
   public String text() {
-    String form =
-        "%-32s %10.1f %s (%.1f to %.1f)"
-            + (peer == null ? "" : "; %s: %.1f, ratio %.2f")
-            + (leastRatio.isEmpty() ? "" : " (%.2f to %.2f)");
-    double low = leastRatio.orElse(0.0);
-    double high = mostRatio.orElse(0.0);
-    return String.format(
-        Locale.ROOT, form, name, value, unit, least, most, peer, peerValue, ratio, low, high);
+    String text =
+        "%-32s %10s %s %s".formatted(name, Digits.of(value, least, most), unit, range(least, most));
+    if (peer == null || peerValue == null || ratio == null) {
+      return text;
+    }
+    double low = leastRatio.orElse(ratio);
+    double high = mostRatio.orElse(ratio);
+    // The peer's own range is not recorded; the ratios show the noise of both sides.
+    String its = Digits.of(peerValue, peerValue * low / ratio, peerValue * high / ratio);
+    return "%s; %s: %s, ratio %s%s"
+        .formatted(
+            text,
+            peer,
+            its,
+            Digits.of(ratio, low, high),
+            leastRatio.isEmpty() ? "" : " " + range(low, high));
+  }
+
+  private static String range(double low, double high) {
+    return "(%s to %s)".formatted(Digits.of(low, low, high), Digits.of(high, low, high));
   }
 }

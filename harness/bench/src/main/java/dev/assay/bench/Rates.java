@@ -17,6 +17,9 @@ import java.util.function.Supplier;
  */
 record Rates(
     Coordination.Factory library, List<String> addresses, Optional<Supplier<Duration>> serverTime) {
+  /** New sessions work for this share of a measurement before it begins. */
+  private static final int SETTLING_SHARE = 5;
+
   private static final List<Job> JOBS =
       List.of(
           new Job(Work.WRITES, 1, 1),
@@ -44,9 +47,11 @@ record Rates(
     return measure(sessions -> new LightLoad(addresses, sessions), prefix, millis);
   }
 
-  /** Spreads {@code millis} over all kinds of work. */
+  /** Spreads about {@code millis} over all kinds of work, from both generators. */
   void warmUp(long millis) throws IOException, InterruptedException {
-    var _ = withLightLoad("", millis / (2L * JOBS.size()));
+    long each = millis * SETTLING_SHARE / (SETTLING_SHARE + 1) / (2L * JOBS.size());
+    var _ = withLightLoad("", each);
+    var _ = withLibrary("", each);
   }
 
   private List<Reading> measure(Opening generator, String prefix, long millis)
@@ -54,7 +59,7 @@ record Rates(
     List<Reading> all = new ArrayList<>();
     for (Job job : JOBS) {
       try (Generator load = generator.open(job.sessions())) {
-        var _ = load.measure(job.work(), job.inFlight(), millis);
+        var _ = load.measure(job.work(), job.inFlight(), millis / SETTLING_SHARE);
         long servers = serverNanos();
         long clients = Rounds.processCpu();
         Load.Measured measured = load.measure(job.work(), job.inFlight(), millis);

@@ -1,5 +1,7 @@
 package dev.assay.bench;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.cluster.reaper.Reaper;
 import dev.assay.core.run.RunFiles;
@@ -29,10 +31,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the reference server and a peer in turn, each round on new local processes.
+ * Measures the reference server and a peer in turn, on local processes. Each round starts new
+ * processes, except in the part {@code warm}.
  *
  * @param sessions the number of sessions through the proxy, each with {@code inFlight} requests
- * @param millis the time for each kind of work, after an equally long warm-up
+ * @param millis the time for each kind of work, in each round
  * @param znodes the size of the large tree
  * @param out the folder for the runs; nothing is left there
  */
@@ -48,7 +51,10 @@ public record ServerBench(
   private static final String LIGHT = "light";
   private static final String WARM = "warm";
   private static final String FLOOR = "floor";
-  private static final List<String> USUAL = List.of(PROXY, DIRECT, LARGE);
+  private static final List<String> USUAL = List.of(WARM, PROXY, DIRECT, LARGE);
+
+  /** The warm-up lasts this many measurements: two minutes by default. */
+  private static final int WARM_UP = 12;
 
   public ServerBench {
     if (nodes < 1 || sessions < 1 || inFlight < 1 || millis < 1 || znodes < 1) {
@@ -81,7 +87,13 @@ public record ServerBench(
     }
     Reaper.clean(out).forEach(listener::progress);
     for (String part : parts.isEmpty() ? USUAL.stream().filter(known::contains).toList() : parts) {
-      Map<String, Rounds> all = inTurn(part, rounds, contenders(part, ensembles), listener);
+      var who = contenders(part, ensembles);
+      if (part.equals(WARM)) {
+        warm(rounds, who, listener);
+        continue;
+      }
+      Map<String, Rounds> all =
+          inTurn(rounds, who, name -> round(part, name, requireNonNull(who.get(name))), listener);
       compare(all, part.equals(FLOOR) ? FLOOR : OWN, peer, "server.").forEach(listener::figure);
       compare(all, PAXOS, OWN, "server.paxos.").forEach(listener::figure);
       compare(all, RING, RING_OF_ONE, "server.ring.").forEach(listener::figure);
@@ -113,15 +125,18 @@ public record ServerBench(
     return all;
   }
 
+  private interface Turn {
+    List<Reading> measure(String contender) throws IOException, InterruptedException;
+  }
+
   /** The contender that is first in one round is last in the next. */
-  private Map<String, Rounds> inTurn(
-      String part, int rounds, SequencedMap<String, Map<String, String>> who, Figure.Listener to)
-      throws IOException {
+  private static Map<String, Rounds> inTurn(
+      int rounds, SequencedMap<String, ?> who, Turn turn, Figure.Listener to)
+      throws IOException, InterruptedException {
     Map<String, Rounds> all = new HashMap<>();
     for (int round = 0; round < rounds; round++) {
-      for (var each : (round % 2 == 0 ? who : who.reversed()).entrySet()) {
-        String name = each.getKey();
-        List<Reading> readings = round(part, name.equals(peer) ? peer : OWN, each.getValue());
+      for (String name : (round % 2 == 0 ? who : who.reversed()).keySet()) {
+        List<Reading> readings = turn.measure(name);
         all.computeIfAbsent(name, _ -> new Rounds()).add(readings);
         for (Reading one : readings) {
           to.report("%-10s %-32s %10.2f %s", name, one.name(), one.value(), one.unit());
@@ -131,36 +146,90 @@ public record ServerBench(
     return all;
   }
 
+  private interface InFolder<T> {
+    T measure(Path folder) throws IOException, InterruptedException;
+  }
+
   /** Stops the nodes on Ctrl-C too. After SIGKILL they are cleaned up as those of a run are. */
-  private List<Reading> round(String part, String name, Map<String, String> settings)
-      throws IOException {
+  private <T> T inFolder(InFolder<T> work) throws IOException {
     try (Interruption interruption = Interruption.watch()) {
       interruption.then(Thread.currentThread()::interrupt);
-      SystemDefinition system = Systems.named(name).define(settings);
       Path run = Files.createTempDirectory(Files.createDirectories(out.resolve("bench")), "run-");
       try {
-        if (part.equals(PROXY)) {
-          return throughProxy(system, settings, run);
-        }
-        if (part.equals(FLOOR) && !name.equals(peer)) {
-          return floor(system, run);
-        }
-        try (DirectBench bench =
-            new DirectBench(system, part.equals(LARGE) ? 1 : nodes, run, settings)) {
-          return switch (part) {
-            case DIRECT -> bench.ensemble(millis);
-            case LIGHT -> bench.started().withLightLoad("light.", millis);
-            case FLOOR -> bench.started().withLibrary("floor.", millis);
-            case WARM -> bench.warm(millis);
-            default -> bench.largeTree(znodes);
-          };
-        }
+        return work.measure(run);
       } finally {
         RunFiles.delete(run);
       }
     } catch (InterruptedException _) {
       throw new InterruptedRunException();
     }
+  }
+
+  private SystemDefinition system(String contender, Map<String, String> settings)
+      throws IOException {
+    return Systems.named(contender.equals(peer) ? peer : OWN).define(settings);
+  }
+
+  /** Both clusters run throughout, and one is idle while the other is measured. */
+  private void warm(int rounds, Map<String, Map<String, String>> who, Figure.Listener to)
+      throws IOException {
+    var _ =
+        inFolder(
+            ownFolder ->
+                inFolder(
+                    peerFolder -> {
+                      try (DirectBench own = direct(OWN, who, ownFolder);
+                          DirectBench other = direct(peer, who, peerFolder)) {
+                        SequencedMap<String, Rates> rates = new LinkedHashMap<>();
+                        rates.put(OWN, own.started());
+                        rates.put(peer, other.started());
+                        for (var each : rates.entrySet()) {
+                          to.report(
+                              "%-10s warming up for %d s", each.getKey(), WARM_UP * millis / 1000);
+                          each.getValue().warmUp(WARM_UP * millis);
+                        }
+                        Turn library =
+                            name -> requireNonNull(rates.get(name)).withLibrary("warm.", millis);
+                        Turn light =
+                            name ->
+                                requireNonNull(rates.get(name))
+                                    .withLightLoad("warm.light.", millis);
+                        for (Turn turn : List.of(library, light)) {
+                          compare(inTurn(rounds, rates, turn, to), OWN, peer, "server.")
+                              .forEach(to::figure);
+                        }
+                        return rates;
+                      }
+                    }));
+  }
+
+  private DirectBench direct(String name, Map<String, Map<String, String>> who, Path folder)
+      throws IOException {
+    Map<String, String> settings = requireNonNull(who.get(name));
+    return new DirectBench(system(name, settings), nodes, folder, settings);
+  }
+
+  private List<Reading> round(String part, String name, Map<String, String> settings)
+      throws IOException {
+    SystemDefinition system = system(name, settings);
+    return inFolder(
+        run -> {
+          if (part.equals(PROXY)) {
+            return throughProxy(system, settings, run);
+          }
+          if (name.equals(FLOOR)) {
+            return floor(system, run);
+          }
+          try (DirectBench bench =
+              new DirectBench(system, part.equals(LARGE) ? 1 : nodes, run, settings)) {
+            return switch (part) {
+              case DIRECT -> bench.ensemble(millis);
+              case LIGHT -> bench.started().withLightLoad("light.", millis);
+              case FLOOR -> bench.started().withLibrary("floor.", millis);
+              default -> bench.largeTree(znodes);
+            };
+          }
+        });
   }
 
   private List<Reading> floor(SystemDefinition system, Path run)

@@ -23,8 +23,24 @@ class FigureTest {
         rounds(List.of(6.0, 2.0, 4.0))
             .beside("peer", rounds(List.of(2.0, 4.0, 1.0)), "")
             .getFirst();
-    assertThat(figure.text()).endsWith("4.0 s (2.0 to 6.0); peer: 2.0, ratio 2.00 (0.50 to 4.00)");
+    assertThat(figure.text()).endsWith("4.0 s (2.0 to 6.0); peer: 2, ratio 2 (0.5 to 4)");
     assertThat(JsonText.of(figure)).endsWith(",\"leastRatio\":0.5,\"mostRatio\":4.0}");
+  }
+
+  @Test
+  void noisierRoundsGetFewerDigits() {
+    assertThat(text(8229.0, 8241.0, 8203.0)).endsWith(" 8230 s (8200 to 8240)");
+    assertThat(text(8229.0, 7140.0, 9471.0)).endsWith(" 8200 s (7100 to 9500)");
+    assertThat(text(8229.0, 1140.0, 9471.0)).endsWith(" 8000 s (1000 to 9000)");
+  }
+
+  @Test
+  void aSingleRoundDoesNotCountAsQuiet() {
+    assertThat(text(8229.0)).endsWith(" 8200 s (8200 to 8200)");
+  }
+
+  private static String text(Double... rounds) {
+    return rounds(List.of(rounds)).figures("").getFirst().text();
   }
 
   @Test

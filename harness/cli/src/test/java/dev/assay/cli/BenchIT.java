@@ -34,13 +34,14 @@ class BenchIT {
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out().lines())
         .hasSize(18)
-        .allSatisfy(line ->
-            assertThat(line)
-                .contains(
-                    line.contains("server.paxos.")
-                        ? "\"peer\":\"reference\""
-                        : "\"peer\":\"zookeeper\"",
-                    "\"ratio\":"))
+        .allSatisfy(
+            line ->
+                assertThat(line)
+                    .contains(
+                        line.contains("server.paxos.")
+                            ? "\"peer\":\"reference\""
+                            : "\"peer\":\"zookeeper\"",
+                        "\"ratio\":"))
         .anySatisfy(line -> assertThat(line).contains("\"name\":\"server.sync-reads.p99\""));
     AssayProcess wrong = AssayProcess.run(folder, "bench", "server", "--peer", "none");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);
@@ -64,6 +65,16 @@ class BenchIT {
             "server.large.restart");
     AssayProcess wrong = AssayProcess.run(folder, "bench", "server", "--parts", "some");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);
+  }
+
+  @Test
+  void warmServersAreMeasuredWithBothGenerators(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    String call = "bench server --parts warm --nodes 1 --seconds 1 --rounds 1 --json";
+    AssayProcess run = AssayProcess.run(folder, call.split(" ", -1));
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    assertThat(run.out())
+        .contains("server.warm.writes-64.per-second", "server.warm.light.reads-8x200.p99");
   }
 
   /** The benchmark starts the launcher, so it runs in a checkout whose launcher builds nothing. */

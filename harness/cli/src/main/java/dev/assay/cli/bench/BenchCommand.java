@@ -90,7 +90,7 @@ public final class BenchCommand extends Subcommand {
     private int inFlight = 8;
 
     @Option(names = "--seconds")
-    private int seconds = 3;
+    private int seconds = 10;
 
     @Option(names = "--rounds")
     private int rounds = 3;
