@@ -215,7 +215,9 @@ class RunningClustersIT {
   void aRoleForThePrefixSufficesForEtcdsWritesCountersAndWatches() throws Exception {
     need("etcd", "curl");
     assertThat(run(0, "source \"$SCRIPTS/limited-role.sh\""))
-        .contains("readwrite permission for the prefix /assay", "reader: 75", "2 valid");
+        .contains("readwrite permission for the prefix /assay", "reader: 75")
+        .containsPattern("unique-names +valid")
+        .containsPattern("watches +valid");
   }
 
   @Test
