@@ -131,8 +131,8 @@ final class HelpTest {
     assertThat(error("run", "--seed", "abc"))
         .isEqualTo(
             "Invalid value for option '--seed': 'abc' is not an integer. --seed: The integer from"
-                + " which all random choices are derived. The same seed plans the same faults at"
-                + " the same times. Default: random.");
+                + " which all random choices are derived. On real servers, timing still varies:"
+                + " use --replay to repeat a run's faults. Default: random.");
     assertThat(error("run", "--seed", "99999999999999999999")).contains("is too large");
     assertThat(error("run", "--nodes", "3.5"))
         .contains("'3.5' is not an integer", "The number of nodes");

@@ -72,7 +72,7 @@ final class MutantsCommand extends Subcommand {
   public Integer call() throws IOException, InterruptedException {
     UsageException.refuse(list && build, "give either --list or --build");
     UsageException.refuse(
-        !label.matches("\\w[\\w.-]*"), "--label needs a name such as 1e6fade6 or new-search");
+        !label.matches("\\w[\\w.-]*"), "--label needs a name such as earlier or new-search");
     List<MeasurementMode> chosen =
         UsageException.unlessGiven(
             () -> modes.stream().map(MeasurementMode::named).distinct().toList());
