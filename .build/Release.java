@@ -30,16 +30,8 @@ final class Release {
     try {
       Path home = stage.resolve(name);
       run("cp", "assay", Files.createDirectories(home.resolve("bin")));
-      run(
-          "cp",
-          "-R",
-          "README.md",
-          "CHANGELOG.md",
-          "LICENSE",
-          "docs",
-          ".build/Dockerfile",
-          FLAGS,
-          home);
+      run("cp", "-R", "README.md", "CHANGELOG.md", "LICENSE", "docs", home);
+      run("cp", ".build/Dockerfile", FLAGS, home);
       run("cp", "-R", "examples/tutorial", Files.createDirectories(home.resolve("examples")));
       Files.writeString(home.resolve("VERSION"), arguments[0] + "\n");
       copyJars(Path.of("target", "dist"), home);
