@@ -2,8 +2,8 @@ package dev.assay.plugin;
 
 import dev.assay.checker.history.Events;
 import dev.assay.core.run.ErrorText;
+import dev.assay.core.runner.OpenClients;
 import dev.assay.core.runner.Steerable;
-import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * than refusals are reported after a pause, or a node that is down would get thousands of
  * operations a second, each with an unknown outcome.
  */
-final class OwnCalls implements Client, Steerable.PausingClient {
+final class OwnCalls implements OpenClients.ClosesInBackground, Steerable.PausingClient {
   private static final Logger LOG = LoggerFactory.getLogger(OwnCalls.class);
 
   private static final long PAUSE_MILLIS = 200;
@@ -39,6 +39,7 @@ final class OwnCalls implements Client, Steerable.PausingClient {
   private final Callable<OwnClient> opener;
   private final WorkloadCalls workload;
   private final @Nullable SetUp setUp;
+  private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private volatile String answeredBy = "";
   private @Nullable Opening opening;
   private @Nullable Thread calling;
@@ -248,8 +249,12 @@ final class OwnCalls implements Client, Steerable.PausingClient {
     return answeredBy;
   }
 
+  /** The user's client may block in its {@code close}, so that runs on another thread. */
   @Override
   public synchronized void close() {
+    if (closed) {
+      return;
+    }
     closed = true;
     if (dedicated != null) {
       var _ = dedicated.shutdownNow();
@@ -257,10 +262,21 @@ final class OwnCalls implements Client, Steerable.PausingClient {
     if (calling != null) {
       calling.interrupt();
     }
-    if (opening != null) {
+    if (opening == null) {
+      released.complete(true);
+    } else {
       opening.thread().interrupt();
-      var _ = opening.client().thenAccept(OwnCalls::close);
+      var _ =
+          opening
+              .client()
+              .thenAcceptAsync(OwnCalls::close, Thread::startVirtualThread)
+              .whenComplete((_, _) -> released.complete(true));
     }
+  }
+
+  @Override
+  public CompletableFuture<?> released() {
+    return released;
   }
 
   @SuppressWarnings("CatchingUnchecked")

@@ -3,6 +3,7 @@ package dev.assay.plugin;
 import dev.assay.core.run.ProcessTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
@@ -38,7 +40,6 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final long TIMEOUT_MILLIS = 4_000;
   private static final int SHOWN = 200;
-  private static final int LOGGED_ERRORS = 20;
 
   /** How long to wait for the last error output of a program that has exited. */
   private static final Duration ERRORS_LIMIT = Duration.ofMillis(500);
@@ -59,10 +60,14 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private static final Set<String> WITH_VALUE =
       Set.of("read", "elements", "count", "list", "dequeue", "members");
 
+  /** A virtual thread that reads a pipe occupies a carrier, of which there are 256 at most. */
+  private static final ThreadFactory READERS =
+      Thread.ofPlatform().daemon().name("client-program").factory();
+
   private final Process process;
   private final long timeoutMillis;
   private final Thread errors;
-  private volatile String lastError = "";
+  private final ErrorOutput errorOutput;
   private volatile String answeredBy = "";
   private volatile UnaryOperator<String> names = UnaryOperator.identity();
   private @Nullable Open open;
@@ -78,7 +83,10 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private ProgramClient(Process process, long timeoutMillis, boolean log) {
     this.process = process;
     this.timeoutMillis = timeoutMillis;
-    this.errors = Thread.ofVirtual().name("client-errors").start(() -> readErrors(process, log));
+    this.errorOutput =
+        new ErrorOutput(
+            log ? line -> LOG.info("client program {}: {}", process.pid(), line) : _ -> {});
+    this.errors = READERS.newThread(this::readErrors);
   }
 
   /**
@@ -112,7 +120,8 @@ public final class ProgramClient implements OwnClient, OperationClient {
   static ProgramClient start(String address, List<String> words, long timeoutMillis, boolean log)
       throws IOException {
     ProgramClient client = new ProgramClient(builder(address, words).start(), timeoutMillis, log);
-    Thread.ofVirtual().name("client-program").start(client::listen);
+    client.errors.start();
+    READERS.newThread(client::listen).start();
     return client;
   }
 
@@ -146,21 +155,18 @@ public final class ProgramClient implements OwnClient, OperationClient {
       }
       why = ended();
     } catch (IOException | IllegalArgumentException e) {
-      kill();
+      ProcessTree.kill(process);
       why = "the client program wrote " + e.getMessage() + lastError();
     }
     fail(why);
   }
 
-  /** Keeps the last line of the program's standard error, and optionally logs the first ones. */
-  private void readErrors(Process program, boolean log) {
-    try (LineReader lines = new LineReader(program.getErrorStream())) {
-      int count = 0;
-      for (String line = lines.next(); line != null; line = lines.next()) {
-        lastError = line.substring(0, Math.min(SHOWN, line.length()));
-        if (log && count++ < LOGGED_ERRORS) {
-          LOG.info("client program {}: {}", program.pid(), lastError);
-        }
+  private void readErrors() {
+    try (InputStream in = process.getErrorStream()) {
+      if (!errorOutput.drain(in)) {
+        fail(
+            "the client program flooded its standard error with more than %d MiB%s"
+                .formatted(ErrorOutput.MOST_BYTES >> 20, inParentheses(errorOutput.last())));
       }
     } catch (IOException e) {
       LOG.debug("stopped reading the stderr of a client program: {}", e.toString());
@@ -174,7 +180,11 @@ public final class ProgramClient implements OwnClient, OperationClient {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    return lastError.isBlank() ? "" : " (" + lastError + ")";
+    return inParentheses(errorOutput.last());
+  }
+
+  private static String inParentheses(String text) {
+    return text.isEmpty() ? "" : " (" + text + ")";
   }
 
   private String ended() {
@@ -210,7 +220,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
       open.completion().completeExceptionally(new IOException(broken));
       open = null;
     }
-    kill();
+    ProcessTree.kill(process);
   }
 
   private Completion ask(String f, String key, @Nullable Object value, long waitMillis)
@@ -227,13 +237,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
           .writeEndObject()
           .writeRaw('\n');
     }
-    try {
-      line.writeTo(process.getOutputStream());
-      process.getOutputStream().flush();
-    } catch (IOException _) {
-      // It closed its input; its exit or the timeout will report why.
-      LOG.debug("{} of {} was not read", f, key);
-    }
+    send(line, waitMillis);
     try {
       return asked.completion().get(waitMillis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException late) {
@@ -242,6 +246,35 @@ public final class ProgramClient implements OwnClient, OperationClient {
       throw new IOException(why, late);
     } catch (ExecutionException failed) {
       throw new IOException(why(), failed);
+    }
+  }
+
+  /** Writing blocks once the pipe is full. At the deadline, killing the program ends that. */
+  private void send(ByteArrayOutputStream line, long waitMillis) {
+    errorOutput.allowOperation();
+    CompletableFuture<Boolean> blocked = new CompletableFuture<>();
+    var _ =
+        blocked
+            .completeOnTimeout(true, waitMillis, TimeUnit.MILLISECONDS)
+            .thenAccept(
+                expired -> {
+                  if (expired) {
+                    Thread.startVirtualThread(
+                        () ->
+                            fail(
+                                "the client program did not read its input for "
+                                    + waitMillis
+                                    + " ms"));
+                  }
+                });
+    try {
+      line.writeTo(process.getOutputStream());
+      process.getOutputStream().flush();
+    } catch (IOException _) {
+      // It closed its input; its exit or the timeout will report why.
+      LOG.debug("a client program did not read an operation");
+    } finally {
+      blocked.complete(false);
     }
   }
 
@@ -368,18 +401,11 @@ public final class ProgramClient implements OwnClient, OperationClient {
     };
   }
 
-  /**
-   * Kills the program and its descendants. Uses the handle, since {@code Process} would close the
-   * streams and lose the last output. A shell dies first, or it would report its children's deaths.
-   */
-  private void kill() {
-    ProcessTree.kill(process);
-  }
-
   @Override
   public void close() {
     fail("the client was closed");
-    process.destroyForcibly();
+    // Closes the streams, which waits for any write that is still blocked.
+    Thread.startVirtualThread(process::destroyForcibly);
   }
 
   /**

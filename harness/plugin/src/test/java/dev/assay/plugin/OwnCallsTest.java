@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.history.Nil;
+import dev.assay.core.runner.OpenClients;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,7 @@ class OwnCallsTest {
     private boolean ready = true;
     private boolean hangs;
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final Semaphore mayClose = new Semaphore(1);
     private CountDownLatch mayOpen = new CountDownLatch(0);
 
     private void note(String call) throws Exception {
@@ -78,6 +81,7 @@ class OwnCallsTest {
 
     @Override
     public void close() {
+      mayClose.acquireUninterruptibly();
       closed.countDown();
     }
 
@@ -140,6 +144,27 @@ class OwnCallsTest {
     assertThat(outcome(calls, READ)).isInstanceOf(Outcome.Info.class);
     fake.thrown = new IllegalStateException();
     assertThat(outcome(calls, CAS).toString()).contains("Info", "without a message, thrown in");
+  }
+
+  @Test
+  @Timeout(60)
+  void aClientWhoseCloseBlocksDoesNotBlockTheDriver() throws Exception {
+    Fake fake = new Fake();
+    fake.mayClose.acquire();
+    Client calls = calls(fake);
+    var _ = outcome(calls, WRITE);
+    calls.close();
+    fake.mayClose.release();
+    fake.closed.await();
+  }
+
+  @Test
+  void aClientThatTheDriverLeftOpenIsClosedByTheEndOfTheRun() throws Exception {
+    Fake fake = new Fake();
+    try (OpenClients clients = new OpenClients(_ -> {})) {
+      var _ = outcome(clients.tracking((_, _) -> calls(fake)).open(0, "n1"), WRITE);
+    }
+    assertThat(fake.closed.getCount()).isZero();
   }
 
   @Test

@@ -128,6 +128,43 @@ class ProgramClientTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"yes noise | head -c 100000000", "head -c 100000000 /dev/zero"})
+  void aProgramThatFloodsItsStandardErrorIsKilledAndNamed(String flood) throws Exception {
+    try (ProgramClient client = client(flood + " >&2; sleep 50", 50_000)) {
+      assertThatThrownBy(() -> client.write("k", 1))
+          .hasMessageContaining("flooded its standard error with more than 64 MiB");
+    }
+  }
+
+  @Test
+  void aProgramThatNeverReadsItsInputAndIgnoresSigtermIsKilledAndNamed() throws Exception {
+    List<String> words = List.of("sh", "-c", "trap '' TERM; sleep 100; true");
+    try (ProgramClient client = ProgramClient.start("127.0.0.1:0", words, 300, true)) {
+      // The write returns only when no process holds the pipe any more.
+      assertThatThrownBy(() -> client.call("enqueue", "q", "x".repeat(1 << 20)))
+          .hasMessage("the client program did not read its input for 300 ms");
+    }
+  }
+
+  @Test
+  void aFinishedLongLineLeavesRoomForThoseOfOtherPrograms() throws Exception {
+    String answer = "printf '{\"id\":%s,\"type\":\"ok\",\"value\":\"%01000000d\"}\\n' $id 0";
+    for (int program = 0; program < 6; program++) {
+      try (ProgramClient client = client(answer, MILLIS)) {
+        assertThat(String.valueOf(client.call("dequeue", "q", null))).hasSize(1_000_000);
+      }
+    }
+  }
+
+  @Test
+  void anEmptyErrorIsSaidToBeEmpty() throws Exception {
+    try (ProgramClient client = saying("{\"id\":$id,\"type\":\"info\",\"error\":\"\"}")) {
+      assertThatThrownBy(() -> client.awaitReady(MILLIS))
+          .hasMessage("the client program answered info and left its error empty");
+    }
+  }
+
   @Test
   void nothingIsLeftOfAProgramThatWasClosed() throws Exception {
     ProgramClient client =

@@ -9,6 +9,7 @@ import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.history.LogExcerpt;
+import dev.assay.report.history.LogExcerpt.Timing;
 import dev.assay.report.history.RunHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -153,20 +154,22 @@ final class ReportWriterTest {
         new LogExcerpt(
             "nodes/n1/server.log",
             List.of(
-                new LogExcerpt.Line(7, 16_400_000_000L, "looking <b>0x0</b> " + Samples.HOSTILE),
-                new LogExcerpt.Line(9, 16_500_000_000L, "following 0x1")));
+                new LogExcerpt.Line(
+                    7, 16_400_000_000L, Timing.ARRIVED, "looking <b>0x0</b> " + Samples.HOSTILE),
+                new LogExcerpt.Line(9, 16_500_000_000L, Timing.AT_THE_LATEST, "following 0x1"),
+                new LogExcerpt.Line(10, 16_500_000_000L, Timing.NONE, "no time")));
     String page = written(Samples.with(Samples.invalid(500), List.of(log), List.of()));
     assertThat(page)
         .contains("<a href=\"nodes/n1/server.log\">nodes/n1/server.log</a>")
         .contains("  16.400 s  looking &lt;b&gt;0x0&lt;/b&gt; &lt;/script&gt;")
-        .contains("\n…\n  16.500 s  following 0x1")
+        .contains("\n…\n ≤16.500 s  following 0x1\n            no time")
         .doesNotContain("<img", "\u202e", "\u0000");
   }
 
   @Test
   void theLogsOfManyNodesFitTooInAMegabyte() throws IOException {
     List<LogExcerpt.Line> lines =
-        Collections.nCopies(20, new LogExcerpt.Line(1, 0, "x".repeat(401)));
+        Collections.nCopies(20, new LogExcerpt.Line(1, 0, Timing.ARRIVED, "x".repeat(401)));
     Path page = folder.resolve("report.html");
     ReportInput input =
         Samples.with(

@@ -47,6 +47,11 @@ public interface FaultyNode {
     return statusPlan().folder().resolve("server.log");
   }
 
+  /** Whether it has a process. The driver asks, so this must not wait for a start to finish. */
+  default boolean runs() {
+    return running().isPresent();
+  }
+
   /** Its running process, if any. */
   default Optional<? extends Life> running() {
     return latest().filter(Life::running);

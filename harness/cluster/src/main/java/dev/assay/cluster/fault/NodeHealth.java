@@ -1,6 +1,7 @@
 package dev.assay.cluster.fault;
 
 import dev.assay.cluster.Deadline;
+import dev.assay.core.run.LogMessages;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.ServerDefinition;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +20,10 @@ import java.util.function.Predicate;
 /** Queries the status of nodes on their own ports. Calls block for a bounded time. */
 public final class NodeHealth {
   private static final int LOG_LINES = 3;
-  private static final int LOG_BYTES = 1_000;
+  private static final int LINE_CHARACTERS = 330;
+
+  /** Enough to reach the error above a usage text or a dump of all stacks. */
+  private static final int LOG_BYTES = 512 << 10;
 
   private static final String FOREGROUND = ": run the server in the foreground";
   private static final String LEFT = "; it had daemonized" + FOREGROUND;
@@ -120,39 +125,44 @@ public final class NodeHealth {
     AtomicReference<Started> found = new AtomicReference<>(Started.NOT);
     var _ =
         Deadline.in(Duration.ofMillis(server.claims().recoveryMillis()))
-            .poll(() -> {
-              if (stalled.test(node.name())) {
-                found.set(Started.STALLED);
-                return true;
-              }
-              boolean answers = life.running() && status(node).reachable();
-              boolean alone = !answers && !server.probe().answersAlone() && !majority.holds();
-              if (!life.running()) {
-                return true;
-              }
-              if (answers) {
-                life.served();
-              }
-              found.set(answers ? Started.ANSWERS : alone ? Started.ALONE : Started.NOT);
-              return answers || alone;
-            });
+            .poll(
+                () -> {
+                  if (stalled.test(node.name())) {
+                    found.set(Started.STALLED);
+                    return true;
+                  }
+                  boolean answers = life.running() && status(node).reachable();
+                  boolean alone = !answers && !server.probe().answersAlone() && !majority.holds();
+                  if (!life.running()) {
+                    return true;
+                  }
+                  if (answers) {
+                    life.served();
+                  }
+                  found.set(answers ? Started.ANSWERS : alone ? Started.ALONE : Started.NOT);
+                  return answers || alone;
+                });
     return found.get();
   }
 
-  /** The last lines of a node's log, which may be large and need not be text. */
+  /** The last messages in a node's log, which may be large and need not be text. */
   public static String logEnd(FaultyNode node) {
-    try (InputStream in = Files.newInputStream(node.log())) {
-      in.skipNBytes(Math.max(0, Files.size(node.log()) - LOG_BYTES));
-      List<String> lines =
-          new String(in.readNBytes(LOG_BYTES), StandardCharsets.UTF_8)
-              .lines()
-              .filter(line -> !line.isBlank())
-              .toList();
-      return lines.isEmpty()
-          ? "(the log is empty)"
-          : String.join(" | ", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
+    Path log = node.log();
+    try (InputStream in = Files.newInputStream(log)) {
+      in.skipNBytes(Math.max(0, Files.size(log) - LOG_BYTES));
+      String text = new String(in.readNBytes(LOG_BYTES), StandardCharsets.UTF_8);
+      List<String> lines = LogMessages.last(text.lines().map(NodeHealth::cut).toList(), LOG_LINES);
+      return lines.isEmpty() ? "(the log is empty)" : String.join(" | ", lines);
     } catch (IOException _) {
       return "(there is no log)";
     }
+  }
+
+  /** Keeps both ends: a message may begin with the error, or end with its cause. */
+  private static String cut(String line) {
+    int half = LINE_CHARACTERS / 2;
+    return line.length() <= LINE_CHARACTERS
+        ? line
+        : line.substring(0, half) + "…" + line.substring(line.length() - half);
   }
 }

@@ -177,7 +177,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
 
   @Override
   public final boolean runs(String node) {
-    return node(node).running().isPresent();
+    return node(node).runs();
   }
 
   /** The moment is a node's name, a space, and a {@link NodeTrigger}. */

@@ -60,7 +60,7 @@ final class NodeProcess implements FaultyNode {
   private final Consumer<NodeEvent> events;
   private final Set<Integer> excuses = ConcurrentHashMap.newKeySet();
   private final MarkedProcesses processes;
-  private @Nullable ServerLifetime life;
+  private volatile @Nullable ServerLifetime life;
   private boolean retired;
 
   /** Creates a node without starting it. {@code first} is its plan until it is upgraded. */
@@ -113,6 +113,11 @@ final class NodeProcess implements FaultyNode {
   @Override
   public synchronized Optional<ServerLifetime> running() {
     return latest().filter(ServerLifetime::running);
+  }
+
+  @Override
+  public boolean runs() {
+    return Optional.ofNullable(life).filter(ServerLifetime::running).isPresent();
   }
 
   /** All the node's live processes, including leftovers of previous starts. */
@@ -216,10 +221,11 @@ final class NodeProcess implements FaultyNode {
     long pid = started.started().pid();
     boolean own =
         Deadline.in(LAUNCH_LIMIT)
-            .poll(() ->
-                !started.started().isAlive()
-                    || (ProcessTable.find(pid).filter(p -> p.session() == pid).isPresent()
-                        && isServer(ProcessTable.command(pid))));
+            .poll(
+                () ->
+                    !started.started().isAlive()
+                        || (ProcessTable.find(pid).filter(p -> p.session() == pid).isPresent()
+                            && isServer(ProcessTable.command(pid))));
     Optional<ProcessState> state = ProcessTable.find(pid);
     if (state.isPresent()) {
       processes.add(pid, state.get().startTicks());

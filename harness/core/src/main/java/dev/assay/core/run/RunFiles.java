@@ -186,6 +186,21 @@ public record RunFiles(Path folder) {
     return folder.resolve("assay.log");
   }
 
+  /** A node's output, byte for byte. */
+  public Path nodeLog(String node) {
+    return nodes().resolve(node).resolve("server.log");
+  }
+
+  /** When the nodes' output arrived: {@link LogTimes}. */
+  public Path logTimes() {
+    return folder.resolve("log-times.tsv");
+  }
+
+  /** Exists only if the run stalled: the stacks of Assay's threads. */
+  public Path threads() {
+    return folder.resolve("threads.txt");
+  }
+
   /** Exists only if node data exceeded its limit: the size and path of the deleted files. */
   public Path droppedData() {
     return folder.resolve("dropped-data.txt");

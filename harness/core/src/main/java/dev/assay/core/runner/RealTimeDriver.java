@@ -1,6 +1,7 @@
 package dev.assay.core.runner;
 
 import dev.assay.core.spi.Driver;
+import java.util.List;
 import java.util.concurrent.DelayQueue;
 import java.util.concurrent.Delayed;
 import java.util.concurrent.TimeUnit;
@@ -11,12 +12,16 @@ import java.util.function.Consumer;
 public final class RealTimeDriver implements Driver, AutoCloseable {
   private static final long CLOSE_MILLIS = 5_000;
 
+  /** The {@link #currentTask} of a driver that waits for one. */
+  static final long IDLE = -1;
+
   private final DelayQueue<Task> tasks = new DelayQueue<>();
   private final AtomicLong sequence = new AtomicLong();
   private final long origin;
   private final Consumer<Throwable> crashed;
   private final Thread thread;
   private volatile boolean closed;
+  private volatile long currentTask = IDLE;
 
   private record Task(Driver clock, long nanos, long sequence, Runnable action) implements Delayed {
     @Override
@@ -64,9 +69,28 @@ public final class RealTimeDriver implements Driver, AutoCloseable {
     }
   }
 
+  /** A number that identifies the running task, or {@link #IDLE}. */
+  long currentTask() {
+    return currentTask;
+  }
+
+  /** What the driver is executing, innermost call first. */
+  public List<StackTraceElement> stack() {
+    return List.of(thread.getStackTrace());
+  }
+
+  /** Gives up on a stalled driver: interrupts its task, and runs no other. Does not wait. */
+  public void abandon() {
+    closed = true;
+    thread.interrupt();
+  }
+
   /** Stops the thread after its current task, and drops pending tasks. */
   @Override
   public void close() {
+    if (closed) {
+      return;
+    }
     closed = true;
     tasks.clear();
     tasks.add(new Task(this, now(), 0, () -> {})); // Wakes the thread.
@@ -84,11 +108,14 @@ public final class RealTimeDriver implements Driver, AutoCloseable {
       try {
         Task task = tasks.take();
         if (!closed) {
+          currentTask = task.sequence();
           task.action().run();
         }
       } catch (Throwable e) {
-        // Includes interrupts: only a task could send one, and no task may stop this thread.
+        // Includes interrupts, since no task may stop this thread.
         crashed.accept(e);
+      } finally {
+        currentTask = IDLE;
       }
     }
   }

@@ -12,8 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** Prints the progress of a run at intervals, from the history as it is written. */
 final class ProgressLines implements HistorySink {
@@ -25,6 +27,29 @@ final class ProgressLines implements HistorySink {
 
   /** The nodes of each fault that is in effect. */
   private final Map<Object, List<String>> hit = new HashMap<>();
+
+  private final RunListener listener;
+  private final LongSupplier clock;
+
+  /** Calls the listener, which may block on a terminal or a pipe. Starts at its first task. */
+  private final ScheduledExecutorService printer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().daemon().name("progress").factory());
+
+  /** {@code clock} is the history's. */
+  ProgressLines(RunListener listener, LongSupplier clock) {
+    this.listener = listener;
+    this.clock = clock;
+  }
+
+  /** Passes a notice to the listener without blocking. Dropped once the ticker is closed. */
+  void notice(String line) {
+    try {
+      printer.execute(() -> listener.notice(line));
+    } catch (RejectedExecutionException _) {
+      // The run is over, and its result says the same.
+    }
+  }
 
   @Override
   public synchronized void append(Entry entry) {
@@ -42,6 +67,7 @@ final class ProgressLines implements HistorySink {
   }
 
   synchronized String line() {
+    progress.advance(clock.getAsLong());
     List<String> nodes = hit.values().stream().flatMap(List::stream).distinct().sorted().toList();
     return line(watch.millis() / 1000, progress.now())
         + (nodes.isEmpty() ? "" : " on " + String.join(", ", nodes));
@@ -66,17 +92,14 @@ final class ProgressLines implements HistorySink {
   }
 
   /** Reports to the listener until it is closed. */
-  Ticker tick(RunListener listener) {
-    ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("progress").factory());
+  Ticker tick() {
     long millis = listener.statusEvery().toMillis();
     var _ =
-        timer.scheduleAtFixedRate(
+        printer.scheduleAtFixedRate(
             () -> listener.status(line()), millis, millis, TimeUnit.MILLISECONDS);
     return () -> {
-      // Waits for a report that is under way.
-      timer.close();
+      // Waits for the reports that are due.
+      printer.close();
       listener.status("");
     };
   }

@@ -4,16 +4,21 @@ import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.node.RealCluster;
+import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.fault.Stretch;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.HistorySink;
+import dev.assay.core.run.LogTimesRecorder;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.runner.CrashRecovery;
+import dev.assay.core.runner.DriverWatchdog;
 import dev.assay.core.runner.Execution;
+import dev.assay.core.runner.OpenClients;
 import dev.assay.core.runner.RealTimeDriver;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
@@ -29,6 +34,7 @@ import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.Sharding;
+import dev.assay.engine.StalledRunException;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.nemesis.ClientLines;
@@ -43,9 +49,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A cluster in real time, with progress reports and Ctrl-C. */
 final class RealStage implements Stage {
+  private static final Logger LOG = LoggerFactory.getLogger(RealStage.class);
   private static final long SESSION_MILLIS = 4_000;
 
   /** The recovery time that the runner's default limits allow for. */
@@ -60,18 +70,27 @@ final class RealStage implements Stage {
   /** An upper bound on all phases of a run except the main one. */
   private static final Duration ALLOWANCE = Duration.ofMinutes(6);
 
+  /** A task of the driver normally takes well under a millisecond. */
+  private static final Duration STALL_LIMIT =
+      Duration.ofSeconds(Math.max(1, Long.getLong("assay.stallSeconds", 60)));
+
+  /** After Ctrl-C the process lives for 30 s at most, and must still stop the nodes. */
+  private static final Duration INTERRUPTED_STALL_LIMIT = Duration.ofSeconds(5);
+
   private final RealBackend backend;
   private final TestDefinition test;
   private final RunSpec spec;
   private final RunFiles files;
   private final RunListener listener;
-  private final ProgressLines progress = new ProgressLines();
+  private final ProgressLines progress;
+  private final OpenClients openClients = new OpenClients(LOG::warn);
   private final CompletableFuture<RunCompletion> crashed = new CompletableFuture<>();
   private final CompletableFuture<Guarantee> violated = new CompletableFuture<>();
   private final Interruption interruption = Interruption.watch();
   private final RealTimeDriver driver;
   private final RealCluster cluster;
   private final SystemDefinition system;
+  private @Nullable LogTimesRecorder logTimes;
   private final String scope;
 
   RealStage(RealBackend backend, Recording recording) throws IOException, InterruptedException {
@@ -84,6 +103,7 @@ final class RealStage implements Stage {
     this.scope = scope();
     this.driver =
         new RealTimeDriver(recording.clock().beganNanos(), crashed::completeExceptionally);
+    this.progress = new ProgressLines(listener, driver::now);
     try {
       this.cluster = backend.open(test, files, listener);
     } catch (IOException | InterruptedException | RuntimeException failed) {
@@ -114,7 +134,8 @@ final class RealStage implements Stage {
   public Parts parts() {
     Workload workload = test.workload();
     Client.Factory clients =
-        system.clients().clients(workload, cluster::address, scope, SESSION_MILLIS);
+        openClients.tracking(
+            system.clients().clients(workload, cluster::address, scope, SESSION_MILLIS));
     long limit = spec.timeLimitMillis();
     long grace = Math.min(3 * limit, MOST_GRACE_MILLIS);
     long failover = system.claims().failoverMillis();
@@ -143,7 +164,7 @@ final class RealStage implements Stage {
       sink.append(entry);
       progress.append(entry);
       checked.append(entry);
-      MissedTraffic.in(entry).filter(reported::add).ifPresent(listener::notice);
+      MissedTraffic.in(entry).filter(reported::add).ifPresent(progress::notice);
     };
   }
 
@@ -152,7 +173,7 @@ final class RealStage implements Stage {
   }
 
   private void stopEarly(Guarantee guarantee) {
-    listener.notice("stopping the clients, because a guarantee is violated: " + guarantee.reason());
+    progress.notice("stopping the clients, because a guarantee is violated: " + guarantee.reason());
     violated.complete(guarantee);
   }
 
@@ -173,10 +194,16 @@ final class RealStage implements Stage {
   }
 
   private void run(Execution runner) throws IOException, InterruptedException {
-    CompletableFuture<RunCompletion> started = runner.start();
-    interruption.then(runner::cancel);
-    var _ = violated.thenRun(runner::enough);
-    RunCompletion end = await(started.applyToEither(crashed, same -> same), runner);
+    logTimes = LogTimesRecorder.start(files, NodeGroups.of(cluster).all(), driver::now, LOG::warn);
+    RunCompletion end;
+    try (DriverWatchdog watchdog =
+        new DriverWatchdog(driver, STALL_LIMIT, () -> stalled("Assay's driver stalled"))) {
+      CompletableFuture<RunCompletion> started = runner.start();
+      interruption.then(runner::cancel);
+      interruption.then(() -> watchdog.limitTo(INTERRUPTED_STALL_LIMIT));
+      var _ = violated.thenRun(runner::enough);
+      end = await(started.applyToEither(crashed, same -> same), runner);
+    }
     if (end instanceof RunCompletion.NotStarted(String reason)) {
       throw new NotStartedException(backend.notStarted(spec, reason, files));
     }
@@ -198,7 +225,7 @@ final class RealStage implements Stage {
 
   private RunCompletion await(CompletableFuture<RunCompletion> end, Execution runner)
       throws IOException, InterruptedException {
-    try (ProgressLines.Ticker _ = progress.tick(listener)) {
+    try (ProgressLines.Ticker _ = progress.tick()) {
       long limit =
           spec.timeLimitMillis()
               + runner.mostOvertimeNanos() / 1_000_000
@@ -210,23 +237,35 @@ final class RealStage implements Stage {
       if (failed.getCause() instanceof OutputException full) {
         throw full;
       }
+      if (failed.getCause() instanceof StalledRunException stall) {
+        throw stall;
+      }
       if (failed.getCause() instanceof UsageException ofWorkload) {
         throw ofWorkload;
       }
-      throw new IllegalStateException("the run failed: " + failed.getCause(), failed.getCause());
-    } catch (TimeoutException hung) {
       throw new IllegalStateException(
-          "the run hung; to check the history so far, run 'assay check' on its history.jsonl",
-          hung);
+          "the run failed: " + ErrorText.of(failed.getCause()), failed.getCause());
+    } catch (TimeoutException _) {
+      throw stalled("the run outlasted all its deadlines");
     }
+  }
+
+  /** Fails the run, after which closing the stage cleans up without the driver. */
+  private StalledRunException stalled(String problem) {
+    StalledRunException stall = StallReport.save(problem, driver.stack(), files);
+    crashed.completeExceptionally(stall);
+    driver.abandon();
+    return stall;
   }
 
   /** The interruption is closed last: until then the process waits for the cleanup. */
   @Override
   public void close() {
     try (interruption;
-        driver) {
-      cluster.close();
+        driver;
+        LogTimesRecorder _ = logTimes;
+        cluster) {
+      openClients.close();
     }
   }
 }

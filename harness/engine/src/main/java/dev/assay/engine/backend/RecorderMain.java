@@ -13,6 +13,7 @@ import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NotStartedException;
+import dev.assay.engine.StalledRunException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
@@ -52,6 +53,7 @@ public final class RecorderMain {
             case NotStartedException _ -> "not-started";
             case EnvironmentException _ -> "environment";
             case InterruptedRunException _ -> "interrupted";
+            case StalledRunException _ -> "stalled";
             default -> "failed";
           };
       if (keyword.equals("failed")) {

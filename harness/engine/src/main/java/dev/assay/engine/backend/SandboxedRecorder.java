@@ -14,6 +14,7 @@ import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.StalledRunException;
 import dev.assay.engine.UsageException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -241,6 +242,7 @@ final class SandboxedRecorder {
         case "usage" -> throw new UsageException(said[1]);
         case "environment" -> throw new EnvironmentException(said[1]);
         case "not-started" -> throw new NotStartedException(said[1]);
+        case "stalled" -> throw new StalledRunException(said[1]);
         case "failed" -> throw new IllegalStateException(said[1]);
         case "interrupted" -> throw new InterruptedRunException();
         case "recorded" -> {

@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What is said while a run goes on. */
 final class ProgressLinesTest {
@@ -48,11 +51,42 @@ final class ProgressLinesTest {
 
   @Test
   void aLineNamesTheNodesOfAFaultWhileItLasts() {
-    ProgressLines lines = new ProgressLines();
+    ProgressLines lines = new ProgressLines(_ -> {}, () -> 0);
     lines.append(pause("begin"));
     assertThat(lines.line()).endsWith("faults: pause on n1, n3");
     lines.append(pause("end"));
     assertThat(lines.line()).endsWith("faults: none");
+  }
+
+  @Test
+  void theRateFallsWhileTheHistoryDoesNotGrow() {
+    AtomicLong clock = new AtomicLong(1_000_000_000L);
+    ProgressLines lines = new ProgressLines(_ -> {}, clock::get);
+    lines.append(Entry.line(0, EntryType.EVENT, new Actor.Nemesis(), "phase", "main"));
+    for (int i = 0; i < 50; i++) {
+      lines.append(Entry.line(0, EntryType.OK, new Actor.Client(0), "read", 1L));
+    }
+    assertThat(lines.line()).contains("; 50 ok/s");
+    clock.set(30_000_000_000L);
+    assertThat(lines.line()).contains("; 0 ok/s; nothing served for 30 s");
+  }
+
+  @Test
+  @Timeout(60)
+  void aListenerThatBlocksDoesNotBlockTheSenderOfANotice() {
+    Semaphore terminal = new Semaphore(0);
+    BlockingQueue<String> told = new LinkedBlockingQueue<>();
+    RunListener listener =
+        line -> {
+          terminal.acquireUninterruptibly();
+          told.add(line);
+        };
+    ProgressLines lines = new ProgressLines(listener, () -> 0);
+    try (ProgressLines.Ticker _ = lines.tick()) {
+      lines.notice("stopping");
+      terminal.release(1_000);
+    }
+    assertThat(told).contains("stopping");
   }
 
   private static Entry pause(String phase) {
@@ -81,7 +115,7 @@ final class ProgressLinesTest {
             return Duration.ofMillis(1);
           }
         };
-    try (ProgressLines.Ticker _ = new ProgressLines().tick(listener)) {
+    try (ProgressLines.Ticker _ = new ProgressLines(listener, () -> 0).tick()) {
       assertThat(told.poll(30, TimeUnit.SECONDS)).contains("ok/s");
     }
     List<String> rest = List.copyOf(told);

@@ -1,22 +1,27 @@
 package dev.assay.lab.explore;
 
+import dev.assay.core.run.LogMessages;
+import dev.assay.report.history.LogExcerpt;
+import dev.assay.report.history.TimedLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The tail of a node's log. A template is a line without the parts that vary between runs. */
+/** A part of a node's log. A template is a line without the parts that vary between runs. */
 record NodeLog(List<String> lines) {
   private static final int MOST_BYTES = 1 << 20;
   private static final int LONGEST_LINE = 600;
+  private static final int MOST_LINES = 2_000;
   private static final int WORDS = 14;
 
-  /** The exit message is sought in this many final lines; stack traces can be long. */
+  /** The exit message is sought in this many final lines. */
   private static final int LAST_LINES = 80;
 
   /** How runtimes and logging libraries mark the cause of an exit, the most specific first. */
@@ -32,15 +37,10 @@ record NodeLog(List<String> lines) {
   /** An indented line continues a message, as in a stack trace, unless it starts with a time. */
   private static final Pattern MESSAGE = Pattern.compile("^(\\S|\\s+\\[?\\d+[-/:]\\d)");
 
-  /** A line of Go's stack dumps, which follow the cause, and can have thousands of lines. */
-  private static final Pattern GO_STACK =
-      Pattern.compile(
-          "|goroutine \\d.*|created by .*|[\\w./%()*\\[\\]-]+\\(.*\\)|\\t\\S+\\.(go|s):\\d.*");
-
   private static final Pattern SEPARATOR = Pattern.compile("[^\\w/-]+");
   private static final Pattern WORD = Pattern.compile("[A-Za-z][A-Za-z_-]+");
 
-  /** Empty if the node has no log. */
+  /** The tail; empty if the node has no log. */
   static NodeLog read(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
       return new NodeLog(List.of());
@@ -53,6 +53,19 @@ record NodeLog(List<String> lines) {
               .map(line -> line.substring(0, Math.min(line.length(), LONGEST_LINE)))
               .toList());
     }
+  }
+
+  /** The first lines that arrived between two times of the history. */
+  static NodeLog between(TimedLog log, long from, long to) {
+    List<String> lines = new ArrayList<>();
+    log.scan(
+        line -> {
+          boolean timed = line.timing() != LogExcerpt.Timing.NONE;
+          if (timed && line.nanos() > from && line.nanos() <= to && lines.size() < MOST_LINES) {
+            lines.add(line.text());
+          }
+        });
+    return new NodeLog(lines);
   }
 
   /** The first words of a line, without numbers, ids and paths. */
@@ -77,8 +90,8 @@ record NodeLog(List<String> lines) {
   String cause() {
     List<String> last =
         messages(
-                lines.reversed().stream()
-                    .filter(GO_STACK.asMatchPredicate().negate())
+                LogMessages.of(lines).reversed().stream()
+                    .filter(line -> !LogMessages.isMarker(line))
                     .limit(LAST_LINES)
                     .toList())
             .toList();

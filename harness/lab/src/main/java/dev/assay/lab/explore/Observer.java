@@ -21,6 +21,7 @@ import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Seen;
 import dev.assay.lab.explore.Script.Step;
 import dev.assay.lab.explore.StateCuts.Place;
+import dev.assay.report.history.TimedLog;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -51,7 +51,7 @@ final class Observer {
   private static final int MOST_FILES = 6;
   private static final int MOST_LEADERS = 6;
 
-  /** The assumed delay of a log line or role change, whose time is unknown; allows an election. */
+  /** The assumed delay of a log line or role change in a later trial; allows an election. */
   private static final long UNTIMED_MILLIS = 1_500;
 
   private final Target target;
@@ -193,11 +193,14 @@ final class Observer {
   private Optional<String> exited() {
     List<Entry> starts = Events.of(history, Events.STARTED).toList();
     return Events.of(history, Events.DIED)
-        .filter(death ->
-            !Boolean.TRUE.equals(Events.fields(death).get("provoked"))
-                || starts.stream()
-                    .noneMatch(start ->
-                        start.actor().equals(death.actor()) && start.index() > death.index()))
+        .filter(
+            death ->
+                !Boolean.TRUE.equals(Events.fields(death).get("provoked"))
+                    || starts.stream()
+                        .noneMatch(
+                            start ->
+                                start.actor().equals(death.actor())
+                                    && start.index() > death.index()))
         .map(death -> death.actor().toString())
         .findFirst();
   }
@@ -362,9 +365,13 @@ final class Observer {
     boolean changes = !phase.name().equals(Scenarios.NORMAL) && (subject || role.equals("leader"));
     if (!target.watchesDisks() && changes) {
       untimed(phase, node, role, subject)
-          .forEach(event ->
-              points.add(
-                  place(end.at(event, "", phase.name(), false, UNTIMED_MILLIS), node, phase.to())));
+          .forEach(
+              event ->
+                  points.add(
+                      place(
+                          end.at(event, "", phase.name(), false, UNTIMED_MILLIS),
+                          node,
+                          phase.to())));
     }
     Set<String> keys = new HashSet<>();
     return points.stream().filter(each -> keys.add(each.point().key())).limit(MOST_POINTS).toList();
@@ -418,9 +425,10 @@ final class Observer {
   private List<String> subjects(Phase phase) {
     Step cause = script.steps().get(phase.step());
     return script.faults().stream()
-        .filter(fault ->
-            fault.fault() == cause.fault()
-                && (!cause.begins() || !fault.kind().equals(Scenarios.KILL)))
+        .filter(
+            fault ->
+                fault.fault() == cause.fault()
+                    && (!cause.begins() || !fault.kind().equals(Scenarios.KILL)))
         .flatMap(fault -> fault.roles().stream())
         .toList();
   }
@@ -439,18 +447,15 @@ final class Observer {
         .collect(Collectors.toSet());
   }
 
-  /** The node's role change, and the lines since its log last repeated its first line. */
+  /** The node's role change, and the lines that it logged during the phase. */
   private List<String> untimed(Phase phase, String node, String role, boolean subject) {
     List<String> events =
         new ArrayList<>(target.namesLeader() ? List.of("role:" + role) : List.of());
-    List<String> lines = Objects.requireNonNull(logs.get(node)).templates();
-    if (subject && !lines.isEmpty()) {
-      int restart = lines.lastIndexOf(lines.getFirst());
-      List<String> life =
-          phase.step() < 0
-              ? lines.subList(0, restart == 0 ? lines.size() : restart)
-              : lines.subList(restart, lines.size());
-      life.forEach(line -> events.add("log:" + line.replace(' ', '*')));
+    if (subject) {
+      TimedLog log = TimedLog.of(run.files(), node, Instant.parse(run.description().started()));
+      NodeLog.between(log, phase.from(), phase.to())
+          .templates()
+          .forEach(line -> events.add("log:" + line.replace(' ', '*')));
     }
     return events;
   }

@@ -2,11 +2,13 @@ package dev.assay.lab.serve;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.reaper.Reaper;
 import dev.assay.engine.JsonText;
+import dev.assay.engine.Stopwatch;
 import dev.assay.report.history.RunProgress;
 import dev.assay.report.results.ComparePage;
 import dev.assay.report.results.Comparison;
@@ -219,8 +221,11 @@ public final class ResultsServer implements AutoCloseable {
     private final RunProgress progress = new RunProgress();
     private long offset;
     private boolean broken;
+    private long lastNanos;
+    private Stopwatch sinceLast = new Stopwatch();
 
     RunProgress.Now read(Path history) throws IOException {
+      long before = offset;
       try (InputStream in = Files.newInputStream(history)) {
         in.skipNBytes(offset);
         ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -230,7 +235,10 @@ public final class ResultsServer implements AutoCloseable {
             line.write(chunk[i]);
             if (chunk[i] == '\n') {
               offset += line.size();
-              progress.seen(EntryJson.parse(line.toString(StandardCharsets.UTF_8)));
+              Entry entry = EntryJson.parse(line.toString(StandardCharsets.UTF_8));
+              progress.seen(entry);
+              lastNanos = entry.time();
+              sinceLast = new Stopwatch();
               line.reset();
             }
           }
@@ -239,6 +247,9 @@ public final class ResultsServer implements AutoCloseable {
         // The run has not written that far.
       } catch (HistoryException foreign) {
         broken = true;
+      }
+      if (offset == before) {
+        progress.advance(lastNanos + sinceLast.nanos());
       }
       return progress.now();
     }

@@ -7,11 +7,18 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.core.run.RunFiles;
+import dev.assay.report.history.TimedLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ObserverTest {
   private static final Set<String> NODES = Set.of("n1", "n2", "n3");
@@ -50,6 +57,18 @@ class ObserverTest {
                 "Starting", "    2026-01-02T03:04:05Z [ERROR] no node id", "\tat a.Error.fail(b)"));
     assertThat(log.templates()).containsExactly("Starting", "ERROR no node id");
     assertThat(log.cause()).isEqualTo("ERROR no node id");
+  }
+
+  @Test
+  void thePhaseOfALineFollowsFromItsArrivalEvenIfNoLineRepeats(@TempDir Path folder)
+      throws IOException {
+    RunFiles run = new RunFiles(folder);
+    Files.createDirectories(run.nodeLog("n1").resolveSibling(""));
+    Files.writeString(run.nodeLog("n1"), "created\nloading\nleading\nundated\n");
+    Files.writeString(run.logTimes(), "n1\t8\t0\t10\nn1\t16\t40\t50\nn1\t24\t80\t90\n");
+    TimedLog log = TimedLog.of(run, "n1", Instant.EPOCH);
+    assertThat(NodeLog.between(log, 30, 60).templates()).containsExactly("loading");
+    assertThat(NodeLog.between(log, 60, 100).templates()).containsExactly("leading");
   }
 
   @Test

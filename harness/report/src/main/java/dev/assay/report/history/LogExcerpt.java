@@ -1,31 +1,19 @@
 package dev.assay.report.history;
 
-import dev.assay.core.run.HostClock;
-import java.io.BufferedReader;
+import dev.assay.core.run.RunFiles;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
-import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node's log lines around a violation, in file order.
@@ -33,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param file the log, relative to the run's folder: {@code nodes/n1/server.log}
  */
 public record LogExcerpt(String file, List<Line> lines) {
-  /** The time of a line if neither it nor any earlier line has a timestamp. */
+  /** The time of a line if neither it nor any earlier line has one. */
   public static final long UNTIMED = Long.MIN_VALUE / 2;
 
   private static final int MOST_RARE = 14;
@@ -47,26 +35,33 @@ public record LogExcerpt(String file, List<Line> lines) {
   private static final Pattern ALARM =
       Pattern.compile("(?i)warn|error|fatal|panic|exception|corrupt|roll(ing |ed )?back|truncat");
 
-  private static final String NODES = "nodes";
   private static final String LOG = "server.log";
   private static final int MOST_NODES = 45;
   private static final int MOST_LINES = 20;
   private static final long NEAR_NANOS = 5_000_000_000L;
-  private static final int LONGEST_LINE = 400;
 
   public LogExcerpt {
     lines = List.copyOf(lines);
   }
 
-  /**
-   * A log line, numbered from 1. {@code nanos} counts from the run's start by the node's clock; a
-   * line without a timestamp takes the previous line's.
-   */
-  public record Line(int number, long nanos, String text) {}
+  /** A log line, numbered from 1. {@code nanos} counts from the run's start. */
+  public record Line(int number, long nanos, Timing timing, String text) {}
+
+  /** What a line's time means. */
+  public enum Timing {
+    /** The line arrived then. */
+    ARRIVED,
+    /** It arrived then or earlier, by more than a tenth of a second. */
+    AT_THE_LATEST,
+    /** Its own timestamp says so, in a run that did not record when lines arrived. */
+    STATED,
+    /** It has no time. The previous line's serves to select it, and must not be shown. */
+    NONE
+  }
 
   /**
    * Reads the nodes' logs in a run's folder twice: to count templates, then to choose lines. A log
-   * without recognized timestamps contributes its rarest lines.
+   * without times contributes its rarest lines.
    *
    * @param started time 0 of the history
    * @param from the start of the evidence, which ends at {@code to}, in history nanoseconds
@@ -77,43 +72,25 @@ public record LogExcerpt(String file, List<Line> lines) {
     Interval window =
         new Interval(
             Math.max(from - NEAR_NANOS, work.from()), Math.min(to + NEAR_NANOS, work.to()));
-    List<String> files =
-        nodes(folder.resolve(NODES)).stream()
-            .map(node -> String.join("/", NODES, node, LOG))
-            .toList();
+    RunFiles run = new RunFiles(folder);
+    List<TimedLog> logs =
+        nodes(run.nodes()).stream().map(node -> TimedLog.of(run, node, started)).toList();
     LogTemplates templates = new LogTemplates();
-    for (String file : files) {
-      scan(
-          folder.resolve(file),
-          started,
-          line -> templates.add(line.text(), isNear(line, window) ? 1 : FAR_WEIGHT));
+    for (TimedLog log : logs) {
+      log.scan(line -> templates.add(line.text(), isNear(line, window) ? 1 : FAR_WEIGHT));
     }
-    return files.stream()
-        .map(file ->
-            new LogExcerpt(
-                file, chosen(folder.resolve(file), started, from, to, window, templates)))
+    return logs.stream()
+        .map(
+            log ->
+                new LogExcerpt(
+                    folder.relativize(log.file()).toString(),
+                    chosen(log, from, to, window, templates)))
         .filter(excerpt -> !excerpt.lines().isEmpty())
         .toList();
   }
 
   private static boolean isNear(Line line, Interval window) {
     return line.nanos() >= window.from() && line.nanos() <= window.to();
-  }
-
-  private static void scan(Path log, Instant started, Consumer<Line> each) {
-    LogClock clock =
-        new LogClock(started.plusMillis(HostClock.aheadMillis(log.resolveSibling(""))));
-    try (BufferedReader in =
-        new BufferedReader(
-            new InputStreamReader(Files.newInputStream(log), StandardCharsets.UTF_8))) {
-      StringBuilder buffer = new StringBuilder();
-      for (int number = 1; read(in, buffer); number++) {
-        String text = buffer.toString();
-        each.accept(new Line(number, clock.at(text), text));
-      }
-    } catch (IOException unreadable) {
-      // An unreadable log is omitted; the report rests on the history.
-    }
   }
 
   private static List<String> nodes(Path folder) {
@@ -131,14 +108,12 @@ public record LogExcerpt(String file, List<Line> lines) {
 
   /** The rarest lines, then those nearest to the start and the end of the evidence. */
   private static List<Line> chosen(
-      Path log, Instant started, long from, long to, Interval window, LogTemplates templates) {
+      TimedLog log, long from, long to, Interval window, LogTemplates templates) {
     Nearest begin = new Nearest(from);
     Nearest end = new Nearest(to);
     Rarest near = new Rarest(templates, new TreeMap<>());
     Rarest untimed = new Rarest(templates, new TreeMap<>());
-    scan(
-        log,
-        started,
+    log.scan(
         line -> {
           begin.offer(line);
           end.offer(line);
@@ -198,80 +173,6 @@ public record LogExcerpt(String file, List<Line> lines) {
           && lines.size() > MOST_LINES) {
         lines.removeLast();
       }
-    }
-  }
-
-  /** Reads the next line, truncated since it may have any length; false at the end. */
-  private static boolean read(BufferedReader in, StringBuilder line) throws IOException {
-    line.setLength(0);
-    int c = in.read();
-    boolean more = c >= 0;
-    for (; c >= 0 && c != '\n'; c = in.read()) {
-      if (line.length() < LONGEST_LINE) {
-        line.append((char) c);
-      } else if (line.length() == LONGEST_LINE) {
-        line.append('…');
-      }
-    }
-    return more;
-  }
-
-  /**
-   * Parses the timestamps of a log's lines, in order. A time without a date gets the day nearest to
-   * the run; one without a zone gets the zone in which the log starts when the run does.
-   */
-  static final class LogClock {
-    private static final int SEARCHED = 80;
-    private static final Duration QUARTER = Duration.ofMinutes(15);
-    private static final Pattern TIME =
-        Pattern.compile(
-            "(?:(\\d{4}[-/]\\d\\d[-/]\\d\\d)[T ])?(\\d\\d:\\d\\d:\\d\\d)(?:[.,](\\d{3})\\d*)?(Z?)");
-
-    private final Instant started;
-    private @Nullable Duration zone;
-    private long last = UNTIMED;
-
-    LogClock(Instant started) {
-      this.started = started;
-    }
-
-    /** The time of the next line, in nanoseconds since the run began. */
-    long at(String line) {
-      Matcher found = TIME.matcher(line.substring(0, Math.min(SEARCHED, line.length())));
-      if (found.find()) {
-        try {
-          last = nanos(found);
-        } catch (DateTimeException | ArithmeticException noTime) {
-          // Not a real time: the line keeps the previous line's.
-        }
-      }
-      return last;
-    }
-
-    private long nanos(Matcher found) {
-      LocalTime time =
-          LocalTime.parse(found.group(2) + "." + Objects.toString(found.group(3), "0"));
-      LocalDate day =
-          found.group(1) == null
-              ? started.atZone(ZoneOffset.UTC).toLocalDate()
-              : LocalDate.parse(found.group(1).replace('/', '-'));
-      Duration since = Duration.between(started, day.atTime(time).toInstant(ZoneOffset.UTC));
-      if (found.group(4).isEmpty()) {
-        since = since.minus(zone(since));
-      }
-      if (found.group(1) == null) {
-        long days = Math.round(since.toMillis() / (double) Duration.ofDays(1).toMillis());
-        since = since.minusDays(days);
-      }
-      return since.toNanos();
-    }
-
-    /** The log's offset from UTC, estimated from its first timestamp. */
-    private Duration zone(Duration since) {
-      if (zone == null) {
-        zone = QUARTER.multipliedBy(Math.round(since.toMillis() / (double) QUARTER.toMillis()));
-      }
-      return zone;
     }
   }
 }

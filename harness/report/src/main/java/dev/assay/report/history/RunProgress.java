@@ -48,7 +48,7 @@ public final class RunProgress {
   /**
    * A snapshot of the progress.
    *
-   * @param seconds the run time of the last line
+   * @param seconds the latest run time
    * @param rate ok operations per second
    * @param p50 like {@code p99}, the latency of ok operations in microseconds; -1 if there are none
    * @param oldestOpen the age of the oldest open operation, in microseconds
@@ -80,9 +80,14 @@ public final class RunProgress {
     }
   }
 
-  public void seen(Entry entry) {
-    now = Math.max(now, entry.time());
+  /** Moves on to this run time, so that the rate falls even while the history does not grow. */
+  public void advance(long nanos) {
+    now = Math.max(now, nanos);
     course.at(now);
+  }
+
+  public void seen(Entry entry) {
+    advance(entry.time());
     switch (entry.actor()) {
       case Actor.Client _ -> client(entry);
       case Actor.Node node -> {

@@ -104,13 +104,26 @@ public record Section(String id, String title, Consumer<Html> content) {
 
   /** The nodes' logs around the violation. */
   record LogsSection(PageModel picture) {
+    private static final String ARRIVED =
+        "A time says when the line arrived in the log, which is later than it was written if the"
+            + " node buffers its output; ≤ marks an upper bound. If the lines have no times, the"
+            + " excerpt is drawn from the whole log.";
+    private static final String STATED =
+        "This run did not record when lines arrived, so the times are read from their timestamps,"
+            + " by each node's own clock. A line without a time may have been logged at any time.";
+
+    private boolean isStated() {
+      return picture.input().logs().stream()
+          .flatMap(excerpt -> excerpt.lines().stream())
+          .anyMatch(line -> line.timing() == LogExcerpt.Timing.STATED);
+    }
+
     void write(Html html) {
       html.note(
           "Each excerpt shows the most unusual lines that the node logged around the violation"
               + " (those whose text occurs least often in the logs), and the lines logged closest"
-              + " to the violation's start and end. Times come from each node's own clock. If Assay"
-              + " cannot parse a log's timestamps, the excerpt shows the most unusual lines of the"
-              + " whole log.");
+              + " to the violation's start and end. "
+              + (isStated() ? STATED : ARRIVED));
       for (LogExcerpt excerpt : picture.input().logs()) {
         html.open("h3").leaf("a", excerpt.file(), "href", excerpt.file()).close();
         html.open("div", "class", "scroll").leaf("pre", text(excerpt.lines()), "class", "log");
@@ -123,7 +136,12 @@ public record Section(String id, String title, Consumer<Html> content) {
       int next = lines.getFirst().number();
       for (LogExcerpt.Line line : lines) {
         text.append(line.number() == next ? "" : "…\n");
-        String time = line.nanos() == LogExcerpt.UNTIMED ? "" : Wording.at(line.nanos());
+        String time =
+            switch (line.timing()) {
+              case ARRIVED, STATED -> Wording.at(line.nanos());
+              case AT_THE_LATEST -> "≤" + Wording.at(line.nanos());
+              case NONE -> "";
+            };
         text.append("%10s  %s%n".formatted(time, line.text().stripTrailing()));
         next = line.number() + 1;
       }
@@ -419,11 +437,14 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.leaf("caption", "Latency over the whole run, by operation type");
       html.headings("", "ok", "p50", "p95", "p99", "max");
       Map<String, Quantiles> byKind = picture.bins().byKind();
-      byKind.forEach((kind, quantiles) -> {
-        html.open("tr").leaf("th", kind, "scope", "row").number(Wording.count(quantiles.count()));
-        quantiles(html, quantiles);
-        html.close();
-      });
+      byKind.forEach(
+          (kind, quantiles) -> {
+            html.open("tr")
+                .leaf("th", kind, "scope", "row")
+                .number(Wording.count(quantiles.count()));
+            quantiles(html, quantiles);
+            html.close();
+          });
       html.close(3);
     }
 
@@ -509,8 +530,10 @@ public record Section(String id, String title, Consumer<Html> content) {
       List<Entry> others =
           picture.input().history().stream()
               .filter(line -> from <= line.time() && line.time() <= end)
-              .filter(line ->
-                  line.actor() instanceof Actor.Node || picture.flagged().contains(line.index()))
+              .filter(
+                  line ->
+                      line.actor() instanceof Actor.Node
+                          || picture.flagged().contains(line.index()))
               .toList();
       List<String> nodes = picture.nodes().stream().map(NodeStory::name).toList();
       html.leaf("h3", "Around " + near + ": " + Wording.at(from) + " to " + Wording.at(end));

@@ -3,7 +3,9 @@ package dev.assay.report.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.core.run.HostClock;
+import dev.assay.report.history.LogExcerpt.Timing;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -36,7 +38,8 @@ final class LogExcerptTest {
   }
 
   @Test
-  void linesOfTheMomentAreShownAndThoseWithoutATimeGoWithTheOneBefore() throws IOException {
+  void withoutRecordedTimesALineWithoutATimestampIsShownWithTheOneBeforeButUndated()
+      throws IOException {
     log(
         "n1",
         """
@@ -56,12 +59,31 @@ final class LogExcerptTest {
         .containsExactly("nodes/n1/server.log", "nodes/n10/server.log");
     assertThat(logs.getFirst().lines())
         .containsExactly(
-            new LogExcerpt.Line(3, 20 * SECOND, "2026-11-20T10:00:20.000Z INFO  near"),
-            new LogExcerpt.Line(4, 20 * SECOND, "  at a.stack.Trace"),
+            new LogExcerpt.Line(
+                3, 20 * SECOND, Timing.STATED, "2026-11-20T10:00:20.000Z INFO  near"),
+            new LogExcerpt.Line(4, 20 * SECOND, Timing.NONE, "  at a.stack.Trace"),
             new LogExcerpt.Line(
                 5,
                 21 * SECOND + SECOND / 2,
+                Timing.STATED,
                 "{\"level\":\"warn\",\"ts\":\"2026-11-20T10:00:21.500Z\",\"msg\":\"json\"}"));
+  }
+
+  @Test
+  void recordedArrivalsDateLinesWhateverTheirTimestampsAndBytes() throws IOException {
+    String first = "2026-11-20T10:00:59.000Z größer\n";
+    log("n1", first + "vague\nlate\n");
+    int size = first.getBytes(StandardCharsets.UTF_8).length;
+    Files.writeString(
+        folder.resolve("log-times.tsv"),
+        "n1\t%d\t%d\t%d\n".formatted(size, 2 * SECOND - 1, 2 * SECOND)
+            + "n2\t999\t0\t1\n"
+            + "n1\t%d\t%d\t%d\n".formatted(size + 6, 2 * SECOND, 4 * SECOND)
+            + "n1\t%d\t%d\t%d\n".formatted(size + 11, 14 * SECOND - 1, 14 * SECOND));
+    assertThat(around(3, 3).getFirst().lines())
+        .containsExactly(
+            new LogExcerpt.Line(1, 2 * SECOND, Timing.ARRIVED, first.strip()),
+            new LogExcerpt.Line(2, 4 * SECOND, Timing.AT_THE_LATEST, "vague"));
   }
 
   @Test
@@ -69,7 +91,8 @@ final class LogExcerptTest {
     log("n1", "2026-11-20T10:00:20.000Z too early\n2026-11-20T10:02:00.000Z near\n");
     HostClock.write(folder.resolve("nodes/n1"), 100_000);
     assertThat(around(20, 21).getFirst().lines())
-        .containsExactly(new LogExcerpt.Line(2, 20 * SECOND, "2026-11-20T10:02:00.000Z near"));
+        .containsExactly(
+            new LogExcerpt.Line(2, 20 * SECOND, Timing.STATED, "2026-11-20T10:02:00.000Z near"));
   }
 
   @Test

@@ -1,0 +1,75 @@
+package dev.assay.core.run;
+
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.core.run.LogTimes.Arrival;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class LogTimesTest {
+  private static final long MILLI = 1_000_000;
+
+  private RunFiles run;
+  private LogTimesRecorder recorder;
+  private long now;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws IOException {
+    run = new RunFiles(folder);
+    Files.createDirectories(run.nodes().resolve("n1"));
+    recorder = new LogTimesRecorder(run, List.of("n1", "n2"), () -> now, _ -> {});
+  }
+
+  private void sampleAfter(String output) throws IOException {
+    Files.writeString(run.nodeLog("n1"), output, CREATE, APPEND);
+    now += 10 * MILLI;
+    recorder.sample(false);
+  }
+
+  private LogTimes times() {
+    recorder.close();
+    return LogTimes.read(run, "n1").orElseThrow();
+  }
+
+  @Test
+  void outputIsDatedBetweenTheSamplesAroundItAndTheLogIsUnchanged() throws IOException {
+    sampleAfter("one\ntw");
+    sampleAfter("");
+    sampleAfter("o\n");
+    LogTimes times = times();
+    assertThat(times.reached(4)).contains(new Arrival(0, 10 * MILLI));
+    assertThat(times.reached(8)).contains(new Arrival(20 * MILLI, 30 * MILLI));
+    assertThat(times.reached(9)).isEmpty();
+    assertThat(run.nodeLog("n1")).hasContent("one\ntwo\n");
+  }
+
+  @Test
+  void theLinesOfALogThatWasReplacedDoNotInheritOldTimes() throws IOException {
+    sampleAfter("a long first life\n");
+    Files.delete(run.nodeLog("n1"));
+    sampleAfter("second\n");
+    assertThat(times().reached(7)).contains(new Arrival(0, 20 * MILLI));
+  }
+
+  @Test
+  void aNodeThatNeverPausesGetsEverFewerRowsWhoseIntervalsStillHold() throws IOException {
+    int samples = 3 * LogTimesRecorder.ROWS_PER_DOUBLING;
+    for (int at = 0; at < samples; at++) {
+      sampleAfter("\n");
+    }
+    LogTimes times = times();
+    assertThat(Files.readAllLines(run.logTimes()).size())
+        .isLessThan(2 * LogTimesRecorder.ROWS_PER_DOUBLING + 10);
+    for (long line = 1; line <= samples; line++) {
+      Arrival arrival = times.reached(line).orElseThrow();
+      assertThat(line * 10 * MILLI).isBetween(arrival.after() + 1, arrival.by());
+    }
+  }
+}

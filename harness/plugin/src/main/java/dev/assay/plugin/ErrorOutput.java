@@ -1,0 +1,69 @@
+package dev.assay.plugin;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** Drains a client program's standard error, and keeps only the start of its last line. */
+final class ErrorOutput {
+  /** What a program may write in all, besides its allowance for each operation. */
+  static final long MOST_BYTES = 64 << 20;
+
+  private static final long BYTES_PER_OPERATION = 64 << 10;
+  private static final int SHOWN_BYTES = 200;
+  private static final int LOGGED_LINES = 20;
+
+  private final AtomicLong allowance = new AtomicLong(MOST_BYTES);
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+  private final Consumer<String> log;
+  private int logged;
+  private volatile String last = "";
+
+  /** {@code log} receives the first lines. */
+  ErrorOutput(Consumer<String> log) {
+    this.log = log;
+  }
+
+  void allowOperation() {
+    allowance.addAndGet(BYTES_PER_OPERATION);
+  }
+
+  /** The last line that was not blank; empty if there is none. */
+  String last() {
+    return last;
+  }
+
+  /** Reads to the end of the stream. Returns false as soon as the program exceeds its allowance. */
+  boolean drain(InputStream in) throws IOException {
+    byte[] bytes = new byte[8_192];
+    for (int count = in.read(bytes); count >= 0; count = in.read(bytes)) {
+      for (int at = 0; at < count; at++) {
+        if (bytes[at] == '\n') {
+          endLine();
+        } else if (line.size() < SHOWN_BYTES) {
+          line.write(bytes[at]);
+        }
+      }
+      if (allowance.addAndGet(-count) < 0) {
+        return false;
+      }
+    }
+    endLine();
+    return true;
+  }
+
+  private void endLine() {
+    String text = line.toString(StandardCharsets.UTF_8);
+    line.reset();
+    if (!text.isBlank()) {
+      last = text;
+      if (logged < LOGGED_LINES) {
+        logged++;
+        log.accept(text);
+      }
+    }
+  }
+}
