@@ -35,7 +35,6 @@ import dev.assay.nemesis.MinorityFaults;
 import dev.assay.nemesis.PlannedNemesis;
 import dev.assay.nemesis.Stretches;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -79,8 +78,8 @@ public final class Run {
     boolean seeded =
         test.state() == null && run.plan().equals(hosting.plan(run.spec(), test.nodeGroups()));
     RunFiles files = RunFiles.create(out, run.spec(), run.faultWords(), clock.began());
-    try {
-      writeDescription(run, files);
+    try (var _ = new DescriptionFiles(test, files, listener)) {
+      RunSpecJson.write(files.run(), run);
       if (records || test.state() != null) {
         CrashState.prepareDisks(test.state(), files, run.spec().nodeNames(), clock);
       }
@@ -187,12 +186,5 @@ public final class Run {
         Versions.with(spec.system(), version),
         test.faults().plan(),
         leftOut);
-  }
-
-  private static void writeDescription(RunDescription run, RunFiles files) throws IOException {
-    RunSpecJson.write(files.run(), run);
-    if (!run.spec().own().file().isEmpty()) {
-      Files.copy(Path.of(run.spec().own().file()), files.description());
-    }
   }
 }

@@ -4,6 +4,7 @@ import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.Topology;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,9 +63,9 @@ public record TestDefinition(
     }
   }
 
-  /** The settings of the main group's nodes, with the seeded bug, in a new map. */
+  /** The settings of the main group's nodes, with secrets and the seeded bug, in a new map. */
   public Map<String, String> nodeSettings() {
-    Map<String, String> settings = new TreeMap<>(spec.settings());
+    Map<String, String> settings = Secrets.revealed(spec.settings());
     if (!spec.bug().isEmpty()) {
       settings.put("bug", spec.bug());
     }

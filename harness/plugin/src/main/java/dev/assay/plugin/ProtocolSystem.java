@@ -23,12 +23,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Clients for servers that a description starts. The system's settings are the description's {@code
- * client.options}.
+ * Clients for servers that a description starts, or that run already. The system's settings are the
+ * client's options.
  */
 public abstract class ProtocolSystem implements SystemProvider, Launcher, StatusProbe, Clients {
   /** The setting that holds {@code client.follows}, if the description has it. */
   public static final String FOLLOWS = "follows";
+
+  /** The option that names a file with the password. */
+  public static final String PASSWORD_FILE = "password-file";
 
   private final Set<String> operations;
   private volatile Map<String, String> addresses = Map.of();
@@ -58,10 +61,21 @@ public abstract class ProtocolSystem implements SystemProvider, Launcher, Status
   @Override
   public final SystemDefinition attach(SystemDefinition system, RunningCluster cluster)
       throws IOException {
+    locate(cluster);
+    logIn(cluster);
+    return system;
+  }
+
+  /** Notes the nodes' own addresses, without contacting them. */
+  public final void locate(RunningCluster cluster) {
     Map<String, String> all = new TreeMap<>();
     cluster.nodes().forEach((node, at) -> all.put(node, address(at.getHostString(), at.getPort())));
     addresses = all;
-    return Clients.super.attach(system, cluster);
+  }
+
+  /** Adopts the credentials of {@code --connect}, and throws as {@link #attach} does. */
+  protected void logIn(RunningCluster cluster) throws IOException {
+    var _ = Clients.super.attach(definition(""), cluster);
   }
 
   protected static String address(String host, int port) {

@@ -40,7 +40,7 @@ public final class PastedCommand {
   }
 
   public PastedCommand settings(Map<String, String> settings) {
-    settings.forEach((key, value) -> option("--set", key + "=" + value));
+    Secrets.shown(settings).forEach((key, value) -> option("--set", key + "=" + value));
     return this;
   }
 

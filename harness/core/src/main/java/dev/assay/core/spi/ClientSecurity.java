@@ -2,6 +2,7 @@ package dev.assay.core.spi;
 
 import dev.assay.checker.KnownNames;
 import dev.assay.core.run.Arguments;
+import dev.assay.core.run.Secrets;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -69,16 +70,22 @@ public final class ClientSecurity {
    */
   public static Map<String, String> checked(Map<String, String> options) {
     Map<String, String> checked = new TreeMap<>();
-    options.forEach((key, value) -> {
-      refuse(
-          key.equals("password") || key.equals("token"),
-          key + " would store the secret in the run's files: give password-file=FILE instead");
-      Arguments.refuse(!KEYS.contains(key), KnownNames.unknown("key of --connect", key, KEYS));
-      refuse(value.isBlank(), key + " is empty");
-      refuse(key.equals(TLS) && !value.equals("true"), "tls accepts only true: omit it for no TLS");
-      boolean file = !key.equals(TLS) && !key.equals(USER);
-      checked.put(key, file ? Path.of(value).toAbsolutePath().toString() : value);
-    });
+    options.forEach(
+        (key, value) -> {
+          refuse(
+              key.equals("password") || key.equals("token"),
+              key + " would store the secret in the run's files: give password-file=FILE instead");
+          Arguments.refuse(
+              !KEYS.contains(key),
+              KnownNames.unknown("key of --connect", key, KEYS)
+                  + " (give the options of a SQL or Kafka client with --set)");
+          refuse(value.isBlank(), key + " is empty");
+          refuse(
+              key.equals(TLS) && !value.equals("true"),
+              "tls accepts only true: omit it for no TLS");
+          boolean file = !key.equals(TLS) && !key.equals(USER);
+          checked.put(key, file ? Path.of(value).toAbsolutePath().toString() : value);
+        });
     refuse(options.containsKey(CERT) != options.containsKey(KEY), "needs both cert and key");
     refuse(options.containsKey(USER) && !options.containsKey(PASSWORD), "user needs " + PASSWORD);
     return checked;
@@ -87,11 +94,8 @@ public final class ClientSecurity {
   /** Reads the files; throws {@code IllegalArgumentException} if one is missing or malformed. */
   public static ClientSecurity read(Map<String, String> given) {
     Map<String, String> options = checked(given);
-    String password = "";
-    if (options.containsKey(PASSWORD)) {
-      password = PemFiles.text(PASSWORD, options.get(PASSWORD)).lines().findFirst().orElse("");
-      refuse(password.isEmpty(), PASSWORD + ": the first line of the file is empty");
-    }
+    String file = options.get(PASSWORD);
+    String password = file == null ? "" : Secrets.read("--connect " + PASSWORD, file);
     boolean tls = List.of(TLS, CA, CERT).stream().anyMatch(options::containsKey);
     return new ClientSecurity(options.getOrDefault(USER, ""), password, tls ? tls(options) : null);
   }

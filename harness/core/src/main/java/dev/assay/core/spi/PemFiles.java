@@ -1,12 +1,10 @@
 package dev.assay.core.spi;
 
 import dev.assay.core.run.Arguments;
-import dev.assay.core.run.TextFile;
+import dev.assay.core.run.Secrets;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
@@ -29,7 +27,6 @@ import javax.net.ssl.TrustManagerFactory;
  * names the option and shows none of the content.
  */
 final class PemFiles {
-  private static final int MOST_BYTES = 4 << 20;
   private static final Pattern CERTIFICATE = block("CERTIFICATE");
   private static final Pattern KEY = block("(?:RSA |EC )?PRIVATE KEY");
 
@@ -39,21 +36,8 @@ final class PemFiles {
     return Pattern.compile("-----BEGIN (" + label + ")-----([A-Za-z0-9+/=\\s]+)-----END");
   }
 
-  /** The path is not shown either: a password may have been typed in its place. */
-  static String text(String option, String file) {
-    try {
-      Path path = Path.of(file);
-      if (Files.isRegularFile(path) && Files.size(path) <= MOST_BYTES) {
-        TextFile content = TextFile.read(path, MOST_BYTES);
-        if (!content.lossy()) {
-          return content.text();
-        }
-      }
-    } catch (IOException _) {
-      // Reported below.
-    }
-    throw new IllegalArgumentException(
-        "--connect " + option + "=FILE must name a readable text file in UTF-8");
+  private static String text(String option, String file) {
+    return Secrets.text("--connect " + option, file);
   }
 
   /** Trusts the certificates of the file; without a file, the JDK's authorities. */

@@ -10,6 +10,7 @@ import dev.assay.cluster.reaper.Reaper;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.JvmFlags;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Secrets;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
@@ -60,6 +61,7 @@ final class SandboxedRecorder {
     RunSpec spec = recording.run().spec();
     ProcessBuilder builder = new ProcessBuilder(Sandbox.here().command(java(spec)));
     builder.environment().put(RunRecord.MARK_VARIABLE, run.mark());
+    builder.environment().putAll(Secrets.environment(spec.settings()));
     builder.redirectError(ProcessBuilder.Redirect.appendTo(recording.files().log().toFile()));
     this.child = builder.start();
     this.purpose = purpose(spec);

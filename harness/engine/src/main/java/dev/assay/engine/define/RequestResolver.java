@@ -29,6 +29,7 @@ import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.Stretches;
 import dev.assay.plugin.OwnServer;
 import dev.assay.plugin.OwnSystem;
+import dev.assay.plugin.ProtocolSystem;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.plugin.description.Description;
 import dev.assay.workloads.Workloads;
@@ -50,6 +51,8 @@ final class RequestResolver {
 
   private static final int MOST_NODES = 9;
   private static final int MOST_CLIENTS = 500;
+  private static final String NOT_FOR_ENDPOINTS =
+      " does not apply to the running servers of --endpoints";
 
   private final RunRequest request;
   private final Optional<Description> file;
@@ -161,7 +164,12 @@ final class RequestResolver {
     }
     settings.putAll(base.settings());
     settings.putAll(request.settings);
-    spec = spec.withSettings(settings).withBug(requireNonNullElse(request.bug, base.bug()));
+    refuse(
+        !own.endpoints().isEmpty() && !settings.isEmpty() && !(provider instanceof ProtocolSystem),
+        "--set" + NOT_FOR_ENDPOINTS);
+    spec =
+        spec.withSettings(TestSetup.hidden(provider, settings))
+            .withBug(requireNonNullElse(request.bug, base.bug()));
     return new Placed(spec, loaded(spec, provider, supplied == null, hosting));
   }
 
@@ -256,11 +264,9 @@ final class RequestResolver {
       return Backends.COMPOSE;
     }
     if (!own.endpoints().isEmpty()) {
-      String why = " does not apply to the running servers of --endpoints";
-      refuse(request.cluster != null, "--cluster" + why);
-      refuse(request.nodes != null, "--nodes" + why);
-      refuse(request.bug != null || !base.bug().isEmpty(), "--bug" + why);
-      refuse(!request.settings.isEmpty() || !base.settings().isEmpty(), "--set" + why);
+      refuse(request.cluster != null, "--cluster" + NOT_FOR_ENDPOINTS);
+      refuse(request.nodes != null, "--nodes" + NOT_FOR_ENDPOINTS);
+      refuse(request.bug != null || !base.bug().isEmpty(), "--bug" + NOT_FOR_ENDPOINTS);
       return Backends.ENDPOINTS;
     }
     if (!own.hosts().isEmpty()) {

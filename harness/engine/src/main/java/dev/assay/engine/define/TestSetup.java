@@ -3,6 +3,7 @@ package dev.assay.engine.define;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
@@ -17,6 +18,8 @@ import dev.assay.engine.system.Systems;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.Schedule;
+import dev.assay.plugin.ProtocolSystem;
+import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,8 +47,24 @@ public record TestSetup(
   }
 
   static TestSetup of(RunSpec spec, SystemProvider provider, Backend hosting, String rerun) {
-    SystemDefinition system = UsageException.unlessGiven(() -> provider.define(spec.settings()));
+    SystemDefinition system =
+        UsageException.unlessGiven(() -> provider.define(Secrets.revealed(spec.settings())));
     return new TestSetup(system, hosting, WorkloadCatalog.of(spec.own().plugin()), rerun);
+  }
+
+  /** Masks the secrets of a stored run, which an earlier version may have recorded. */
+  public static RunSpec withoutSecrets(RunSpec spec) throws IOException {
+    SystemProvider supplied = Systems.supplied(spec.own(), spec.system());
+    SystemProvider provider = provider(spec, supplied, Backends.named(spec.cluster()));
+    return spec.withSettings(hidden(provider, spec.settings()));
+  }
+
+  /** The settings, with a mask for each secret of a client. */
+  static Map<String, String> hidden(SystemProvider provider, Map<String, String> settings) {
+    if (provider instanceof DescribedSystem described) {
+      return Secrets.hide(settings, key -> described.description().secrets().includes(key));
+    }
+    return Secrets.hide(settings, key -> provider instanceof ProtocolSystem && Secrets.isName(key));
   }
 
   /** {@code supplied} is the user's own system, or null for the built-in one of {@code spec}. */

@@ -9,6 +9,7 @@ import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunDescription;
+import dev.assay.core.run.RunSpec;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.RunListener;
@@ -69,9 +70,10 @@ public final class ShrinkRuns {
     RunDescription run = recorded.description();
     Judgement judgement = recorded.judgement();
     anomaly = anomaly(recorded);
-    TestSetup.of(run.spec()).requireReady(run.spec());
+    RunSpec spec = TestSetup.withoutSecrets(run.spec());
+    TestSetup.of(spec).requireReady(spec);
     List<Entry> history = recorded.history().entries();
-    var replay = new ShrinkCandidate(run.spec(), RecordedRun.replayed(run, history, judgement));
+    var replay = new ShrinkCandidate(spec, RecordedRun.replayed(run, history, judgement));
     Trials.Trial<ShrinkCandidate, Outcome> trial =
         candidate ->
             real(candidate, candidate.equals(replay) ? run.faultWords() : words(candidate));

@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.run.Secrets;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.plugin.ProtocolSystem;
@@ -57,12 +58,29 @@ final class ClientChoice {
     return follows.equals(Optional.of("leader"));
   }
 
+  /** A relative path starts at the description's folder. */
+  Optional<String> passwordFile(Map<String, String> global) {
+    return Optional.ofNullable(options.get(ProtocolSystem.PASSWORD_FILE))
+        .map(file -> file.fill(global))
+        .filter(file -> !file.isEmpty())
+        .map(file -> file.startsWith("/") ? file : global.get("here") + "/" + file);
+  }
+
   /**
    * The protocol's system with the options. An invalid one is reported with its place in the file.
    */
   SystemDefinition define(SystemProvider provider, Map<String, String> global) {
     Map<String, String> values = new TreeMap<>();
     options.forEach((key, value) -> values.put(key, value.fill(global)));
+    passwordFile(global).ifPresent(file -> values.put(ProtocolSystem.PASSWORD_FILE, file));
+    values.forEach(
+        (key, value) ->
+            client
+                .get("options")
+                .get(key)
+                .require(
+                    !value.equals(Secrets.MASK),
+                    "the secret was removed from this copy: use the original description"));
     follows.ifPresent(word -> values.put(ProtocolSystem.FOLLOWS, word));
     try {
       return provider.define(values);

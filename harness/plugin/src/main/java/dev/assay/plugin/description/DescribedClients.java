@@ -12,6 +12,7 @@ import dev.assay.core.system.Clients;
 import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.plugin.OwnSystem;
+import dev.assay.plugin.ProtocolSystem;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -76,9 +77,12 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
       addresses.put(plan.name(), InetSocketAddress.createUnresolved(host, description.port));
     }
     SystemDefinition builtIn = protocol;
-    if (builtIn != null) {
+    RunningCluster cluster = new RunningCluster(addresses, ClientSecurity.NONE, false);
+    if (builtIn != null && builtIn.clients() instanceof ProtocolSystem clients) {
+      // A server that is starting may not have its accounts yet.
+      clients.locate(cluster);
+    } else if (builtIn != null) {
       // Redis finds its master and NATS its number of replicas, as on a running cluster.
-      RunningCluster cluster = new RunningCluster(addresses, ClientSecurity.NONE, false);
       try {
         repeat(
             _ -> builtIn.clients().attach(builtIn, cluster), description.claims.recovery(), allRun);

@@ -59,12 +59,13 @@ final class DescribedLauncher implements Launcher, Abilities.Containers {
   private String askVersion(Map<String, String> given) {
     Hook hook = hooks.hook("version");
     try {
-      Hook.Result result = hook.run(description.placeholders.global(given), hook.timeout());
+      Hook.Result result =
+          hook.run(description.placeholders.global(given), hook.timeout(), description.secrets());
       Arguments.refuse(result.status() != 0, description.name + ": " + result.text());
       Matcher number = VERSION.matcher(result.output());
       return number.find()
           ? number.group().replaceFirst("\\.jar$", "")
-          : "%.60s".formatted(result.output().strip().lines().findFirst().orElse(""));
+          : "%.60s".formatted(result.shown().strip().lines().findFirst().orElse(""));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException _) {
@@ -77,8 +78,9 @@ final class DescribedLauncher implements Launcher, Abilities.Containers {
   public String missing(Map<String, String> given) {
     return description.programs.stream()
         .filter(program -> find(program).isEmpty())
-        .map(program ->
-            description.name + " needs the program " + program + ", which is not on the PATH")
+        .map(
+            program ->
+                description.name + " needs the program " + program + ", which is not on the PATH")
         .findFirst()
         .orElse("");
   }

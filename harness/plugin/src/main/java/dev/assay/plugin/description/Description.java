@@ -48,6 +48,7 @@ public final class Description {
   final Optional<Abilities.User> user;
   final List<DescribedGroup> groups;
 
+  private final DescribedSecrets secrets;
   private final Defaults defaults;
   private final YamlValue workloads;
 
@@ -110,6 +111,7 @@ public final class Description {
     defaults = defaults(top.get("defaults"), groupNames);
     user = user(top);
     groups = groups(top.get("groups"), groupNames, global);
+    secrets = new DescribedSecrets(top, this);
     workloads = top.get("defaults").get("workloads");
     var _ = workloads.list(value -> value.text("[a-z0-9-]{1,40}", "a workload's name"));
   }
@@ -224,6 +226,10 @@ public final class Description {
    */
   public List<String> workloads(List<String> known) {
     return workloads.list(value -> value.oneOf("workload", known));
+  }
+
+  public DescribedSecrets secrets() {
+    return secrets;
   }
 
   public Defaults defaults() {

@@ -18,15 +18,18 @@ record Hook(String name, String script, Duration timeout) {
   /** A process that the hook has started may keep the output open. */
   private static final Duration OUTPUT_LIMIT = Duration.ofSeconds(1);
 
-  /** A call's exit status (-1 if killed on timeout) and the tail of its stdout and stderr. */
-  record Result(Hook hook, int status, String output) {
+  /**
+   * A call's exit status (-1 if killed on timeout) and the tail of its stdout and stderr, which is
+   * {@code shown} without secrets.
+   */
+  record Result(Hook hook, int status, String output, String shown) {
     /** One line with the tail of the output, where a stack trace has its error. */
     String text() {
       return "hook " + hook.name + " " + outcome();
     }
 
     String outcome() {
-      String line = output.strip().replaceAll("\\s+", " ");
+      String line = shown.strip().replaceAll("\\s+", " ");
       int cut = Math.max(0, line.length() - SHOWN_CHARACTERS);
       return "%s%s"
           .formatted(
@@ -36,7 +39,8 @@ record Hook(String name, String script, Duration timeout) {
   }
 
   /** The program {@code timeout} kills the whole process group, even if the harness has died. */
-  Result run(Map<String, String> values, Duration limit) throws IOException, InterruptedException {
+  Result run(Map<String, String> values, Duration limit, DescribedSecrets secrets)
+      throws IOException, InterruptedException {
     String seconds = String.format(Locale.ROOT, "%.3f", (limit.toMillis() + 1) / 1e3);
     List<String> words = new ArrayList<>(List.of("timeout", "-s", "KILL", seconds));
     words.addAll(Placeholders.words(script, values));
@@ -52,7 +56,8 @@ record Hook(String name, String script, Duration timeout) {
       int status = !ended || (late && process.exitValue() == 137) ? -1 : process.exitValue();
       var _ = reader.join(OUTPUT_LIMIT);
       synchronized (output) {
-        return new Result(this, status, output.toString());
+        String text = output.toString();
+        return new Result(this, status, text, secrets.maskedOutput(text, values));
       }
     } finally {
       ProcessTree.kill(process);

@@ -46,7 +46,7 @@ final class NodeHooks implements Membership, Abilities.Outage {
 
   Hook.Result call(String name, NodePlan node, Duration limit)
       throws IOException, InterruptedException {
-    return logged(node, hook(name).run(values(node), limit));
+    return logged(node, hook(name).run(values(node), limit, description.secrets()));
   }
 
   private synchronized Hook.Result logged(NodePlan node, Hook.Result result) throws IOException {
@@ -107,6 +107,7 @@ final class NodeHooks implements Membership, Abilities.Outage {
   private void change(Hook hook, NodePlan member, NodePlan asked)
       throws IOException, InterruptedException {
     Map<String, String> values = Placeholders.withMember(values(asked), values(member));
-    var _ = succeeded(asked, logged(asked, hook.run(values, hook.timeout())));
+    var _ =
+        succeeded(asked, logged(asked, hook.run(values, hook.timeout(), description.secrets())));
   }
 }

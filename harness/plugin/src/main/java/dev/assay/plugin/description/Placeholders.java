@@ -77,23 +77,26 @@ final class Placeholders {
   }
 
   /** Rejects a {@code --set} that would have no effect or an unintended one. */
-  void check(String key, String value) {
+  void check(String key, String value, boolean secret) {
     Setting setting = settings.get(key);
     String wrong = "";
     if (setting == null) {
       wrong = "the description file declares no settings: add this one under its key 'settings'";
       wrong = settings.isEmpty() ? wrong : KnownNames.unknown("setting", key, settings.keySet());
     } else if (setting.closed && !setting.values.contains(value)) {
-      wrong = KnownNames.unknown("value", value, setting.values);
+      wrong = secret ? "not a listed value" : KnownNames.unknown("value", value, setting.values);
     }
-    Arguments.refuse(!wrong.isEmpty(), "--set %s=%s: %s".formatted(key, value, wrong));
+    // An unknown key may be the misspelt name of a secret.
+    String shown = secret || setting == null ? key : key + "=" + value;
+    Arguments.refuse(!wrong.isEmpty(), "--set %s: %s".formatted(shown, wrong));
   }
 
   /** The values that do not depend on a node. */
   Map<String, String> global(Map<String, String> given) {
     Map<String, String> values = new TreeMap<>(Map.of("here", here.toString()));
-    settings.forEach((key, setting) ->
-        values.put("set." + key, given.getOrDefault(key, setting.values.getFirst())));
+    settings.forEach(
+        (key, setting) ->
+            values.put("set." + key, given.getOrDefault(key, setting.values.getFirst())));
     return values;
   }
 
@@ -146,10 +149,11 @@ final class Placeholders {
     }
     List<Map<String, String>> members = new ArrayList<>();
     new TreeMap<>(plan.groups().getOrDefault(group, Map.of("n1", "127.0.0.1:0")))
-        .forEach((name, address) -> {
-          String[] parts = address.split(":", 2);
-          members.add(node(plan, name, members.size() + 1, parts[0], parts[1]));
-        });
+        .forEach(
+            (name, address) -> {
+              String[] parts = address.split(":", 2);
+              members.add(node(plan, name, members.size() + 1, parts[0], parts[1]));
+            });
     return members;
   }
 

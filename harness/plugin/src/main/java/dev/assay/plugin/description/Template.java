@@ -28,13 +28,7 @@ record Template(String text) {
   }
 
   private static List<String> placeholders(YamlValue value, String text, Collection<String> known) {
-    List<String> names =
-        PLACEHOLDER
-            .matcher(text)
-            .results()
-            .map(found -> found.group(1))
-            .filter(Objects::nonNull)
-            .toList();
+    List<String> names = new Template(text).names();
     for (String name : names) {
       if (!known.contains(name)) {
         throw value.wrong(KnownNames.unknown("placeholder", name, known));
@@ -43,13 +37,29 @@ record Template(String text) {
     return names;
   }
 
+  /** The names of its placeholders. */
+  List<String> names() {
+    return PLACEHOLDER
+        .matcher(text)
+        .results()
+        .map(found -> found.group(1))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** Whether it consists of more than placeholders. */
+  boolean hasOwnText() {
+    return !PLACEHOLDER.matcher(text).replaceAll("").isEmpty();
+  }
+
   String fill(Map<String, String> values) {
     return PLACEHOLDER
         .matcher(text)
-        .replaceAll(found ->
-            found.group(1) == null
-                ? "{{"
-                : Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
+        .replaceAll(
+            found ->
+                found.group(1) == null
+                    ? "{{"
+                    : Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
   }
 
   /** The environment variable that holds a placeholder's value. */

@@ -4,6 +4,9 @@ import dev.assay.core.run.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -104,6 +107,25 @@ public final class YamlFile {
       }
       default -> {}
     }
+  }
+
+  /** The file's text with a word in place of these scalars, however they are quoted or folded. */
+  String replacing(List<YamlValue> scalars, String word) {
+    String original = content.text();
+    StringBuilder text = new StringBuilder(original);
+    scalars.stream()
+        .map(value -> Objects.requireNonNull(value.node()))
+        .distinct()
+        .sorted(Comparator.comparingInt(node -> -node.getStartMark().getIndex()))
+        .forEach(
+            node -> {
+              int start = original.offsetByCodePoints(0, node.getStartMark().getIndex());
+              int end = original.offsetByCodePoints(0, node.getEndMark().getIndex());
+              int length = original.substring(start, end).stripTrailing().length();
+              String anchor = node.getAnchor() == null ? "" : "&" + node.getAnchor() + " ";
+              text.replace(start, start + length, anchor + word);
+            });
+    return text.toString();
   }
 
   /** Adds to the size of the expanded content. */

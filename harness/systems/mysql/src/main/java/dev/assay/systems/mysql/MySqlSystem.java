@@ -27,6 +27,20 @@ public final class MySqlSystem extends SqlSystem {
 
   private static final int DUPLICATE_ENTRY = 1062;
 
+  /** The variable is a number, or since MariaDB 12 a word. */
+  private static final String IS_READ_ONLY = "CAST(@@global.read_only AS CHAR) NOT IN ('0', 'OFF')";
+
+  /**
+   * Fails on a read-only node, which then skips the rest of the request. The server itself exempts
+   * privileged accounts from {@code read_only}, and after a check in a request of its own, a fault
+   * could delay the write until the node has become a replica.
+   */
+  private static final String IF_WRITABLE =
+      "SELECT (SELECT 1 UNION ALL SELECT 2 FROM DUAL WHERE " + IS_READ_ONLY + "); ";
+
+  /** {@code ER_SUBQUERY_NO_1_ROW}, which only {@link #IF_WRITABLE} can cause. */
+  private static final int NOT_WRITABLE = 1242;
+
   public MySqlSystem() {
     super("root", "assay");
   }
@@ -47,8 +61,36 @@ public final class MySqlSystem extends SqlSystem {
     properties.setProperty("permitRedirect", "false");
     properties.setProperty("allowLocalInfile", "false");
     properties.setProperty("allowPublicKeyRetrieval", "true");
+    properties.setProperty("allowMultiQueries", "true");
+    // Otherwise the driver changes the session's sql_mode.
+    properties.setProperty("jdbcCompliantTruncation", "false");
     return Objects.requireNonNull(
         new Driver().connect("jdbc:mariadb://" + address + "/", properties));
+  }
+
+  /**
+   * The level applies to the session's next transaction. Sending one request keeps a pooler from
+   * giving that transaction to another client.
+   */
+  @Override
+  public boolean begin(Connection connection, SqlOptions options) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(
+          options.isolation().statement() + "; START TRANSACTION; SELECT " + IS_READ_ONLY);
+      var _ = statement.getMoreResults();
+      return statement.getMoreResults() && isFalse(statement.getResultSet());
+    }
+  }
+
+  private static boolean isFalse(ResultSet row) throws SQLException {
+    return row.next() && !row.getBoolean(1);
+  }
+
+  @Override
+  public void commit(Connection connection, boolean wrote) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(wrote ? IF_WRITABLE + "COMMIT" : "COMMIT");
+    }
   }
 
   @Override
@@ -56,6 +98,7 @@ public final class MySqlSystem extends SqlSystem {
     return Stream.concat(
             Stream.of("CREATE DATABASE IF NOT EXISTS `" + options.database() + "`"),
             tables.stream().map(table -> "CREATE TABLE IF NOT EXISTS " + table + " ENGINE=InnoDB"))
+        .map(IF_WRITABLE::concat)
         .toList();
   }
 
@@ -72,6 +115,11 @@ public final class MySqlSystem extends SqlSystem {
   @Override
   public boolean isConflict(SQLException error) {
     return CONFLICTS.contains(error.getErrorCode());
+  }
+
+  @Override
+  public boolean isReadOnly(SQLException error) {
+    return error.getErrorCode() == NOT_WRITABLE;
   }
 
   @Override

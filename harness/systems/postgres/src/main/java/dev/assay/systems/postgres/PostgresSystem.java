@@ -21,6 +21,7 @@ public final class PostgresSystem extends SqlSystem {
   private static final Set<String> CONFLICTS = Set.of("40001", "40P01");
 
   private static final String UNIQUE_VIOLATION = "23505";
+  private static final String READ_ONLY_TRANSACTION = "25006";
 
   public PostgresSystem() {
     super("postgres", "postgres");
@@ -41,10 +42,28 @@ public final class PostgresSystem extends SqlSystem {
     properties.setProperty("sslmode", "disable");
     properties.setProperty("gssEncMode", "disable");
     properties.setProperty("autosave", "never");
-    properties.setProperty("prepareThreshold", "1");
+    // Both keep state out of the session: no named statements, and no SET application_name.
+    properties.setProperty("prepareThreshold", "0");
+    properties.setProperty("assumeMinServerVersion", "9.0");
     return Objects.requireNonNull(
         new Driver()
             .connect("jdbc:postgresql://" + address + "/" + options.database(), properties));
+  }
+
+  /** The driver sends {@code BEGIN} and both statements in one round trip. */
+  @Override
+  public boolean begin(Connection connection, SqlOptions options) throws SQLException {
+    connection.setAutoCommit(false);
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(options.isolation().statement() + "; SHOW transaction_read_only");
+      return statement.getMoreResults() && isOff(statement.getResultSet());
+    }
+  }
+
+  /** A standby refuses writes from every account. */
+  @Override
+  public void commit(Connection connection, boolean wrote) throws SQLException {
+    connection.commit();
   }
 
   @Override
@@ -68,6 +87,11 @@ public final class PostgresSystem extends SqlSystem {
   }
 
   @Override
+  public boolean isReadOnly(SQLException error) {
+    return READ_ONLY_TRANSACTION.equals(error.getSQLState());
+  }
+
+  @Override
   public boolean isDuplicate(SQLException error) {
     return UNIQUE_VIOLATION.equals(error.getSQLState());
   }
@@ -76,7 +100,11 @@ public final class PostgresSystem extends SqlSystem {
   public Role role(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery("SHOW transaction_read_only")) {
-      return row.next() && row.getString(1).equals("off") ? Role.WRITABLE : Role.READ_ONLY;
+      return isOff(row) ? Role.WRITABLE : Role.READ_ONLY;
     }
+  }
+
+  private static boolean isOff(ResultSet row) throws SQLException {
+    return row.next() && row.getString(1).equals("off");
   }
 }

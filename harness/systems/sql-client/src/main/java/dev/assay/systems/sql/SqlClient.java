@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs each operation as one explicit transaction, and decides its outcome. Any error before the
  * commit is definite, since the commit is then never sent. An error of the commit is definite only
- * if it is a documented conflict.
+ * if it is a documented conflict, or if the node has become read-only.
  */
 final class SqlClient implements OperationClient {
   private static final int CONNECT_MILLIS = 1_000;
@@ -32,7 +32,10 @@ final class SqlClient implements OperationClient {
 
   private record Session(Connection connection, SqlOperations operations) {}
 
-  /** Tries the {@code candidates}, addresses by node, in order. No other client has this number. */
+  /**
+   * Uses the first of the {@code candidates}, addresses by node, or the first writable one if it
+   * follows the primary. No other client has this number.
+   */
   SqlClient(Dialect dialect, SqlOptions options, Map<String, String> candidates, int number) {
     this.dialect = dialect;
     this.options = options;
@@ -42,6 +45,21 @@ final class SqlClient implements OperationClient {
 
   @Override
   public @Nullable Object call(String f, String key, @Nullable Object value) throws IOException {
+    try {
+      return transact(f, key, value);
+    } catch (NotDoneException refused) {
+      if (!f.equals(SET_UP) || !SqlOperations.READ_ONLY.equals(refused.getMessage())) {
+        throw refused;
+      }
+    }
+    // A replica gets the tables from its primary.
+    try (SqlClient primary = new SqlClient(dialect, options.onPrimary(), candidates, number)) {
+      return primary.transact(f, key, value);
+    }
+  }
+
+  private @Nullable Object transact(String f, String key, @Nullable Object value)
+      throws IOException {
     Session open = connected();
     SqlOperations.Result result;
     try {
@@ -65,14 +83,14 @@ final class SqlClient implements OperationClient {
   private void commit(Session open, boolean wrote) throws IOException {
     try {
       open.connection().clearWarnings();
-      open.connection().commit();
+      dialect.commit(open.connection(), wrote || options.confirmsReads());
       // PostgreSQL only warns if it has stopped waiting for a synchronous standby.
       SQLWarning warning = open.connection().getWarnings();
       if (warning != null && !"00000".equals(warning.getSQLState())) {
         throw new SQLException("the commit warned: " + warning.getMessage(), "01000", warning);
       }
     } catch (SQLException e) {
-      if (!wrote || dialect.isConflict(e)) {
+      if (!wrote || dialect.isConflict(e) || dialect.isReadOnly(e)) {
         throw aborted(open, e);
       }
       disconnect();
@@ -86,7 +104,8 @@ final class SqlClient implements OperationClient {
       return new NotDoneException(NotDoneException.CONTENDED);
     }
     disconnect();
-    return new NotDoneException(describe(error), false);
+    return new NotDoneException(
+        dialect.isReadOnly(error) ? SqlOperations.READ_ONLY : describe(error), false);
   }
 
   private void rollBack(Session open) {
@@ -113,6 +132,9 @@ final class SqlClient implements OperationClient {
         disconnect();
         errors.add(candidate.getKey() + ": " + describe(e));
       }
+      if (!options.followsPrimary()) {
+        break;
+      }
     }
     throw new NotDoneException(String.join("; ", errors), false);
   }
@@ -123,10 +145,8 @@ final class SqlClient implements OperationClient {
     session = open;
     connection.setNetworkTimeout(Runnable::run, STATEMENT_MILLIS);
     if (closed || (options.followsPrimary() && dialect.role(connection) != Dialect.Role.WRITABLE)) {
-      throw new SQLException(closed ? "the client was closed" : "not the primary");
+      throw new SQLException(closed ? "the client was closed" : SqlOperations.NOT_PRIMARY);
     }
-    connection.setTransactionIsolation(options.isolation());
-    connection.setAutoCommit(false);
     return open;
   }
 
@@ -144,13 +164,14 @@ final class SqlClient implements OperationClient {
   /** Closes a connection in the background, since that may block. */
   static void discard(@Nullable Connection connection) {
     if (connection != null) {
-      Thread.startVirtualThread(() -> {
-        try {
-          connection.close();
-        } catch (SQLException _) {
-          // It is broken already, and the server rolls its transaction back.
-        }
-      });
+      Thread.startVirtualThread(
+          () -> {
+            try {
+              connection.close();
+            } catch (SQLException _) {
+              // It is broken already, and the server rolls its transaction back.
+            }
+          });
     }
   }
 

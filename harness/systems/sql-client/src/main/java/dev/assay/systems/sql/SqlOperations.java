@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The statements of each operation, on one connection. The caller ends the transaction. */
 final class SqlOperations {
+  static final String READ_ONLY = "the node is read-only";
+  static final String NOT_PRIMARY = "not the primary";
+
   private static final String VALUES = "assay_values";
   private static final String LISTS = "assay_lists";
   private static final String SETS = "assay_sets";
@@ -26,6 +29,7 @@ final class SqlOperations {
   private final Dialect dialect;
   private final SqlOptions options;
   private final Map<Sql, PreparedStatement> prepared = new EnumMap<>(Sql.class);
+  private boolean writable;
   private boolean wrote;
 
   /** A {@code refusal} rests on a read, and so holds only if the transaction commits. */
@@ -58,9 +62,13 @@ final class SqlOperations {
     this.options = options;
   }
 
-  /** After any exception, the transaction must be rolled back. */
+  /** Begins a transaction. After any exception, it must be rolled back. */
   Result perform(String f, String key, @Nullable Object value)
       throws SQLException, NotDoneException {
+    writable = dialect.begin(connection, options);
+    if (!writable && options.followsPrimary()) {
+      throw new SQLException(NOT_PRIMARY);
+    }
     wrote = false;
     Object result = null;
     List<?> list = value instanceof List<?> elements ? elements : List.of();
@@ -87,7 +95,15 @@ final class SqlOperations {
     change(Sql.INCREASE, key);
   }
 
+  /** MySQL and MariaDB would let a privileged account write to a replica. */
+  private void requireWritable() throws SQLException {
+    if (!writable) {
+      throw new SQLException(READ_ONLY);
+    }
+  }
+
   private void createTables() throws SQLException {
+    requireWritable();
     String key = " (k VARCHAR(190) NOT NULL, ";
     List<String> tables =
         List.of(
@@ -179,6 +195,7 @@ final class SqlOperations {
   }
 
   private void change(Sql sql, @Nullable Object... values) throws SQLException {
+    requireWritable();
     wrote |= bound(sql, values).executeUpdate() > 0 || sql != Sql.CAS;
   }
 

@@ -1,10 +1,14 @@
 package dev.assay.systems.sql;
 
+import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.plugin.OperationClient;
 import dev.assay.plugin.ProtocolSystem;
+import dev.assay.systems.sql.SqlOptions.Isolation;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
@@ -18,6 +22,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A SQL server's clients and status. Nodes report roles only if the clients follow the primary. */
 public abstract class SqlSystem extends ProtocolSystem implements Dialect {
   private static final int STATUS_MILLIS = 1_000;
+  private static final int LOGIN_MILLIS = 5_000;
+
+  /**
+   * The SQLSTATEs for a wrong login, a missing password, an unknown database, and any refusal by
+   * PgBouncer.
+   */
+  private static final String LOGIN_REFUSED = "28...|08004|3D000|08P01";
+
   private static final Executor WHEN_IDLE = CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS);
 
   private final String usualUser;
@@ -42,12 +54,28 @@ public abstract class SqlSystem extends ProtocolSystem implements Dialect {
   @Override
   public final SystemDefinition define(Map<String, String> settings) {
     options = SqlOptions.of(settings, usualUser, usualDatabase);
+    Isolation level = options.isolation();
     return definition(
-        switch (options.isolation()) {
-          case Connection.TRANSACTION_SERIALIZABLE -> "serializable";
-          case Connection.TRANSACTION_READ_UNCOMMITTED -> "read-uncommitted";
-          default -> "read-committed";
-        });
+        (level == Isolation.REPEATABLE_READ ? Isolation.READ_COMMITTED : level).word());
+  }
+
+  /** Logs in to each node. Other errors are left to the set-up, as the node may be starting. */
+  @Override
+  protected final void logIn(RunningCluster cluster) throws IOException {
+    Arguments.refuse(
+        cluster.security().tls().isPresent(),
+        "the system %s supports no TLS: give --connect only user and password-file"
+            .formatted(name()));
+    options = options.with(cluster.security());
+    for (Map.Entry<String, String> node : addresses().entrySet()) {
+      try {
+        SqlClient.discard(connect(node.getValue(), options, LOGIN_MILLIS));
+      } catch (SQLException e) {
+        if (String.valueOf(e.getSQLState()).matches(LOGIN_REFUSED)) {
+          throw cluster.refused(node.getKey(), new IOException(SqlClient.describe(e)));
+        }
+      }
+    }
   }
 
   @Override
@@ -64,9 +92,7 @@ public abstract class SqlSystem extends ProtocolSystem implements Dialect {
   protected final OperationClient open(String node, String address) {
     // The own node comes first, so that a deposed primary keeps some clients.
     Map<String, String> candidates = new LinkedHashMap<>(Map.of(node, address));
-    if (options.followsPrimary()) {
-      candidates.putAll(addresses());
-    }
+    addresses().forEach(options.followsPrimary() ? candidates::put : candidates::putIfAbsent);
     return new SqlClient(this, options, candidates, opened.incrementAndGet());
   }
 
@@ -102,10 +128,11 @@ public abstract class SqlSystem extends ProtocolSystem implements Dialect {
     if (idle.putIfAbsent(address, again) != null) {
       SqlClient.discard(connection);
     }
-    WHEN_IDLE.execute(() -> {
-      if (idle.remove(address, again)) {
-        SqlClient.discard(connection);
-      }
-    });
+    WHEN_IDLE.execute(
+        () -> {
+          if (idle.remove(address, again)) {
+            SqlClient.discard(connection);
+          }
+        });
   }
 }

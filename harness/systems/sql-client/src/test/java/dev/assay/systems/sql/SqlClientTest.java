@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.plugin.NotDoneException;
+import dev.assay.plugin.OperationClient;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class SqlClientTest {
   private final SQLException conflict = new SQLException("conflict", "40001");
   private final SQLException lost = new SQLException("connection lost", "08006");
+  private final SQLException readOnly = new SQLException("read-only", "25006");
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final Map<String, SQLException> errors = new HashMap<>();
   private final SqlClient client =
@@ -28,6 +30,7 @@ class SqlClientTest {
           fake(Dialect.class), SqlOptions.of(Map.of(), "u", "d"), Map.of("n1", "n1:1"), 1);
   private @Nullable SQLWarning warning;
   private int changedRows = 1;
+  private boolean writable = true;
 
   @Test
   void anErrorBeforeTheCommitIsDefiniteAndEndsTheConnection() throws IOException {
@@ -75,6 +78,40 @@ class SqlClientTest {
         .hasMessageStartingWith("connection lost");
   }
 
+  @Test
+  void nothingIsWrittenOnceTheNodeIsReadOnly() throws IOException {
+    write();
+    writable = false;
+    calls.clear();
+
+    assertThatThrownBy(() -> client.call(OperationClient.SET_UP, "scope", "register"))
+        .hasMessage(SqlOperations.NOT_PRIMARY);
+    assertThatThrownBy(this::write)
+        .isInstanceOf(NotDoneException.class)
+        .hasMessage(SqlOperations.READ_ONLY);
+    assertThat(calls).doesNotContain("schema", "executeUpdate");
+  }
+
+  @Test
+  void aCommitThatAReadOnlyNodeRefusesIsDefinite() {
+    errors.put("commit", readOnly);
+    assertThatThrownBy(this::write)
+        .isInstanceOf(NotDoneException.class)
+        .hasMessage(SqlOperations.READ_ONLY);
+  }
+
+  @Test
+  void aClientThatFollowsTheLeaderDoesNotReadFromADemotedNode() throws IOException {
+    SqlOptions follows = SqlOptions.of(Map.of("follows", "leader"), "u", "d");
+    SqlClient follower = new SqlClient(fake(Dialect.class), follows, Map.of("n1", "n1:1"), 1);
+    var _ = follower.call("write", "k", 1L);
+    writable = false;
+
+    assertThatThrownBy(() -> follower.call("read", "k", null))
+        .isInstanceOf(NotDoneException.class)
+        .hasMessage(SqlOperations.NOT_PRIMARY);
+  }
+
   private void write() throws IOException {
     var _ = client.call("write", "k", 1L);
   }
@@ -96,6 +133,9 @@ class SqlClientTest {
     return switch (method) {
       case "connect" -> fake(Connection.class);
       case "prepareStatement" -> fake(PreparedStatement.class);
+      case "begin" -> writable;
+      case "role" -> Dialect.Role.WRITABLE;
+      case "isReadOnly" -> readOnly.equals(arguments[0]);
       case "executeUpdate" -> changedRows;
       case "getWarnings" -> warning;
       case "isConflict" -> conflict.equals(arguments[0]);
