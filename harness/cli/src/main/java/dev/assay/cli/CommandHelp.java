@@ -99,6 +99,11 @@ final class CommandHelp implements IModelTransformer {
     return groups;
   }
 
+  /** The options (without dashes) that the command shares with others, but rejects. */
+  static List<String> rejected(CommandSpec command) {
+    return lines(command, "rejected").stream().flatMap(line -> Stream.of(line.split(" "))).toList();
+  }
+
   private static List<String> lines(CommandSpec command, String section) {
     ResourceBundle texts = ResourceBundle.getBundle(BUNDLE);
     String key = command.qualifiedName(".") + "." + section;
@@ -116,15 +121,18 @@ final class CommandHelp implements IModelTransformer {
         .append(section("Arguments", table(arguments)));
     List<OptionSpec> rest = new ArrayList<>(command.options());
     groups(command)
-        .forEach((heading, names) -> {
-          if (command.subcommands().isEmpty()) {
-            List<OptionSpec> group = names.stream().map(command::findOption).toList();
-            rest.removeAll(group);
-            text.append(section(heading, table(group)));
-          } else {
-            text.append(section(heading, commands(command, names)));
-          }
-        });
+        .forEach(
+            (heading, names) -> {
+              if (command.subcommands().isEmpty()) {
+                List<OptionSpec> group = names.stream().map(command::findOption).toList();
+                rest.removeAll(group);
+                text.append(section(heading, table(group)));
+              } else {
+                text.append(section(heading, commands(command, names)));
+              }
+            });
+    List<String> rejected = rejected(command).stream().map("--"::concat).toList();
+    rest.removeIf(each -> rejected.contains(each.longestName()));
     rest.sort(
         Comparator.comparing((OptionSpec each) -> each.usageHelp() || each.versionHelp())
             .thenComparing(OptionSpec::longestName));
@@ -132,6 +140,7 @@ final class CommandHelp implements IModelTransformer {
     // Examples are not wrapped, so that they can be pasted.
     return text
         + section(all ? "Options" : "Other options", table(rest))
+        + section("Not accepted here", wrapped(String.join(", ", rejected), 2))
         + section("Examples", String.join("\n", lines(command, "examples")).indent(2));
   }
 

@@ -108,6 +108,13 @@ final class ExploreIT {
   }
 
   @Test
+  void aMalformedWaiverEndsASearchBeforeItsFirstTrial() throws Exception {
+    Files.writeString(folder.resolve("w"), "set | * | durable\n");
+    assertThat(assay(66, "explore --waivers w")).contains("line 1: only 3 of 6 fields");
+    assertThat(folder.resolve("results")).doesNotExist();
+  }
+
+  @Test
   void aSearchThatOnlyLearnedIsUnknownAndIsResumedWhereItStopped() throws Exception {
     String explore =
         "explore --faults mixed --time-budget 1s --parallel 1 --shard 1/2 --seed 7 --workload lock";

@@ -36,7 +36,10 @@ final class HelpTest {
       // A word that was broken at the end of a line would come back with a space in it.
       String help = command.commandLine().getUsageMessage().replaceAll("\\s+", " ");
       for (ArgSpec argument : command.args()) {
-        if (!argument.hidden()) {
+        boolean rejected =
+            argument instanceof OptionSpec option
+                && CommandHelp.rejected(command).contains(option.longestName().substring(2));
+        if (!argument.hidden() && !rejected) {
           String description = String.join(" ", argument.description());
           assertThat(description).as(name + " " + argument).matches("[A-Z].*[.)…]");
           assertThat(help).as(name).contains(description).doesNotContain("${", "%n");
@@ -46,6 +49,14 @@ final class HelpTest {
         assertThat(help).as(name).contains(option.names());
       }
     }
+  }
+
+  @Test
+  void exploreNamesBothKindsOfBugAndOnlyListsTheOptionsThatItRejects() {
+    String help = Objects.requireNonNull(assay.getSubcommands().get("explore")).getUsageMessage();
+    assertThat(help)
+        .contains("crash bugs and protocol bugs", "--fault-command,")
+        .doesNotContain("--fault-command=");
   }
 
   @Test
@@ -61,7 +72,10 @@ final class HelpTest {
   void groupsListEverySubcommandOrOptionOnce() {
     for (CommandSpec command : all) {
       List<String> grouped =
-          CommandHelp.groups(command).values().stream().flatMap(List::stream).toList();
+          Stream.concat(
+                  CommandHelp.groups(command).values().stream().flatMap(List::stream),
+                  CommandHelp.rejected(command).stream())
+              .toList();
       if (!command.subcommands().isEmpty()) {
         assertThat(grouped).containsExactlyInAnyOrderElementsOf(command.subcommands().keySet());
       } else if (!grouped.isEmpty() || command.options().size() > 10) {

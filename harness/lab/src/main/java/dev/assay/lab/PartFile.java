@@ -8,6 +8,7 @@ import dev.assay.engine.UsageException;
 import dev.assay.engine.Versions;
 import dev.assay.report.suite.MergedParts;
 import dev.assay.report.suite.Part;
+import dev.assay.report.suite.Symptom;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,6 +91,11 @@ public final class PartFile {
   }
 
   public void write(long done, List<Part.Case> cases, int exitCode) {
+    write(done, cases, Map.of(), exitCode);
+  }
+
+  /** {@code symptoms} are those of the cases that are findings, by their names. */
+  public void write(long done, List<Part.Case> cases, Map<String, Symptom> symptoms, int exitCode) {
     if (!sharded) {
       return;
     }
@@ -105,7 +111,8 @@ public final class PartFile {
             exitCode,
             watch.began().truncatedTo(ChronoUnit.SECONDS).toString(),
             watch.millis(),
-            cases));
+            cases,
+            symptoms));
   }
 
   /** Reads all parts below the folders, keyed by their own folder. Throws if there is none. */
@@ -164,6 +171,8 @@ public final class PartFile {
       if (tree.path("format").asInt(0) != Part.FORMAT) {
         throw new IOException("this Assay version reads only part files of format " + Part.FORMAT);
       }
+      // Older versions wrote no symptoms.
+      tree.withObjectProperty("symptoms");
       return JSON.treeToValue(tree, Part.class);
     } catch (JacksonException damaged) {
       throw new NoInputException(

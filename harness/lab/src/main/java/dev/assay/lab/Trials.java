@@ -113,13 +113,23 @@ public final class Trials {
    */
   public <T, R> void run(Supplier<@Nullable T> next, Trial<T, R> trial, BiConsumer<T, R> done)
       throws IOException, InterruptedException {
+    run(next, trial, done, () -> {});
+  }
+
+  /** Also calls {@code waiting} after each second in which no trial has finished. */
+  public <T, R> void run(
+      Supplier<@Nullable T> next, Trial<T, R> trial, BiConsumer<T, R> done, Runnable waiting)
+      throws IOException, InterruptedException {
     try (RunSeries series = new RunSeries()) {
-      loop(next, input -> () -> series.call(() -> trial.run(input)), done);
+      loop(next, input -> () -> series.call(() -> trial.run(input)), done, waiting);
     }
   }
 
   private <T, R> void loop(
-      Supplier<@Nullable T> next, Function<T, Callable<R>> trial, BiConsumer<T, R> done)
+      Supplier<@Nullable T> next,
+      Function<T, Callable<R>> trial,
+      BiConsumer<T, R> done,
+      Runnable waiting)
       throws IOException, InterruptedException {
     ExecutorService pool = Executors.newFixedThreadPool(threads, this::worker);
     CompletionService<R> finished = new ExecutorCompletionService<>(pool);
@@ -133,7 +143,7 @@ public final class Trials {
         } else if (running.isEmpty()) {
           return;
         } else {
-          Future<R> one = finished.poll(patience, TimeUnit.SECONDS);
+          Future<R> one = await(finished, patience, waiting);
           if (one == null) {
             patience = 0;
             throw new IllegalStateException("a run did not terminate: " + running.values());
@@ -151,6 +161,18 @@ public final class Trials {
         pool.shutdownNow();
       }
     }
+  }
+
+  private static <R> @Nullable Future<R> await(
+      CompletionService<R> finished, long seconds, Runnable waiting) throws InterruptedException {
+    for (long waited = 0; waited < seconds; waited++) {
+      Future<R> one = finished.poll(1, TimeUnit.SECONDS);
+      if (one != null) {
+        return one;
+      }
+      waiting.run();
+    }
+    return null;
   }
 
   /**

@@ -59,13 +59,18 @@ public final class MergeCommand extends Subcommand.WithJson {
     printJson(
         new Merged(verdict, merged.reason(), parts, merged.missing(), size, merged.done(), page));
     merged.cases().stream()
-        .filter(one -> !MergedParts.passed(one))
+        .filter(group -> !MergedParts.passed(group.lead()))
         .limit(MOST_PRINTED)
-        .forEach(one -> {
-          String line = one.status().word() + " " + one.name() + ": " + one.reason();
-          text().println(TerminalText.line(line));
-          text().println("  again: " + TerminalText.line(one.again()));
-        });
+        .forEach(
+            group -> {
+              Part.Case one = group.lead();
+              String line = one.status().word() + " " + one.name() + ": " + one.reason();
+              text().println(TerminalText.line(line));
+              text().println("  again: " + TerminalText.line(one.again()));
+              group.related().stream()
+                  .limit(MOST_PRINTED)
+                  .forEach(each -> text().println("  " + TerminalText.line(each.sentence())));
+            });
     text().println(merged.verdict() + ": " + TerminalText.line(merged.reason()));
     text().println("report: " + page);
   }

@@ -3,10 +3,12 @@ package dev.assay.cli.run;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.ExploreProgress;
 import dev.assay.cli.output.Subcommand;
+import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.PartFile;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.Shard;
@@ -15,13 +17,16 @@ import dev.assay.lab.explore.ExploreFiles;
 import dev.assay.lab.explore.Explorer;
 import dev.assay.lab.explore.Lanes;
 import dev.assay.lab.explore.Target;
+import dev.assay.lab.suite.Waivers;
 import dev.assay.report.suite.ExploreTable;
 import dev.assay.report.suite.Part;
 import dev.assay.report.text.TerminalText;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,7 +35,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Searches for bugs at the crash points of a server. */
+/** Searches for crash bugs and protocol bugs in a server. */
 @Command(name = "explore")
 public final class ExploreCommand extends Subcommand.WithNodeData {
   private static final int MOST_FINDINGS = 100;
@@ -64,6 +69,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
   @Option(names = "--shard", paramLabel = "I/N")
   private @Nullable Shard shard;
 
+  @Option(names = "--waivers")
+  private @Nullable Path waiverFile;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     var _ = dataLimit();
@@ -77,6 +85,10 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     Long earlier = resume == null ? null : ExploreFiles.seed(resume);
     long from = givenOrRandom(seed == null ? earlier : seed);
     RunSpec place = target.request(system).place().withSeed(from);
+    Waivers waivers =
+        waiverFile == null
+            ? Waivers.NONE
+            : Waivers.read(waiverFile, WorkloadCatalog.of(place.own().plugin()).names());
     boolean movable =
         target.cluster == null && (resume == null || ExploreFiles.usedNamespaces(resume));
     Target explored =
@@ -86,26 +98,27 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     return explore(
         explored,
         from,
+        waivers,
         parallel != null || target.sharesMachines() ? Lanes.exactly(atOnce) : Lanes.ofMachine());
   }
 
-  private String command(Target explored) {
+  private PastedCommand command(Target explored) {
     return explored
         .command()
         .option("--cluster", "process".equals(target.cluster) ? "process" : "")
         .option("--workload", String.join(",", workloads))
-        .option("--faults", String.join(",", faults), "all")
-        .toString();
+        .option("--faults", String.join(",", faults), "all");
   }
 
-  private int explore(Target explored, long from, Lanes lanes)
+  private int explore(Target explored, long from, Waivers waivers, Lanes lanes)
       throws IOException, InterruptedException {
-    String command = command(explored);
+    String command = command(explored).toString();
+    String again = command(explored).option("--waivers", waiverFile).toString();
     PartFile part =
         new PartFile(
             out,
             shard,
-            command + " --seed " + from,
+            again + " --seed " + from,
             explored.kinds().toString(),
             shard == null ? 1 : shard.parts(),
             "shard");
@@ -113,21 +126,20 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         resume == null
             ? ResultFiles.folder(part.folder(), "explore", new Stopwatch().began(), from)
             : resume;
-    ExploreFiles files =
-        new ExploreFiles(
-            folder,
-            from,
-            command + (shard == null ? "" : " --shard " + shard.index() + "/" + shard.parts()));
-    Explorer explorer = new Explorer(explored, part.shard(), files);
+    String share = shard == null ? "" : " --shard " + shard.index() + "/" + shard.parts();
+    List<String> expired = waivers.expiredNotes(waiverFile);
+    ExploreFiles files = new ExploreFiles(folder, from, command + share, again + share, expired);
+    Explorer explorer = new Explorer(explored, part.shard(), files, waivers);
     notice("explore " + folder + ", seed " + from);
+    Duration startup = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
     Trials trials = new Trials(lanes.most(), budget);
     try (Interruption _ = trials.cancelOnInterrupt()) {
-      ExploreTable table =
-          explorer.run(trials, lanes, mostFindings, new ExploreProgress(dataLimit()), _ -> {});
+      var progress = new ExploreProgress(dataLimit());
+      ExploreTable table = explorer.run(trials, startup, lanes, mostFindings, progress, _ -> {});
       print(table, files.page());
       int code = ExitCode.of(table.overall());
-      part.write(
-          1, table.cases().stream().map(each -> linked(each, part, files.page())).toList(), code);
+      var cases = table.cases().stream().map(each -> linked(each, part, files.page())).toList();
+      part.write(1, cases, table.symptoms(), code);
       return code;
     }
   }
@@ -138,28 +150,51 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     return new Part.Case(one.name(), one.status(), one.reason(), one.again(), link);
   }
 
+  private static Map<String, Object> json(ExploreTable.Finding finding) {
+    return Map.of(
+        "finding",
+        finding.name(),
+        "verdict",
+        finding.status().name().toLowerCase(Locale.ROOT),
+        "reason",
+        finding.reason(),
+        "schedule",
+        finding.schedule(),
+        "again",
+        finding.again(),
+        "related",
+        finding.related().stream()
+            .map(each -> Map.of("why", each.why(), "finding", json(each.finding())))
+            .toList());
+  }
+
+  private void evidence(ExploreTable.Finding finding, String indent) {
+    List<String> lines = new ArrayList<>(List.of(finding.reason()));
+    lines.addAll(finding.crash());
+    if (!finding.waiver().isEmpty()) {
+      lines.add("waived: " + finding.waiver());
+    }
+    lines.add(
+        "found after %d s by the trial run named \"%s\"; %s"
+            .formatted(finding.foundMillis() / 1_000, finding.foundBy(), finding.state()));
+    lines.forEach(line -> text().println(indent + TerminalText.line(line)));
+    text().println(indent + "again: " + finding.again());
+  }
+
   private void print(ExploreTable table, Path page) {
     PrintStream text = text();
     text.printf("%n%s: %s%n", table.overall(), table.reason());
     for (ExploreTable.Finding each : table.findings()) {
-      printJson(
-          Map.of(
-              "finding",
-              each.name(),
-              "verdict",
-              each.status().name().toLowerCase(Locale.ROOT),
-              "reason",
-              each.reason(),
-              "schedule",
-              each.schedule(),
-              "again",
-              each.again()));
-      text.printf("%nfinding %d: %s%n", each.number(), TerminalText.line(each.name()));
-      text.printf("  %s%n", TerminalText.line(each.reason()));
-      each.crash().forEach(line -> text.printf("  %s%n", TerminalText.line(line)));
-      text.printf(
-          "  found after %d s by the trial run named \"%s\"; %s%n  again: %s%n",
-          each.foundMillis() / 1_000, each.foundBy(), each.state(), each.again());
+      printJson(json(each));
+      text.printf("%n%s%n", TerminalText.line(each.title()));
+      evidence(each, "  ");
+      for (ExploreTable.Related other : each.related()) {
+        text.printf("%n  %s%n", TerminalText.line(other.finding().title()));
+        text.printf(
+            "    probably the same cause as finding %d, because %s%n",
+            each.number(), TerminalText.line(other.why()));
+        evidence(other.finding(), "    ");
+      }
     }
     table.notes().forEach(text::println);
     text.printf("%nreport: %s%nagain:  %s%n", page, table.command());

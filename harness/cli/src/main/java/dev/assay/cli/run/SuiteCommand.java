@@ -110,7 +110,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
         waiverFile == null
             ? Waivers.NONE
             : Waivers.read(waiverFile, WorkloadCatalog.of(request.base().own().plugin()).names());
-    waivers.expired().forEach(waiver -> notes.add(expired(waiver)));
+    notes.addAll(waivers.expiredNotes(waiverFile));
     notes.forEach(System.err::println);
     String again = again(from).option("--waivers", waiverFile).toString();
     Suite suite = new Suite(request, waivers, out, shard, again);
@@ -248,11 +248,6 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
   private String unused(Waiver waiver) {
     return "%s, line %d: no run needed this waiver (%s)"
         .formatted(waiverFile, waiver.line(), waiver.subject());
-  }
-
-  private String expired(Waiver waiver) {
-    return "%s, line %d: this waiver (%s) expired on %s and no longer applies; its reason: %s"
-        .formatted(waiverFile, waiver.line(), waiver.subject(), waiver.until(), waiver.reason());
   }
 
   private static int code(SuiteSummary summary) {

@@ -9,10 +9,12 @@ import dev.assay.lab.PartFile;
 import dev.assay.lab.Shard;
 import dev.assay.report.suite.Part;
 import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Symptom;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +69,33 @@ class MergeCommandTest {
         .content()
         .contains("3 of 5 seeds", "missing: part 1, 2.")
         .doesNotContain("<script>");
+  }
+
+  @Test
+  void oneBugThatTwoShardsFoundIsOneCaseWithTheEvidenceOfBoth() throws IOException {
+    for (int index : List.of(1, 2)) {
+      String guarantee = index == 1 ? "durable" : "linearizable";
+      var one = new Part.Case("finding 1", Status.INVALID, "why" + index, "again" + index, "r");
+      Symptom symptom = new Symptom(guarantee, "", List.of("power-loss"), true, "");
+      part(index, "").write(5, List.of(one), Map.of(one.name(), symptom), ExitCode.INVALID);
+    }
+    assertThat(merge()).isEqualTo(ExitCode.INVALID);
+    assertThat(folder.resolve("junit.xml")).content().contains("failures=\"1\"", "why2", "again2");
+    assertThat(folder.resolve("merged.html"))
+        .content()
+        .contains("Probably the same cause", "part-1-of-2/r", "part-2-of-2/r");
+  }
+
+  @Test
+  void aPartOfAnOlderVersionHasNoSymptoms() throws IOException {
+    for (int index : List.of(1, 2)) {
+      PartFile part = part(index, "");
+      part.write(5, List.of(new Part.Case("seeds", Status.VALID, "", "", "")), ExitCode.VALID);
+      Path file = part.folder().resolve(Part.FILE);
+      Files.writeString(file, Files.readString(file).replaceAll(",\\s*\"symptoms\".*", ""));
+      assertThat(file).content().doesNotContain("symptoms");
+    }
+    assertThat(merge()).isZero();
   }
 
   @Test

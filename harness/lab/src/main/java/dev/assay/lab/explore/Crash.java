@@ -56,6 +56,10 @@ enum Crash {
     this.cost = cost;
   }
 
+  String family() {
+    return FaultFamilies.of(kind.word());
+  }
+
   boolean fits(CrashPoint point, Target target) {
     boolean started = !point.phase().equals(Scenarios.FIRST_START);
     return target.can(kind)

@@ -25,8 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -44,6 +42,8 @@ public final class ExploreFiles {
 
   private final Path folder;
   private final Head head;
+  private final String again;
+  private final List<String> remarks;
   private final Set<String> kept = new TreeSet<>();
   private int unknown;
   private long recordedBytes;
@@ -58,6 +58,16 @@ public final class ExploreFiles {
 
   /** {@code command} repeats the search, without its seed and budget. */
   public ExploreFiles(Path folder, long seed, String command) {
+    this(folder, seed, command, command, List.of());
+  }
+
+  /**
+   * @param again {@code command} with the options that may change when the search is resumed
+   * @param remarks sentences for the summaries
+   */
+  public ExploreFiles(Path folder, long seed, String command, String again, List<String> remarks) {
+    this.again = again;
+    this.remarks = remarks;
     this.folder = folder;
     this.head = new Head(FORMAT, seed, command.substring(PastedCommand.assay().length()).strip());
   }
@@ -192,6 +202,7 @@ public final class ExploreFiles {
               .formatted(MOST_RECORDED_BYTES >> 30));
     }
     notes.addAll(target.limits());
+    notes.addAll(remarks);
     return notes;
   }
 
@@ -201,7 +212,7 @@ public final class ExploreFiles {
       List<ExploreTable.Finding> findings,
       Frontier frontier,
       List<ExploreTable.Trial> trials) {
-    String command = PastedCommand.assay() + " " + head.command() + " --seed " + head.seed();
+    String command = again + " --seed " + head.seed();
     ExploreTable table =
         ExploreTable.of(
             target.place().system(),
@@ -213,13 +224,6 @@ public final class ExploreFiles {
             frontier.templates(),
             frontier.roleSequences(),
             trials);
-    // Shrinking can show that a finding is the same as an earlier one.
-    IntStream.rangeClosed(1, Findings.MOST)
-        .filter(number -> findings.stream().noneMatch(each -> each.number() == number))
-        .boxed()
-        .flatMap(number -> Stream.of(schedule(number), stateFolder(number)))
-        .filter(Files::exists)
-        .forEach(file -> OutputException.unlessWritten(file, () -> RunFiles.delete(file)));
     for (ExploreTable.Finding each : findings) {
       String comment =
           "# %s\n# %s\n".formatted(TerminalText.line(each.name()), TerminalText.line(each.again()));

@@ -18,20 +18,23 @@ import dev.assay.lab.explore.Findings.Finding;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Purpose;
 import dev.assay.lab.explore.Outcome.Seen;
+import dev.assay.lab.suite.Waivers;
 import dev.assay.report.suite.ExploreTable;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The search loop: chooses trials, runs them, and keeps the output folder up to date. */
@@ -48,7 +51,9 @@ public final class Explorer {
   private final Seed seed;
   private final ExploreFiles files;
   private final Frontier frontier;
-  private final Findings findings = new Findings();
+  private final WaiverCheck waivers;
+  private final Findings findings;
+  private final TrialDurations durations = new TrialDurations();
   private final List<ExploreTable.Trial> trials = new ArrayList<>();
   private long started;
   private final TrialChooser chooser;
@@ -59,11 +64,11 @@ public final class Explorer {
   /** Runs since the last trial ended. */
   private Stopwatch between = new Stopwatch();
 
-  private record Numbered(Job job, long seed, Stopwatch wall) {}
+  record Numbered(Job job, long seed, Stopwatch wall) {}
 
   /** Receives the progress of a search, and of its runs on their threads. */
   public interface Listener extends RunListener {
-
+    /** Reports a finished trial, or an overrun of the time budget. */
     void ended(String line);
   }
 
@@ -73,51 +78,86 @@ public final class Explorer {
   }
 
   /** Resumes the search whose journal is in {@code files}, if there is one. */
-  public Explorer(Target target, Shard shard, ExploreFiles files) {
+  public Explorer(Target target, Shard shard, ExploreFiles files, Waivers waivers) {
     this.target = target;
     this.seed = new Seed(target.place().seed()).fork(shard.index());
     this.files = files;
+    this.waivers = new WaiverCheck(waivers, target.place().system());
+    this.findings = new Findings(this.waivers);
     this.frontier = new Frontier(target, shard);
     this.chooser = new TrialChooser(frontier, findings);
-    files.readJournal(outcome -> {
-      start(outcome.job());
-      var _ = record(outcome);
-    });
+    files.readJournal(
+        outcome -> {
+          start(outcome.job());
+          var _ = record(outcome);
+        });
   }
 
   /**
    * Searches until the loop's budget is spent.
    *
    * @param loop needs as many threads as there can be lanes
+   * @param startup the time from the command's start to that of the loop
    * @param mostFindings the search ends once it has confirmed and shrunk this many
    */
   public ExploreTable run(
-      Trials loop, Lanes lanes, int mostFindings, Listener listener, Watcher watcher)
+      Trials loop,
+      Duration startup,
+      Lanes lanes,
+      int mostFindings,
+      Listener listener,
+      Watcher watcher)
+      throws IOException, InterruptedException {
+    var runner = new TrialRunner(target, files, frontier.states, waivers, listener, watcher);
+    return search(
+        loop,
+        startup,
+        lanes,
+        mostFindings,
+        listener::ended,
+        trial -> runner.run(trial.job(), trial.seed(), trial.wall()));
+  }
+
+  /** Like {@link #run}, with any way to execute a trial. */
+  ExploreTable search(
+      Trials loop,
+      Duration startup,
+      Lanes lanes,
+      int mostFindings,
+      Consumer<String> progress,
+      Trials.Trial<Numbered, TrialRunner.Result> runner)
       throws IOException, InterruptedException {
     between = new Stopwatch();
     long before = trials.isEmpty() ? 0 : trials.getLast().endMillis();
-    TrialRunner runner = new TrialRunner(target, files, frontier.states, listener, watcher);
+    TimeBudget budget = new TimeBudget(loop, startup, durations, progress);
     try {
       loop.run(
-          () -> next(loop, lanes, mostFindings),
-          (Numbered trial) -> runner.run(trial.job(), trial.seed(), trial.wall()),
-          (_, outcome) -> ended(outcome, before + loop.elapsedNanos() / 1_000_000, listener));
+          () -> next(budget, lanes, mostFindings),
+          runner,
+          (trial, result) -> {
+            budget.ended(trial.job());
+            ended(result, before + budget.elapsedMillis(), progress);
+            budget.check();
+          },
+          budget::check);
+      budget.finished();
     } catch (InterruptedRunException _) {
       loop.cancel();
     }
     return write();
   }
 
-  private @Nullable Numbered next(Trials loop, Lanes lanes, int mostFindings) {
+  private @Nullable Numbered next(TimeBudget budget, Lanes lanes, int mostFindings) {
     Seed own = seed.fork(started);
     Job job =
         started >= MOST_TRIALS
             ? null
-            : chooser.next(loop, lanes, mostFindings, own.fork("choice").random());
+            : chooser.next(budget, lanes, mostFindings, own.fork("choice").random());
     if (job == null) {
       return null;
     }
     start(job);
+    budget.started(job);
     return new Numbered(job, own.fork("run").random().nextInt(Integer.MAX_VALUE), between);
   }
 
@@ -144,7 +184,7 @@ public final class Explorer {
         : outcome;
   }
 
-  private void ended(TrialRunner.Result result, long endMillis, Listener listener) {
+  private void ended(TrialRunner.Result result, long endMillis, Consumer<String> progress) {
     between = new Stopwatch();
     Seen seen = result.outcome().seen();
     Outcome outcome =
@@ -161,7 +201,7 @@ public final class Explorer {
     }
     files.append(record(outcome));
     Set<String> evidence = new HashSet<>(frontier.states.recordings());
-    for (Finding each : findings.distinct()) {
+    for (Finding each : findings.all()) {
       evidence.addAll(List.of(each.first.folder(), each.smallest.folder()));
     }
     files.prune(outcome.folder(), evidence, outcome.status());
@@ -176,10 +216,10 @@ public final class Explorer {
         || written.millis() > REWRITE_MILLIS) {
       var _ = write();
     }
-    String status = outcome.status().name().toLowerCase(Locale.ROOT);
+    String status = trials.getLast().status().name().toLowerCase(Locale.ROOT);
     String what =
-        title(outcome.job()) + (outcome.status() == Status.VALID ? "" : ": " + outcome.reason());
-    listener.ended("%4d %4d s  %-7s %s".formatted(trials.size(), endMillis / 1_000, status, what));
+        outcome.job().title() + (outcome.status() == Status.VALID ? "" : ": " + outcome.reason());
+    progress.accept("%4d %4d s  %-7s %s".formatted(trials.size(), endMillis / 1_000, status, what));
   }
 
   /** Records an outcome, and returns it reduced to its new coverage. */
@@ -188,6 +228,7 @@ public final class Explorer {
     findings.ended(outcome);
     frontier.states.dropRepeats(findings::knows);
     chooser.ended(outcome);
+    durations.ended(outcome);
     if (!news.seen().states().isEmpty()) {
       files.keepRecording(outcome.folder(), target.place().nodeNames());
     }
@@ -195,7 +236,7 @@ public final class Explorer {
     trials.add(
         new ExploreTable.Trial(
             purpose,
-            outcome.status(),
+            isWaived(outcome) ? Status.WAIVED : outcome.status(),
             outcome.proven(),
             outcome.endMillis(),
             frontier.coverage(),
@@ -203,36 +244,20 @@ public final class Explorer {
     return news;
   }
 
-  private static String title(Job job) {
-    Script script = job.script();
-    return switch (job.purpose()) {
-      case LEARN ->
-          "learn "
-              + script.steps().stream()
-                  .map(Script.Step::phase)
-                  .filter(phase -> !phase.isEmpty())
-                  .reduce((one, other) -> one + ", " + other)
-                  .orElse("sustained writes");
-      case STATE -> Objects.requireNonNull(job.state()).title();
-      case CRASH -> Frontier.describe(job);
-      case MIX, VARY -> Mutations.pair(script.workload(), String.join(", ", script.kinds()));
-      case SWARM -> script.workload() + " in " + script.stretches().size() + " stretches";
-      case REPLAY -> "replay finding " + job.finding();
-      case SHRINK ->
-          "shrink finding %d to %s"
-              .formatted(job.finding(), Wording.count(script.faults().size(), "fault"));
-    };
+  private boolean isWaived(Outcome outcome) {
+    return outcome.status() == Status.INVALID
+        && !waivers.covering(List.of(outcome.allViolations())).isEmpty();
   }
 
   private ExploreTable write() {
     written = new Stopwatch();
-    List<ExploreTable.Finding> found = findings.distinct().stream().map(this::describe).toList();
+    List<ExploreTable.Finding> found = findings.all().stream().map(this::describe).toList();
     return files.write(target, found, frontier, List.copyOf(trials));
   }
 
   private static String progress(Finding finding) {
     if (finding.replays == 0) {
-      return "not replayed yet";
+      return finding.waivers.isEmpty() ? "not replayed yet" : "not replayed";
     }
     if (finding.ofState()) {
       return "shown by %d of %s on identical data"
@@ -255,10 +280,10 @@ public final class Explorer {
             : crashes.computeIfAbsent(finding.number, _ -> Events.crashes(state.history()));
     return new ExploreTable.Finding(
         finding.number,
-        finding.first.anomaly() + (smallest.cause().isEmpty() ? "" : " (" + smallest.cause() + ")"),
+        finding.name(),
         finding.status(),
         smallest.reason(),
-        title(finding.first.job()),
+        finding.first.job().title(),
         finding.first.endMillis(),
         finding.hits,
         progress(finding),
@@ -268,8 +293,14 @@ public final class Explorer {
         state == null
             ? files.again(target, finding.number)
             : PastedCommand.of("run", "--replay", state.folder().toString()),
-        smallest.folder() + "/report.html",
+        // Older versions deleted the runs of a finding that duplicated another.
+        Files.exists(files.resolve(smallest.folder())) ? smallest.folder() + "/report.html" : "",
         Circumstance.ofCrashes(events),
-        events.isEmpty() ? List.of() : Events.texts(Events.fields(events.getLast()), "calls"));
+        events.isEmpty() ? List.of() : Events.texts(Events.fields(events.getLast()), "calls"),
+        finding.waivers.stream()
+            .map(each -> each.reason() + " (until " + each.until() + ")")
+            .collect(Collectors.joining("; ")),
+        finding.symptom(),
+        List.of());
   }
 }

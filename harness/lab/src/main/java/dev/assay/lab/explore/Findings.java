@@ -4,21 +4,36 @@ import dev.assay.core.fault.PlanStep;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Purpose;
 import dev.assay.lab.explore.Script.Step;
+import dev.assay.lab.suite.Waivers.Waiver;
+import dev.assay.report.suite.CauseGroup;
 import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Symptom;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Groups invalid trials by their signature, confirms each group by a replay, and shrinks it. */
+/**
+ * Collects invalid trials with the same signature into findings, confirms each finding by a replay,
+ * and shrinks it. Journals refer to findings by number, so an old journal must keep its numbers.
+ */
 final class Findings {
   static final int MOST_REPLAYS = 3;
   static final int STATE_REPLAYS = 5;
   static final int MOST = 100;
 
+  private final WaiverCheck waivers;
   private final List<Finding> all = new ArrayList<>();
+  private List<CauseGroup<Finding>> groups = List.of();
+
+  Findings(WaiverCheck waivers) {
+    this.waivers = waivers;
+  }
 
   /** One violation, with the smallest script that reproduces it. */
   static final class Finding {
@@ -29,6 +44,18 @@ final class Findings {
     int replays;
     int reproduced;
     boolean confirmed;
+
+    /** Where the trials that found it aimed their faults, and whether any aimed nowhere. */
+    final Set<CrashSite> sites = new HashSet<>();
+
+    boolean seenUnaimed;
+
+    /** Empty unless all violations of the trials that found it are waived. */
+    List<Waiver> waivers = List.of();
+
+    private final Set<Violations> violations = new LinkedHashSet<>();
+    private final Set<String> commonFaults;
+    private @Nullable Symptom symptom;
     private boolean busy;
     private final Set<Script> tried = new HashSet<>();
     private final Set<Script> undecided = new HashSet<>();
@@ -37,16 +64,57 @@ final class Findings {
       this.number = number;
       this.first = first;
       this.smallest = first;
+      this.commonFaults = FaultFamilies.withImplied(FaultFamilies.of(first.job()));
+    }
+
+    private void foundBy(Outcome outcome, WaiverCheck check) {
+      CrashSite.of(outcome.job()).ifPresentOrElse(sites::add, () -> seenUnaimed = true);
+      commonFaults.retainAll(FaultFamilies.withImplied(FaultFamilies.of(outcome.job())));
+      violations.add(outcome.allViolations());
+      waivers = check.covering(violations);
+    }
+
+    /** The title of the run that also provides the text, the schedule and the report. */
+    String name() {
+      return smallest.anomaly() + (smallest.cause().isEmpty() ? "" : " (" + smallest.cause() + ")");
+    }
+
+    private Set<String> suspectedFaults() {
+      return FaultFamilies.suspected(smallest.job(), smallest.seen().suspects());
+    }
+
+    /** The suspected families of faults that no trial with this violation has lacked. */
+    Set<String> neededFaults() {
+      Set<String> needed = FaultFamilies.withImplied(symptom().faults());
+      needed.retainAll(commonFaults);
+      return needed;
+    }
+
+    Symptom symptom() {
+      if (symptom == null) {
+        symptom =
+            new Symptom(
+                guarantee(smallest),
+                smallest.cause(),
+                List.copyOf(suspectedFaults()),
+                ofState() || shrunk(),
+                CrashSite.of(first.job()).map(CrashSite::text).orElse(""));
+      }
+      return symptom;
     }
 
     private boolean sameSignature(Outcome other) {
       return other.status() == Status.INVALID
           && guarantee(first).equals(guarantee(other))
-          && first.cause().equals(other.cause());
+          && first.cause().equals(other.cause())
+          && (first.allViolations().waived() || !other.allViolations().waived());
     }
 
     /** Without an exit message, the fault kinds distinguish two bugs with the same symptom. */
     private boolean explains(Outcome other) {
+      if (first.allViolations().waived() != other.allViolations().waived()) {
+        return false;
+      }
       StateCut own = first.job().state();
       StateCut theirs = other.job().state();
       if (own != null || theirs != null) {
@@ -56,9 +124,16 @@ final class Findings {
       }
       return sameSignature(other)
           && (!first.cause().isEmpty()
-              || (!first.job().script().stretches().isEmpty()
-                  && !other.job().script().stretches().isEmpty())
+              || hasLikeStretches(other)
               || other.job().script().kinds().containsAll(smallest.job().script().kinds()));
+    }
+
+    /** Older versions, which recorded no violations, treated all stretches as alike. */
+    private boolean hasLikeStretches(Outcome other) {
+      return !first.job().script().stretches().isEmpty()
+          && !other.job().script().stretches().isEmpty()
+          && (other.violations() == null
+              || FaultFamilies.of(other.job()).containsAll(suspectedFaults()));
     }
 
     /** Of many stretches, the suspects are replayed first; the last replay has all. */
@@ -134,6 +209,9 @@ final class Findings {
 
     /** A slow machine can cause a missed deadline. The history proves any other violation. */
     Status status() {
+      if (!waivers.isEmpty()) {
+        return Status.WAIVED;
+      }
       return first.missedDeadline() && !confirmed ? Status.UNKNOWN : Status.INVALID;
     }
   }
@@ -143,34 +221,50 @@ final class Findings {
     return outcome.anomaly().replaceFirst(":.*", "");
   }
 
-  /** The findings, except those that shrinking has shown to duplicate an earlier one. */
-  List<Finding> distinct() {
-    return all.stream()
-        .filter(each ->
-            all.stream()
-                .noneMatch(other ->
-                    other.number < each.number && other.confirmed && other.explains(each.smallest)))
+  List<Finding> all() {
+    return List.copyOf(all);
+  }
+
+  List<CauseGroup<Finding>> groups() {
+    return groups;
+  }
+
+  /** The number of groups in which a finding that is not waived passes a test. */
+  long count(Predicate<Finding> test) {
+    return groups.stream()
+        .filter(
+            group ->
+                group.members().stream()
+                    .anyMatch(each -> each.waivers.isEmpty() && test.test(each)))
+        .count();
+  }
+
+  /** The findings that may get a trial now, those that lead a group first. */
+  private List<Finding> idle() {
+    return Stream.concat(groups.stream().map(CauseGroup::lead), all.stream())
+        .distinct()
+        .filter(each -> !each.busy && each.waivers.isEmpty())
         .toList();
   }
 
   /** A replay that is due, or else a shrink step. */
   Optional<Job> next() {
-    List<Finding> idle = distinct().stream().filter(each -> !each.busy).toList();
+    List<Finding> idle = idle();
     Stream<Job> replays = idle.stream().filter(Finding::needsReplay).map(Finding::replayJob);
     Stream<Job> smaller =
         idle.stream()
             .filter(each -> each.confirmed)
-            .flatMap(each ->
-                each.smaller().stream()
-                    .map(script -> new Job(Purpose.SHRINK, script, List.of(), each.number)));
+            .flatMap(
+                each ->
+                    each.smaller().stream()
+                        .map(script -> new Job(Purpose.SHRINK, script, List.of(), each.number)));
     return Stream.concat(replays, smaller).findFirst();
   }
 
   /** The first replay of a crash state, or with {@code all} any that it still needs. */
   Optional<Job> nextQuick(boolean all) {
-    return distinct().stream()
-        .filter(each ->
-            !each.busy && each.ofState() && each.needsReplay() && (all || each.replays == 0))
+    return idle().stream()
+        .filter(each -> each.ofState() && each.needsReplay() && (all || each.replays == 0))
         .map(Finding::replayJob)
         .findFirst();
   }
@@ -188,10 +282,18 @@ final class Findings {
   }
 
   void ended(Outcome outcome) {
+    if (outcome.job().finding() > 0 || outcome.status() == Status.INVALID) {
+      add(outcome);
+      groups = CauseGroup.of(all, Finding::status, Finding::symptom);
+    }
+  }
+
+  private void add(Outcome outcome) {
     Job job = outcome.job();
     if (job.finding() > 0) {
       Finding finding = all.get(job.finding() - 1);
       finding.busy = false;
+      finding.symptom = null;
       finding.replays += job.purpose() == Purpose.REPLAY ? 1 : 0;
       // A trial without a verdict refutes nothing, so it is repeated once.
       if (outcome.status() != Status.UNKNOWN || !finding.undecided.add(job.script())) {
@@ -205,24 +307,29 @@ final class Findings {
         return;
       }
     }
-    if (outcome.status() != Status.INVALID) {
-      return;
+    if (outcome.status() == Status.INVALID) {
+      all.stream()
+          .filter(each -> each.explains(outcome))
+          .findFirst()
+          .ifPresentOrElse(known -> seenAgain(known, outcome), () -> create(outcome));
     }
-    Optional<Finding> known = all.stream().filter(each -> each.explains(outcome)).findFirst();
-    if (known.isEmpty()) {
-      if (all.size() < MOST) {
-        all.add(new Finding(all.size() + 1, outcome));
-      }
-      return;
+  }
+
+  private void create(Outcome outcome) {
+    if (all.size() < MOST) {
+      all.add(new Finding(all.size() + 1, outcome));
+      all.getLast().foundBy(outcome, waivers);
     }
-    known.get().hits++;
-    if (!known.get().confirmed
-        && !known.get().busy
-        && !known.get().ofState()
-        && job.state() == null) {
+  }
+
+  private void seenAgain(Finding known, Outcome outcome) {
+    known.hits++;
+    known.foundBy(outcome, waivers);
+    if (!known.confirmed && !known.busy && !known.ofState() && outcome.job().state() == null) {
       // This script may reproduce more reliably than the one whose replays failed.
-      known.get().smallest = outcome;
-      known.get().replays = Math.min(known.get().replays, MOST_REPLAYS - 1);
+      known.smallest = outcome;
+      known.symptom = null;
+      known.replays = Math.min(known.replays, MOST_REPLAYS - 1);
     }
   }
 }

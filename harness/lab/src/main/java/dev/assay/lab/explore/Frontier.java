@@ -53,7 +53,7 @@ final class Frontier {
   private static final long SLOW_WORK_MILLIS = 2_000;
   private static final long LEAST_OUTAGE_MILLIS = 1_500;
 
-  private final Target target;
+  final Target target;
   private final Shard shard;
   final SwarmTrials swarm;
   final StateFrontier states;
@@ -71,6 +71,7 @@ final class Frontier {
   private int learning;
   private final Set<Script> relearned = new HashSet<>();
   private boolean clockProven;
+  private Omission omission = Omission.NONE;
 
   /** A point, and the script that reached it, which is empty after a computed crash. */
   private record Reachable(CrashPoint point, Script script, boolean basic) {}
@@ -89,9 +90,10 @@ final class Frontier {
    * get two fifths and variations one fifth.
    */
   Job next(RandomGenerator random) {
-    if (isSwarmDue()) {
-      return swarm.next();
-    }
+    return isSwarmDue() ? swarm.next() : nextWithoutStretches(random);
+  }
+
+  Job nextWithoutStretches(RandomGenerator random) {
     if (!unlearned.isEmpty()) {
       // Stretches leave a short search little time, and a valid result needs one crash point.
       boolean early =
@@ -106,7 +108,8 @@ final class Frontier {
         electionMillis == Long.MAX_VALUE
             ? LEAST_OUTAGE_MILLIS
             : Math.clamp(electionMillis * 5 / 4, LEAST_OUTAGE_MILLIS, 20_000);
-    Mutations mutations = new Mutations(target, outage, this::ignored, this::uses, random);
+    Target allowed = omission.from(target);
+    Mutations mutations = new Mutations(allowed, outage, this::ignored, this::uses, random);
     long all =
         spentMillis.values().stream().mapToLong(Long::longValue).sum() - spent(Purpose.LEARN);
     boolean familiar = lastCost > FAMILIAR;
@@ -117,10 +120,11 @@ final class Frontier {
     if (crash != null) {
       return crash;
     }
-    if (mix || kept.isEmpty()) {
-      return withPairs(Purpose.MIX, mutations.mixed(workload(random)));
+    List<Script> bases = kept.stream().filter(omission::allows).toList();
+    if (mix || bases.isEmpty()) {
+      return withPairs(Purpose.MIX, mutations.mixed(workload(allowed, random)));
     }
-    return withPairs(Purpose.VARY, mutations.vary(mutations.any(kept)));
+    return withPairs(Purpose.VARY, mutations.vary(mutations.any(bases)));
   }
 
   boolean isSwarmDue() {
@@ -132,6 +136,13 @@ final class Frontier {
     return unlearned.stream()
         .findFirst()
         .map(script -> new Job(Purpose.LEARN, script, List.of(), 0));
+  }
+
+  /** Restricts all choices until the next call, except those of learning trials. */
+  void omit(Omission omitted) {
+    omission = omitted;
+    swarm.omit(omitted);
+    states.omit(omitted);
   }
 
   void timeLeft(long millis) {
@@ -151,11 +162,11 @@ final class Frontier {
    * The register workload reveals the most anomaly types, so it gets every other mix. The ephemeral
    * workload is next, since only sessions reveal how clock faults affect timeouts.
    */
-  private String workload(RandomGenerator random) {
-    String register = target.prefer("register");
-    List<String> all = new ArrayList<>(target.workloads());
+  private String workload(Target allowed, RandomGenerator random) {
+    String register = allowed.prefer("register");
+    List<String> all = new ArrayList<>(allowed.workloads());
     Collections.shuffle(all, random);
-    all.addFirst(target.prefer("ephemeral", all.getFirst()));
+    all.addFirst(allowed.prefer("ephemeral", all.getFirst()));
     return uses(register) <= uses(Purpose.MIX.name()) / 2
         ? register
         : Collections.min(all, Comparator.comparingInt(this::uses));
@@ -234,6 +245,8 @@ final class Frontier {
   private boolean isLive(Reachable each, Crash crash) {
     return !each.script().steps().isEmpty()
         && crash.fits(each.point(), target)
+        && omission.allows(crash, each.point())
+        && omission.allows(each.script())
         && !(isComputed(each.point(), crash)
             && (crash == Crash.BLACKOUT || target.place().nodes() == 1));
   }

@@ -6,7 +6,6 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
-import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -124,7 +123,7 @@ final class Observer {
         .filter(entry -> entry.actor() instanceof Actor.Nemesis && entry.type() == type);
   }
 
-  Outcome outcome(Job job, String folder) {
+  Outcome outcome(Job job, String folder, WaiverCheck waivers) {
     Judgement judgement = run.judgement();
     long millis = run.millis();
     boolean stretches = !script.stretches().isEmpty();
@@ -150,26 +149,30 @@ final class Observer {
           millis,
           0);
     }
-    return violated(job, folder, proven, broken);
+    return violated(job, folder, proven, broken, waivers);
   }
 
-  private Outcome violated(Job job, String folder, boolean proven, List<Guarantee> broken) {
-    // A node that exits by itself explains a failed recovery, but not lost or stale data.
-    Guarantee first = broken.stream().min(Comparator.comparing(Observer::ofLiveness)).orElseThrow();
-    String cause = ofLiveness(first) ? exited().map(logs::get).map(NodeLog::cause).orElse("") : "";
-    String anomaly = cause.isEmpty() ? RunFindings.classOf(first) : "survives: node-exits";
-    String reason = first.reason();
+  private Outcome violated(
+      Job job, String folder, boolean proven, List<Guarantee> broken, WaiverCheck waivers) {
+    String exit = exited().map(logs::get).map(NodeLog::cause).orElse("");
+    String workload = run.spec().workload();
+    Predicate<Guarantee> waived =
+        each -> waivers.find(workload, RunFindings.classOf(each), !exit.isEmpty()).isPresent();
+    Headline headline = Headline.of(broken, exit, waived);
+    List<String> classes = broken.stream().map(RunFindings::classOf).toList();
     return new Outcome(
-        job,
-        Status.INVALID,
-        proven,
-        anomaly,
-        cause,
-        reason,
-        Seen.suspecting(SuspectStretches.of(history, first.evidence())),
-        folder,
-        run.millis(),
-        0);
+            job,
+            Status.INVALID,
+            proven,
+            headline.anomaly(),
+            headline.cause(),
+            headline.reason(),
+            Seen.suspecting(SuspectStretches.of(history, headline.violation().evidence())),
+            folder,
+            run.millis(),
+            0)
+        .with(
+            new Violations(workload, classes, !exit.isEmpty(), waived.test(headline.violation())));
   }
 
   /** Whether the nodes that started first on a crash state have served without the others. */
@@ -183,10 +186,6 @@ final class Observer {
   private boolean sawElection() {
     return Events.of(history, Events.PACE)
         .anyMatch(pace -> Events.fields(pace).get("elections") instanceof Long count && count > 0);
-  }
-
-  private static boolean ofLiveness(Guarantee guarantee) {
-    return Judge.LIVENESS.contains(guarantee.name());
   }
 
   /** A node that exited by itself, or whose last process is gone. */
@@ -216,7 +215,7 @@ final class Observer {
             .filter(fields -> Boolean.FALSE.equals(fields.get("restart")))
             .flatMap(fields -> Events.texts(fields, "nodes").stream())
             .toList();
-    if (failed.isEmpty() || !ofLiveness(broken)) {
+    if (failed.isEmpty() || !Headline.ofLiveness(broken)) {
       return false;
     }
     long finalPhase = Events.finalPhase(history);

@@ -1,6 +1,7 @@
 package dev.assay.lab.explore;
 
 import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.text.Wording;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param folder the run's folder, relative to the search's; it is kept only for a finding
  * @param endMillis the search's elapsed time when the trial ended
  * @param ownMillis see {@link OwnCost}; null if it did not run, or an older version ran it
+ * @param violations null if there are none, or an older version ran it
  */
 record Outcome(
     Job job,
@@ -27,7 +29,8 @@ record Outcome(
     String folder,
     long millis,
     long endMillis,
-    @Nullable Long ownMillis) {
+    @Nullable Long ownMillis,
+    @Nullable Violations violations) {
 
   Outcome(
       Job job,
@@ -40,7 +43,7 @@ record Outcome(
       String folder,
       long millis,
       long endMillis) {
-    this(job, status, proven, anomaly, cause, reason, seen, folder, millis, endMillis, null);
+    this(job, status, proven, anomaly, cause, reason, seen, folder, millis, endMillis, null, null);
   }
 
   /** Why a trial is run. */
@@ -82,6 +85,29 @@ record Outcome(
 
     boolean alone() {
       return features.contains(ALONE);
+    }
+
+    String title() {
+      return switch (purpose) {
+        case LEARN ->
+            "learn "
+                + script.steps().stream()
+                    .map(Script.Step::phase)
+                    .filter(phase -> !phase.isEmpty())
+                    .reduce((one, other) -> one + ", " + other)
+                    .orElse("sustained writes");
+        case STATE -> Objects.requireNonNull(state).title();
+        case CRASH -> Frontier.describe(this);
+        case MIX, VARY -> Mutations.pair(script.workload(), String.join(", ", script.kinds()));
+        case SWARM -> {
+          int count = script.stretches().size();
+          yield script.workload() + " in " + count + (count == 1 ? " stretch" : " stretches");
+        }
+        case REPLAY -> "replay finding " + finding;
+        case SHRINK ->
+            "shrink finding %d to %s"
+                .formatted(finding, Wording.count(script.faults().size(), "fault"));
+      };
     }
   }
 
@@ -131,7 +157,18 @@ record Outcome(
 
   Outcome with(Seen other, long end) {
     return new Outcome(
-        job, status, proven, anomaly, cause, reason, other, folder, millis, end, ownMillis);
+        job,
+        status,
+        proven,
+        anomaly,
+        cause,
+        reason,
+        other,
+        folder,
+        millis,
+        end,
+        ownMillis,
+        violations);
   }
 
   /** Whether its violation is one that a slow machine can cause. */
@@ -152,7 +189,8 @@ record Outcome(
         folder,
         millis,
         endMillis,
-        ownMillis);
+        ownMillis,
+        violations);
   }
 
   /** The same violation as a trial without a verdict. */
@@ -168,11 +206,36 @@ record Outcome(
         folder,
         millis,
         endMillis,
-        ownMillis);
+        ownMillis,
+        violations);
   }
 
   Outcome withOwnMillis(long own) {
     return new Outcome(
-        job, status, proven, anomaly, cause, reason, seen, folder, millis, endMillis, own);
+        job,
+        status,
+        proven,
+        anomaly,
+        cause,
+        reason,
+        seen,
+        folder,
+        millis,
+        endMillis,
+        own,
+        violations);
+  }
+
+  Outcome with(Violations all) {
+    return new Outcome(
+        job, status, proven, anomaly, cause, reason, seen, folder, millis, endMillis, ownMillis,
+        all);
+  }
+
+  /** An older journal has only the violation in the title. */
+  Violations allViolations() {
+    return violations != null
+        ? violations
+        : new Violations(job.script().workload(), List.of(anomaly), !cause.isEmpty(), false);
   }
 }

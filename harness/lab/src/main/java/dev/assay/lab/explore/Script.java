@@ -65,8 +65,9 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
   Script workingAtLeast(long millis) {
     return withSteps(
         steps.stream()
-            .map(step ->
-                step.works() && step.millis() < millis ? work(millis).steps.getLast() : step)
+            .map(
+                step ->
+                    step.works() && step.millis() < millis ? work(millis).steps.getLast() : step)
             .toList());
   }
 
@@ -101,15 +102,19 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
     return faults().stream().map(Step::stretch).filter(number -> number > 0).distinct().toList();
   }
 
-  /** Only these stretches, repeated for a while, since each shows a violation only sometimes. */
-  Script repeating(List<Long> stretches) {
+  /** Only these stretches, once each. */
+  Script keeping(List<Long> stretches) {
     List<Integer> kept =
         faults().stream()
             .filter(step -> stretches.contains(step.stretch()))
             .map(Step::fault)
             .toList();
-    return withSteps(steps.stream().filter(step -> kept.contains(step.fault())).toList())
-        .work(Stretch.REPEAT_MILLIS);
+    return withSteps(steps.stream().filter(step -> kept.contains(step.fault())).toList());
+  }
+
+  /** Only these stretches, repeated for a while, since each shows a violation only sometimes. */
+  Script repeating(List<Long> stretches) {
+    return keeping(stretches).work(Stretch.REPEAT_MILLIS);
   }
 
   /** The number of the next fault that begins. */

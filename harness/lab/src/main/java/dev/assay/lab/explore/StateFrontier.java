@@ -60,6 +60,7 @@ final class StateFrontier {
 
   private final Set<StateCut> repeated = new HashSet<>();
   private volatile String obstacle;
+  private Omission omission = Omission.NONE;
   private boolean hasControl;
   private boolean trusted;
   private boolean mapped;
@@ -151,9 +152,12 @@ final class StateFrontier {
     IntStream.range(0, 1 << nodes.size())
         .filter(set -> Integer.bitCount(set) == cut.first().size())
         .limit(MOST_ORDERS)
-        .forEach(set ->
-            orders.add(
-                nodes.stream().filter(node -> ((set >> nodes.indexOf(node)) & 1) == 1).toList()));
+        .forEach(
+            set ->
+                orders.add(
+                    nodes.stream()
+                        .filter(node -> ((set >> nodes.indexOf(node)) & 1) == 1)
+                        .toList()));
     orders.add(nodes);
     return orders;
   }
@@ -191,6 +195,11 @@ final class StateFrontier {
     return cut.goals().stream().anyMatch(goal -> goal.startsWith(END));
   }
 
+  /** Until the next call, untried states that {@code omitted} excludes are passed over. */
+  void omit(Omission omitted) {
+    omission = omitted;
+  }
+
   /** Null if no state is left, or the control has not passed yet. */
   @Nullable Job next(RandomGenerator random) {
     return repeats.isEmpty() ? nextUntried(random) : repeats.getFirst();
@@ -205,7 +214,7 @@ final class StateFrontier {
     double least = Double.MAX_VALUE;
     for (Map.Entry<StateCut, Untried> each : untried.entrySet()) {
       double cost = priority(each.getKey(), each.getValue()) + random.nextDouble();
-      if (cost < least && !each.getValue().orders.isEmpty()) {
+      if (cost < least && !each.getValue().orders.isEmpty() && omission.allows(each.getKey())) {
         least = cost;
         best = each.getKey().starting(each.getValue().orders.iterator().next());
       }

@@ -27,7 +27,12 @@ final class SwarmTrials {
   private static final int MOST_STRETCHES = 30;
 
   private final Target target;
-  private final Stretches source;
+  private final Seed seed;
+
+  /** The target without what the next trial omits, and the stretches for it. */
+  private Target allowed;
+
+  private Stretches source;
   private long drawn = 1;
   private long leftMillis = Long.MAX_VALUE;
   private long finished;
@@ -41,11 +46,18 @@ final class SwarmTrials {
 
   SwarmTrials(Target target, Shard shard) {
     this.target = target;
-    this.source =
-        new Stretches(
-            target.stretchKinds(),
-            target.place().nodes(),
-            new Seed(target.place().seed()).fork(shard.index()));
+    this.seed = new Seed(target.place().seed()).fork(shard.index());
+    this.allowed = target;
+    this.source = source(target, seed);
+  }
+
+  private static Stretches source(Target target, Seed seed) {
+    return new Stretches(target.stretchKinds(), target.place().nodes(), seed);
+  }
+
+  void omit(Omission omission) {
+    allowed = omission.from(target);
+    source = source(allowed, seed);
   }
 
   /** Whether such a trial is next, after other trials have taken this long. */
@@ -62,6 +74,7 @@ final class SwarmTrials {
   boolean isBehind(long nowMillis) {
     long each = finished > 0 ? spentMillis / finished : nowMillis / (1 + FIRST_STRETCHES);
     return trials > 0
+        && !source.kinds().isEmpty()
         && failures == 0
         && nowMillis < EARLY_MILLIS
         && drawn < EARLY_STRETCHES
@@ -79,7 +92,7 @@ final class SwarmTrials {
 
   /** Each trial begins with its own variant of the stretch that measures an election. */
   Job next() {
-    List<String> suited = target.stretchWorkloads();
+    List<String> suited = allowed.stretchWorkloads();
     String usual = suited.contains("register") ? "register" : suited.getFirst();
     Script script = Script.of(trials % 4 < 3 ? usual : suited.get(trials / 4 % suited.size()));
     if (!firstFails) {

@@ -1,6 +1,5 @@
 package dev.assay.lab.explore;
 
-import dev.assay.lab.Trials;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Purpose;
 import java.time.Duration;
@@ -26,12 +25,14 @@ final class TrialChooser {
 
   private final Frontier frontier;
   private final Findings findings;
+  private final Avoidance avoidance;
   private final List<Job> running = new ArrayList<>();
   private final Map<Purpose, Long> spentMillis = new EnumMap<>(Purpose.class);
 
   TrialChooser(Frontier frontier, Findings findings) {
     this.frontier = frontier;
     this.findings = findings;
+    this.avoidance = new Avoidance(frontier.target, findings);
   }
 
   void started(Job job) {
@@ -40,6 +41,7 @@ final class TrialChooser {
 
   void ended(Outcome outcome) {
     running.remove(outcome.job());
+    avoidance.ended(outcome);
     spentMillis.merge(outcome.job().purpose(), outcome.millis(), Long::sum);
   }
 
@@ -48,9 +50,10 @@ final class TrialChooser {
   }
 
   /** Null if no trial may start before another ends. */
-  @Nullable Job next(Trials loop, Lanes lanes, int mostFindings, RandomGenerator random) {
-    long now = loop.elapsedNanos() / 1_000_000;
-    boolean brief = loop.budget().compareTo(LONG_SEARCH) < 0;
+  @Nullable Job next(TimeBudget budget, Lanes lanes, int mostFindings, RandomGenerator random) {
+    long now = budget.elapsedMillis();
+    boolean brief = budget.total().compareTo(LONG_SEARCH) < 0;
+    frontier.omit(avoidance.next(running, random));
     boolean behind = (brief || !frontier.states.isOn()) && frontier.swarm.isBehind(now);
     boolean stretches =
         brief
@@ -61,20 +64,46 @@ final class TrialChooser {
     if (running.size() >= open || running.stream().anyMatch(Job::alone)) {
       return null;
     }
-    frontier.timeLeft(loop.budget().toMillis() - now);
+    frontier.timeLeft(budget.total().toMillis() - now);
     // Replays and shrinking get a tenth of the time, and the last tenth of the budget.
     boolean due =
-        now > 0.9 * loop.budget().toMillis()
-            || findings.distinct().size() >= mostFindings
+        now > 0.9 * budget.total().toMillis()
+            || findings.count(_ -> true) >= mostFindings
             || spent(Purpose.REPLAY, Purpose.SHRINK) < spent(Purpose.values()) / 10;
-    boolean enough =
-        findings.distinct().stream().filter(each -> each.confirmed).count() >= mostFindings;
+    boolean enough = findings.count(each -> each.confirmed) >= mostFindings;
     Job job =
         findings
             .nextQuick(brief)
-            .or(() -> due ? findings.next() : Optional.empty())
-            .orElseGet(() -> enough ? null : search(lanes, open, behind, now, random));
-    return job != null && job.alone() && !running.isEmpty() ? whileDraining(random) : job;
+            .or(() -> due ? findings.next().filter(budget::admits) : Optional.empty())
+            .orElseGet(
+                () ->
+                    enough
+                        ? null
+                        : fitted(search(lanes, open, behind, now, random), budget, random));
+    return job != null && job.alone() && !running.isEmpty()
+        ? fitted(whileDraining(random), budget, random)
+        : job;
+  }
+
+  /** The job if there is time for it, or else a shorter one: fewer stretches, or another kind. */
+  private @Nullable Job fitted(@Nullable Job job, TimeBudget budget, RandomGenerator random) {
+    if (job == null || budget.admits(job)) {
+      return job;
+    }
+    List<@Nullable Job> shorter = new ArrayList<>();
+    if (job.purpose() == Purpose.SWARM) {
+      List<Long> stretches = job.script().stretches();
+      for (int count = stretches.size() - 1; count > 0; count--) {
+        Script fewer = job.script().keeping(stretches.subList(0, count));
+        shorter.add(new Job(Purpose.SWARM, fewer, List.of(), 0));
+      }
+      shorter.add(frontier.nextWithoutStretches(random));
+    }
+    shorter.add(frontier.states.isOn() ? frontier.states.next(random) : null);
+    return shorter.stream()
+        .filter(each -> each != null && budget.admits(each))
+        .findFirst()
+        .orElse(null);
   }
 
   /**

@@ -26,6 +26,7 @@ record TrialRunner(
     Target target,
     ExploreFiles files,
     StateFrontier states,
+    WaiverCheck waivers,
     Explorer.Listener listener,
     Explorer.Watcher watcher) {
   /** {@code run} is null if the cluster did not start. */
@@ -48,7 +49,7 @@ record TrialRunner(
       watcher.checked(checked.result());
       String folder = files.link(checked.result().files().folder());
       Observer observer = new Observer(target, job.script(), checked.result(), checked.history());
-      Outcome outcome = observer.outcome(job, folder);
+      Outcome outcome = observer.outcome(job, folder, waivers);
       Seen seen =
           outcome.seen().with(outcome.seen().points(), observer.states(folder, states::covers));
       return new Result(

@@ -7,9 +7,10 @@
  * point</em> is a disk call (or a log line, or a role change) of one node in one phase. {@code
  * Scenarios} builds the first scripts, {@code Observer} reads a trial, {@code Crash} turns a point
  * into a script, {@code Frontier} chooses the next trial, and {@code Findings} groups, confirms and
- * shrinks violations. {@code StateCuts} lists the crash states of a recorded trial, and {@code
- * StateFrontier} orders them. All state follows from the trials' {@code Outcome}s, so a search
- * resumes by reading its journal.
+ * shrinks violations. {@code Avoidance} steers trials away from findings, and {@code TimeBudget}
+ * admits only those that should end in time. {@code StateCuts} lists the crash states of a recorded
+ * trial, and {@code StateFrontier} orders them. All state follows from the trials' {@code
+ * Outcome}s, so a search resumes by reading its journal.
  */
 @NullMarked
 package dev.assay.lab.explore;

@@ -23,11 +23,13 @@ import dev.assay.lab.explore.Lanes;
 import dev.assay.lab.explore.Target;
 import dev.assay.lab.published.Reproduction.Outcome;
 import dev.assay.lab.published.Reproduction.Run;
+import dev.assay.lab.suite.Waivers;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,17 +99,18 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
           }
         };
     var _ =
-        new Explorer(target, new Shard(1, 1), new ExploreFiles(folder, seed, command))
-            .run(trials, lanes, Integer.MAX_VALUE, progress, signature);
+        new Explorer(target, new Shard(1, 1), new ExploreFiles(folder, seed, command), Waivers.NONE)
+            .run(trials, Duration.ZERO, lanes, Integer.MAX_VALUE, progress, signature);
     return Optional.ofNullable(shown.get());
   }
 
   private static List<String> kinds(RunResult run) {
     return CrashState.in(run.files().folder())
-        .map(state ->
-            Events.crashes(state.history()).stream()
-                .map(crash -> "" + Events.fields(crash).get("kind"))
-                .toList())
+        .map(
+            state ->
+                Events.crashes(state.history()).stream()
+                    .map(crash -> "" + Events.fields(crash).get("kind"))
+                    .toList())
         .orElseGet(run.judgement()::kindsProven);
   }
 

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Known violations. A run is waived only if every guarantee that it violates is. The file has one
@@ -106,11 +108,28 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
     return new IllegalArgumentException("line " + line + ": " + what);
   }
 
+  /** The first live waiver for a violation. */
+  public Optional<Waiver> find(String workload, String system, String guarantee, String anomaly) {
+    return live.stream()
+        .filter(each -> each.covers(workload, system, guarantee, anomaly))
+        .findFirst();
+  }
+
+  /** A sentence for each expired waiver, which was read from {@code file}. */
+  public List<String> expiredNotes(@Nullable Path file) {
+    return expired.stream()
+        .map(
+            each ->
+                "%s, line %d: this waiver (%s) expired on %s and no longer applies; its reason: %s"
+                    .formatted(file, each.line(), each.subject(), each.until(), each.reason()))
+        .toList();
+  }
+
   /** The waivers for a run's violations; empty if any violation is not covered. */
   List<Waiver> covering(RunSpec spec, Judgement judgement) {
     List<Waiver> covering = new ArrayList<>();
     for (Guarantee violation : RunFindings.violations(judgement)) {
-      var waiver = live.stream().filter(each -> each.covers(spec, violation)).findFirst();
+      var waiver = find(spec.workload(), spec.system(), violation.name(), violation.anomaly());
       if (waiver.isEmpty()) {
         return List.of();
       }
@@ -133,11 +152,11 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
       String reason) {
     static final String ANY = "*";
 
-    boolean covers(RunSpec spec, Guarantee violation) {
-      return fits(workload, spec.workload())
-          && fits(system, spec.system())
-          && guarantee.equals(violation.name())
-          && fits(anomaly, violation.anomaly());
+    private boolean covers(String ofWorkload, String ofSystem, String violated, String seen) {
+      return fits(workload, ofWorkload)
+          && fits(system, ofSystem)
+          && guarantee.equals(violated)
+          && fits(anomaly, seen);
     }
 
     private static boolean fits(String pattern, String value) {

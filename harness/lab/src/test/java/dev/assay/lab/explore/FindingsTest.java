@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FindingsTest {
-  private final Findings findings = new Findings();
+  private final Findings findings = new Findings(WaiverCheck.NONE);
 
   private static Job job(String... kinds) {
     Script script = Script.of("set").work(100);
@@ -38,12 +38,12 @@ class FindingsTest {
     findings.ended(Searches.invalid(job("kill", "power-loss", "delay"), "durable: lost", ""));
     followUp("power-loss", "durable: lost", "");
     findings.ended(Searches.invalid(job("pause", "power-loss"), "durable: stale", ""));
-    assertThat(findings.distinct()).hasSize(1);
-    Finding finding = findings.distinct().getFirst();
+    assertThat(findings.all()).hasSize(1);
+    Finding finding = findings.all().getFirst();
     assertThat(finding.shrunk()).isTrue();
     assertThat(finding.smallest.job().script().kinds()).containsExactly("power-loss");
     findings.ended(Searches.invalid(job("reset"), "durable: lost", ""));
-    assertThat(findings.distinct()).hasSize(2);
+    assertThat(findings.all()).hasSize(2);
   }
 
   @Test
@@ -60,9 +60,24 @@ class FindingsTest {
     Job crash = new Job(Purpose.CRASH, aimed, List.of(), 0);
     findings.ended(Searches.invalid(crash, "survives: node-exits", "empty snapshot"));
     followUp("kill", "survives: node-exits", "empty snapshot");
-    Finding finding = findings.distinct().getFirst();
+    Finding finding = findings.all().getFirst();
     assertThat(finding.shrunk()).isTrue();
     assertThat(finding.smallest.job().script().kinds()).containsExactly("disk-slow", "kill");
+  }
+
+  @Test
+  void stretchesWithoutTheFaultsOfAFindingAreANewFindingExceptInAnOldJournal() {
+    Outcome first = stretch("power-loss");
+    findings.ended(first);
+    findings.ended(stretch("kill"));
+    assertThat(findings.all()).hasSize(1);
+    findings.ended(stretch("pause").with(first.allViolations()));
+    assertThat(findings.all()).hasSize(2);
+  }
+
+  private static Outcome stretch(String kind) {
+    Script script = Script.of("set").begin(kind, List.of("f1")).set("stretch", 1).end();
+    return Searches.invalid(new Job(Purpose.SWARM, script, List.of(), 0), "durable: lost", "");
   }
 
   @Test
@@ -70,7 +85,7 @@ class FindingsTest {
     findings.ended(Searches.invalid(job("kill"), "survives: node-exits", "bad epoch"));
     findings.ended(Searches.invalid(job("power-loss"), "survives: node-exits", "bad epoch"));
     findings.ended(Searches.invalid(job("kill"), "survives: node-exits", "empty log"));
-    assertThat(findings.distinct()).extracting(each -> each.hits).containsExactly(2, 1);
+    assertThat(findings.all()).extracting(each -> each.hits).containsExactly(2, 1);
   }
 
   @Test
@@ -78,10 +93,10 @@ class FindingsTest {
     findings.ended(Searches.invalid(job("kill"), "durable: lost", ""));
     findings.ended(Searches.invalid(job("kill"), "progress: stalled", ""));
     followUp("none", "", "");
-    assertThat(findings.distinct())
+    assertThat(findings.all())
         .extracting(Finding::status)
         .containsExactly(Status.INVALID, Status.UNKNOWN);
-    assertThat(findings.distinct()).allMatch(each -> each.replays == Findings.MOST_REPLAYS);
+    assertThat(findings.all()).allMatch(each -> each.replays == Findings.MOST_REPLAYS);
   }
 
   @Test

@@ -110,11 +110,11 @@ final class StateFrontierTest {
     var _ = take(filled(frontier.states), 1, Status.VALID, "");
     StateCut late = take(frontier.states, 1, Status.UNKNOWN, "recovers: no-recovery").getFirst();
     assertThat(frontier.states.results(late.points().getFirst())).isEmpty();
-    TrialChooser chooser = new TrialChooser(frontier, new Findings());
+    TrialChooser chooser = new TrialChooser(frontier, new Findings(WaiverCheck.NONE));
+    Trials loop = new Trials(4, Duration.ofHours(1));
+    TimeBudget budget = new TimeBudget(loop, Duration.ZERO, new TrialDurations(), _ -> {});
     Supplier<Optional<Job>> next =
-        () ->
-            Optional.ofNullable(
-                chooser.next(new Trials(4, Duration.ofHours(1)), Lanes.exactly(4), 1, random));
+        () -> Optional.ofNullable(chooser.next(budget, Lanes.exactly(4), 1, random));
     Job other = frontier.learn().orElseThrow();
     chooser.started(other);
     Job filler = next.get().orElseThrow();

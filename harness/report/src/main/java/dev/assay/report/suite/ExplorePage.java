@@ -4,6 +4,7 @@ import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.suite.ExploreTable.Finding;
 import dev.assay.report.suite.ExploreTable.Point;
+import dev.assay.report.suite.ExploreTable.Related;
 import dev.assay.report.suite.ExploreTable.Trial;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Html;
@@ -30,7 +31,9 @@ public record ExplorePage(ExploreTable table, Html html) {
     html.leaf("a", "Coverage", "href", "#coverage").leaf("a", "Crash points", "href", "#points");
     html.close(2).open("main");
     VerdictBadge.openHeadline(html, table.overall(), Wording.title(table.overall()));
-    html.text(" ").leaf("span", Wording.count(table.findings().size(), "finding"));
+    long waived = table.findings().stream().filter(each -> each.status() == Status.WAIVED).count();
+    String found = Wording.count(table.findings().size() - waived, "finding");
+    html.text(" ").leaf("span", found + (waived == 0 ? "" : ", " + waived + " waived"));
     html.close().leaf("p", table.reason(), "class", "reason").close(2);
     html.open("dl", "class", "facts").fact("Took", Wording.lasting(table.millis() * 1_000_000));
     html.fact("Trials", Wording.count(table.trials().size()));
@@ -58,7 +61,27 @@ public record ExplorePage(ExploreTable table, Html html) {
   private void finding(Finding finding) {
     html.open("section", "class", "finding")
         .leaf("h2", "Finding " + finding.number() + ": " + finding.name());
+    evidence(finding);
+    for (Related each : finding.related()) {
+      html.open("div", "class", "same-cause");
+      html.leaf("h3", Wording.capitalized(each.finding().title()));
+      html.note(
+          "Probably the same cause as finding %d, because %s."
+              .formatted(finding.number(), each.why()));
+      evidence(each.finding());
+      html.close();
+    }
+    html.close();
+  }
+
+  private void evidence(Finding finding) {
     html.leaf("p", finding.reason());
+    if (!finding.waiver().isEmpty()) {
+      Status.WAIVED
+          .badge(html.open("p"), Status.WAIVED.word())
+          .text(" " + finding.waiver())
+          .close();
+    }
     finding.crash().forEach(line -> html.leaf("p", line));
     html.note(
         "Found after %d s, by the trial “%s”. Seen in %s; %s."
@@ -75,10 +98,12 @@ public record ExplorePage(ExploreTable table, Html html) {
     html.open("div", "class", "schedule scroll");
     (live ? finding.schedule().lines().toList() : finding.lastCalls())
         .forEach(line -> html.leaf("div", line));
-    html.close().open("p").leaf("a", "The report of this run", "href", finding.report()).close();
+    html.close();
+    if (!finding.report().isEmpty()) {
+      html.open("p").leaf("a", "The report of this run", "href", finding.report()).close();
+    }
     html.repeat(
-            live ? "Run this fault schedule" : "Start the cluster on this data", finding.again())
-        .close();
+        live ? "Run this fault schedule" : "Start the cluster on this data", finding.again());
   }
 
   private void coverage() {

@@ -6,16 +6,18 @@ import dev.assay.report.text.JUnitFile;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A search's trials and findings, as in {@code explore.json}. Components may be added, but never
  * renamed. {@code verdict} is valid, invalid or unknown; {@code notes} list what could not be
- * tried.
+ * tried. {@code findings} has one entry for each probable cause.
  */
 public record ExploreTable(
     String system,
@@ -36,6 +38,7 @@ public record ExploreTable(
    * A violation, seen in {@code hits} trials. Its status is unknown for a missed deadline that did
    * not recur. {@code report} is its smallest run's page, relative to the search's folder. {@code
    * crash} and {@code lastCalls} describe a computed crash state, and are empty for a live trial.
+   * {@code waiver} is why it is waived, or empty.
    */
   public record Finding(
       int number,
@@ -50,15 +53,49 @@ public record ExploreTable(
       String again,
       String report,
       List<String> crash,
-      List<String> lastCalls) {
+      List<String> lastCalls,
+      String waiver,
+      Symptom symptom,
+      List<Related> related) {
     private boolean sure() {
       return status == Status.INVALID;
     }
 
+    public String title() {
+      return "finding " + number + ": " + name;
+    }
+
     private Part.Case asCase() {
-      return new Part.Case("finding " + number + ": " + name, status, reason, again, report);
+      String why = waiver.isEmpty() ? reason : reason + " (waived: " + waiver + ")";
+      return new Part.Case(title(), status, why, again, report);
+    }
+
+    private static Finding leading(CauseGroup<Finding> group) {
+      Finding lead = group.lead();
+      return new Finding(
+          lead.number,
+          lead.name,
+          lead.status,
+          lead.reason,
+          lead.foundBy,
+          lead.foundMillis,
+          lead.hits,
+          lead.state,
+          lead.schedule,
+          lead.again,
+          lead.report,
+          lead.crash,
+          lead.lastCalls,
+          lead.waiver,
+          lead.symptom,
+          group.others().stream().map(each -> new Related(group.why(each), each)).toList());
     }
   }
+
+  /**
+   * A finding that probably has the same cause as the one that lists it; {@code why} is a clause.
+   */
+  public record Related(String why, Finding finding) {}
 
   /**
    * A crash point; {@code event} is empty for the end of the phase. {@code tried} has each fault's
@@ -89,7 +126,8 @@ public record ExploreTable(
   }
 
   /**
-   * Without findings, valid only if it hit a crash point, if any, and most trials had a verdict.
+   * Groups the findings. If none remains after the waivers, the search is valid only if it hit a
+   * crash point, if any, and most trials had a verdict.
    */
   public static ExploreTable of(
       String system,
@@ -104,10 +142,16 @@ public record ExploreTable(
     List<Trial> passed = trials.stream().filter(Trial::passed).toList();
     String gap = gap(trials, passed, points);
     Verdict verdict = gap.isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
-    String reason = gap.isEmpty() ? "No finding in " : gap;
-    if (!findings.isEmpty()) {
-      verdict = findings.stream().anyMatch(Finding::sure) ? Verdict.INVALID : Verdict.UNKNOWN;
-      reason = Wording.count(findings.size(), "finding") + " in ";
+    List<Finding> leads =
+        CauseGroup.of(findings, Finding::status, Finding::symptom).stream()
+            .map(Finding::leading)
+            .toList();
+    long waived = leads.stream().filter(each -> each.status() == Status.WAIVED).count();
+    String besides = waived == 0 ? " in " : ", besides " + waived + " waived, in ";
+    String reason = gap.isEmpty() ? "No finding" + besides : gap;
+    if (leads.size() > waived) {
+      verdict = leads.stream().anyMatch(Finding::sure) ? Verdict.INVALID : Verdict.UNKNOWN;
+      reason = Wording.count(leads.size() - waived, "finding") + besides;
     }
     return new ExploreTable(
         system,
@@ -116,7 +160,7 @@ public record ExploreTable(
         verdict.word(),
         reason + done(trials.size(), passed.size(), points),
         notes,
-        findings,
+        leads,
         points,
         logTemplates,
         roleSequences,
@@ -141,7 +185,8 @@ public record ExploreTable(
     if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
       return "No node reached a crash point that a trial was waiting for" + MORE_TIME;
     }
-    return 2 * passed.size() < trials.size()
+    return 2L * passed.size()
+            < trials.stream().filter(each -> each.status() != Status.WAIVED).count()
         ? "Most trials were inconclusive, or had an unproven fault. The search ran "
         : "";
   }
@@ -163,20 +208,50 @@ public record ExploreTable(
     return trials.isEmpty() ? 0 : trials.getLast().endMillis();
   }
 
-  /** One case for each finding, or one for the search if there is none. */
-  public List<Part.Case> cases() {
-    Status status = overall() == Verdict.VALID ? Status.VALID : Status.UNKNOWN;
-    return findings.isEmpty()
-        ? List.of(new Part.Case("explore " + system, status, reason, command, ""))
-        : findings.stream().map(Finding::asCase).toList();
+  /** All findings, each followed by those that it lists as related. */
+  public List<Finding> everyFinding() {
+    return findings.stream()
+        .flatMap(
+            lead -> Stream.concat(Stream.of(lead), lead.related().stream().map(Related::finding)))
+        .toList();
   }
 
+  /** A case for the search itself, unless a finding decides its verdict. */
+  private Stream<Part.Case> ownCase() {
+    Status status = overall() == Verdict.VALID ? Status.VALID : Status.UNKNOWN;
+    return findings.stream().allMatch(each -> each.status() == Status.WAIVED)
+        ? Stream.of(new Part.Case("explore " + system, status, reason, command, ""))
+        : Stream.empty();
+  }
+
+  /** The cases of a shard. They are not grouped, because the merge groups those of all shards. */
+  public List<Part.Case> cases() {
+    return Stream.concat(ownCase(), everyFinding().stream().map(Finding::asCase)).toList();
+  }
+
+  /** The symptoms of the findings among {@link #cases}, by their names. */
+  public Map<String, Symptom> symptoms() {
+    Map<String, Symptom> symptoms = new TreeMap<>();
+    everyFinding().forEach(each -> symptoms.put(each.title(), each.symptom()));
+    return symptoms;
+  }
+
+  /** One case for each probable cause. */
   public void writeJUnit(Path file) throws IOException {
     JUnitFile junit = new JUnitFile("assay explore " + system);
     junit.property("seed", Long.toString(seed));
-    for (Part.Case each : cases()) {
-      JUnitFile.Problem problem = each.problem(each.again());
-      junit.add(new JUnitFile.Case("assay.explore." + system, each.name(), "", problem, reason));
+    List<GroupedCase> rows = new ArrayList<>(ownCase().map(GroupedCase::alone).toList());
+    for (Finding lead : findings) {
+      List<GroupedCase.Member> related =
+          lead.related().stream()
+              .map(each -> new GroupedCase.Member(each.why(), each.finding().asCase()))
+              .toList();
+      rows.add(new GroupedCase(lead.asCase(), related));
+    }
+    for (GroupedCase row : rows) {
+      JUnitFile.Problem problem = row.problem("");
+      junit.add(
+          new JUnitFile.Case("assay.explore." + system, row.lead().name(), "", problem, reason));
     }
     junit.write(file, JUnitFile.seconds(millis() / 1e3), "");
   }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Writes the page and the {@code junit.xml} of a sharded command. */
-public record MergedFiles(MergedParts merged, List<Part.Case> cases, Html html) {
+public record MergedFiles(MergedParts merged, List<GroupedCase> cases, Html html) {
   public static final String PAGE = "merged.html";
   private static final List<String> STYLES = List.of("base", "sections", "suite", "print");
 
@@ -39,7 +39,8 @@ public record MergedFiles(MergedParts merged, List<Part.Case> cases, Html html) 
     return html.close(4).finished();
   }
 
-  private void row(Part.Case one) {
+  private void row(GroupedCase group) {
+    Part.Case one = group.lead();
     one.status().badge(html.open("tr").open("td"), one.status().word()).close();
     html.leaf("th", one.name(), "scope", "row")
         .open("td", "class", "found")
@@ -47,11 +48,21 @@ public record MergedFiles(MergedParts merged, List<Part.Case> cases, Html html) 
     if (!MergedParts.passed(one) && !one.again().isEmpty()) {
       html.command(one.again());
     }
+    for (GroupedCase.Member each : group.related()) {
+      html.open("details").leaf("summary", each.sentence());
+      html.open("p").text(each.finding().reason() + " ");
+      link(each.finding());
+      html.close().command(each.finding().again()).close();
+    }
     html.close().open("td", "class", "links");
+    link(one);
+    html.close(2);
+  }
+
+  private void link(Part.Case one) {
     if (!one.report().isEmpty()) {
       html.leaf("a", "report", "href", Page.link(one.report()));
     }
-    html.close(2);
   }
 
   private void row(Part part) {
@@ -63,8 +74,9 @@ public record MergedFiles(MergedParts merged, List<Part.Case> cases, Html html) 
 
   private void junit(Path junitXml) throws IOException {
     JUnitFile file = new JUnitFile("assay " + merged.whole().command());
-    for (Part.Case one : cases) {
-      Problem problem = one.problem("repeat: " + one.again());
+    for (GroupedCase group : cases) {
+      Part.Case one = group.lead();
+      Problem problem = group.problem("repeat: ");
       file.add(new JUnitFile.Case("assay." + merged.whole().unit(), one.name(), "", problem, ""));
     }
     file.write(junitXml, "", "");

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The parts found of a sharded command, by their folder's path from the merged page. */
 public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
@@ -32,17 +33,30 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
     return parts.values().stream().mapToLong(Part::done).sum();
   }
 
-  /** The cases of all parts, plus one for each missing part; worst first. */
-  public List<Part.Case> cases() {
+  private record Finding(Part.Case one, Symptom symptom) {}
+
+  /** The cases of all parts with findings grouped, plus one for each missing part; worst first. */
+  public List<GroupedCase> cases() {
     List<Part.Case> cases = new ArrayList<>();
+    List<Finding> findings = new ArrayList<>();
     Map<Integer, Part> found = new TreeMap<>();
-    parts.forEach((folder, part) -> {
-      found.put(part.index(), part);
-      part.cases().forEach(one -> cases.add(seenFrom(folder, one)));
-      if (part.exitCode() > 0 && part.cases().stream().allMatch(MergedParts::passed)) {
-        cases.add(lacking(part.index(), "The part exited with code " + part.exitCode() + "."));
-      }
-    });
+    parts.forEach(
+        (folder, part) -> {
+          found.put(part.index(), part);
+          for (Part.Case one : part.cases()) {
+            Symptom symptom = part.symptoms().get(one.name());
+            if (symptom == null) {
+              cases.add(seenFrom(folder, one, one.name()));
+            } else {
+              // Each part numbers its findings from 1.
+              String name = one.name() + ", in part " + part.index();
+              findings.add(new Finding(seenFrom(folder, one, name), symptom));
+            }
+          }
+          if (part.exitCode() > 0 && part.cases().stream().allMatch(MergedParts::passed)) {
+            cases.add(lacking(part.index(), "The part exited with code " + part.exitCode() + "."));
+          }
+        });
     for (int index : missing()) {
       Part part = found.get(index);
       String why =
@@ -53,8 +67,20 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
                       part.began(), part.done(), Wording.count(part.planned(), whole.unit()));
       cases.add(lacking(index, why));
     }
-    cases.sort(Comparator.comparing(Part.Case::status));
-    return cases;
+    return Stream.concat(grouped(findings), cases.stream().map(GroupedCase::alone))
+        .sorted(Comparator.comparing(each -> each.lead().status()))
+        .toList();
+  }
+
+  private static Stream<GroupedCase> grouped(List<Finding> findings) {
+    return CauseGroup.of(findings, each -> each.one().status(), Finding::symptom).stream()
+        .map(
+            group ->
+                new GroupedCase(
+                    group.lead().one(),
+                    group.others().stream()
+                        .map(each -> new GroupedCase.Member(group.why(each), each.one()))
+                        .toList()));
   }
 
   /** Whether the case leaves the verdict valid. */
@@ -62,9 +88,9 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
     return one.status() == Status.VALID || one.status() == Status.WAIVED;
   }
 
-  private static Part.Case seenFrom(Path folder, Part.Case one) {
+  private static Part.Case seenFrom(Path folder, Part.Case one, String name) {
     String link = one.report().isEmpty() ? "" : "./" + folder + "/" + one.report();
-    return new Part.Case(one.name(), one.status(), one.reason(), one.again(), link);
+    return new Part.Case(name, one.status(), one.reason(), one.again(), link);
   }
 
   private Part.Case lacking(int index, String why) {
@@ -81,10 +107,12 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
   public Verdict verdict() {
     return Verdict.merge(
         cases().stream()
-            .map(one ->
-                passed(one)
-                    ? Verdict.VALID
-                    : one.status() == Status.INVALID ? Verdict.INVALID : Verdict.UNKNOWN)
+            .map(GroupedCase::lead)
+            .map(
+                one ->
+                    passed(one)
+                        ? Verdict.VALID
+                        : one.status() == Status.INVALID ? Verdict.INVALID : Verdict.UNKNOWN)
             .toList());
   }
 

@@ -3,6 +3,7 @@ package dev.assay.report.suite;
 import dev.assay.report.text.JUnitFile.Kind;
 import dev.assay.report.text.JUnitFile.Problem;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param planned its share of the seeds, hunts or runs
  * @param exitCode {@link #UNFINISHED} until it has ended
  * @param began an ISO 8601 instant
+ * @param symptoms those of the cases that are findings of a search, by their names
  */
 public record Part(
     int format,
@@ -23,7 +25,8 @@ public record Part(
     int exitCode,
     String began,
     long millis,
-    List<Case> cases) {
+    List<Case> cases,
+    Map<String, Symptom> symptoms) {
   public static final String FILE = "part.json";
   public static final int FORMAT = 1;
   public static final int UNFINISHED = -1;

@@ -1,0 +1,49 @@
+package dev.assay.lab.explore;
+
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Purpose;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A family of faults aimed at one call, in any phase and role.
+ *
+ * @param call a crash point's event, or the end of its phase
+ */
+record CrashSite(String fault, String call) {
+  /** {@code point} is a {@linkplain CrashPoint#key key}. */
+  static CrashSite at(String fault, String point) {
+    String[] parts = point.split("\\|", -1);
+    return new CrashSite(fault, parts[2].isEmpty() ? "the end of the phase " + parts[0] : parts[2]);
+  }
+
+  /** Empty for the control. */
+  static Optional<CrashSite> of(StateCut state) {
+    return state.points().stream().findFirst().map(point -> at(state.kind().word(), point));
+  }
+
+  /** Empty if the trial aims at no crash point. */
+  static Optional<CrashSite> of(Job job) {
+    if (job.state() != null) {
+      return of(job.state());
+    }
+    return job.features().stream()
+        .findFirst()
+        .filter(_ -> job.purpose() == Purpose.CRASH)
+        .map(feature -> feature.split("@", 2))
+        .map(parts -> at(Crash.valueOf(parts[0]).family(), parts[1]));
+  }
+
+  /** A power loss also does what a kill does. */
+  boolean isAmong(Set<CrashSite> sites) {
+    return sites.contains(this)
+        || (fault.equals(FaultFamilies.POWER_LOSS)
+            && sites.contains(new CrashSite(FaultFamilies.KILL, call)));
+  }
+
+  /** Equal for a kill and a power loss. */
+  String text() {
+    boolean crash = fault.equals(FaultFamilies.KILL) || fault.equals(FaultFamilies.POWER_LOSS);
+    return (crash ? "crash" : fault) + " at " + call;
+  }
+}

@@ -1,0 +1,98 @@
+package dev.assay.lab.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.cluster.disk.DiskLoss;
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Purpose;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+
+class AvoidanceTest {
+  private final Target target = StateFrontierTest.target();
+  private final Findings findings = new Findings(WaiverCheck.NONE);
+  private final Avoidance avoidance = new Avoidance(target, findings);
+  private final RandomGenerator random = new SplittableRandom(1);
+
+  private static StateCut state(DiskLoss loss, String call) {
+    List<String> point = List.of("phase|leader|" + call + "|");
+    List<String> features = List.of("a", "b", "c", "d");
+    return new StateCut("r", 0, loss, "n1", List.of("n1"), point, point, features, 1, false);
+  }
+
+  private void ended(Outcome outcome) {
+    findings.ended(outcome);
+    avoidance.ended(outcome);
+  }
+
+  private void losesData(String call) {
+    ended(Searches.invalid(Job.on(state(DiskLoss.UNSYNCED, call), false), "durable: lost", ""));
+  }
+
+  private Omission next() {
+    return avoidance.next(List.of(), random);
+  }
+
+  @Test
+  void withoutAFindingNothingIsOmittedAndNoRandomNumberIsDrawn() {
+    ended(Searches.valid(Job.on(state(DiskLoss.KILL, "write:a"), false), target));
+    assertThat(next()).isEqualTo(Omission.NONE);
+    assertThat(random.nextLong()).isEqualTo(new SplittableRandom(1).nextLong());
+  }
+
+  @Test
+  void aFindingAtOneCallIsAvoidedThereAndAFrequentOneWhereverItsFaultIs() {
+    losesData("sync:a");
+    assertThat(next().allows(state(DiskLoss.DATA, "sync:a"))).isFalse();
+    assertThat(next().allows(state(DiskLoss.KILL, "sync:a"))).isTrue();
+    assertThat(next().allows(state(DiskLoss.DATA, "sync:b"))).isTrue();
+    losesData("sync:b");
+    assertThat(next().faults()).containsExactly("power-loss");
+  }
+
+  @Test
+  void aRareFindingAtTwoCallsLeavesItsFaultToTheOtherCalls() {
+    for (int call = 0; call < 20; call++) {
+      ended(Searches.valid(Job.on(state(DiskLoss.DATA, "write:" + call), false), target));
+    }
+    losesData("sync:a");
+    losesData("sync:b");
+    assertThat(next().faults()).isEmpty();
+    assertThat(next().sites()).hasSize(2);
+  }
+
+  @Test
+  void aFindingWithoutFaultsIsAvoidedByOtherWorkloads() {
+    Job calm = new Job(Purpose.MIX, Script.of("lock").work(100), List.of(), 0);
+    ended(Searches.invalid(calm, "exclusive: two-holders", ""));
+    assertThat(next().from(target).workloads()).containsExactly("register", "set");
+  }
+
+  @Test
+  void omittedStatesArePassedOverButNotLost() {
+    StateFrontier states = new StateFrontier(target, new Shard(1, 1));
+    StateCut control = StateFrontierTest.CONTROL;
+    var _ = states.add(List.of(control, state(DiskLoss.DATA, "sync:a")), true);
+    Job first = Objects.requireNonNull(states.next(random));
+    states.started(first, control);
+    states.ended(Searches.valid(first, target), control);
+    losesData("sync:a");
+    states.omit(next());
+    assertThat(states.next(random)).isNull();
+    states.omit(Omission.NONE);
+    assertThat(states.next(random)).isNotNull();
+  }
+
+  @Test
+  void oneBugFoundLiveAndAsACrashStateIsOneGroup() {
+    losesData("sync:a");
+    Script live = Script.of("register").begin("power-loss", List.of("n1")).end();
+    ended(
+        Searches.invalid(new Job(Purpose.MIX, live, List.of(), 0), "linearizable: lost-write", ""));
+    assertThat(findings.groups()).singleElement().matches(group -> group.members().size() == 2);
+  }
+}

@@ -1,0 +1,175 @@
+package dev.assay.lab.explore;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.lab.suite.Waivers;
+import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.ExploreTable.Finding;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ExplorerTest {
+  private static final String LOST = "linearizable: lost-write";
+  private static final String STALE = "linearizable: stale-read";
+
+  @TempDir private Path folder;
+  private FakeSearch search;
+
+  @BeforeEach
+  void create() {
+    search = new FakeSearch(folder);
+  }
+
+  private static boolean has(Job job, String family) {
+    return FaultFamilies.of(job).contains(family);
+  }
+
+  private static Waivers waiving(String workload, String guarantee) {
+    LocalDate until = LocalDate.of(2999, 1, 1);
+    var waiver = new Waivers.Waiver(1, workload, "*", guarantee, "*", until, "BUG-7");
+    return new Waivers(List.of(waiver), List.of());
+  }
+
+  /** The workloads violate different guarantees when the server loses unsynced data. */
+  private static String withoutSyncs(Job job) {
+    String violation = job.script().workload().equals("register") ? LOST : "durable: lost";
+    return has(job, "power-loss") ? violation : "";
+  }
+
+  @Test
+  void aFindingsTitleAndTextComeFromTheSameRun() throws Exception {
+    search.server = job -> !has(job, "partition") ? "" : job.finding() == 0 ? STALE : LOST;
+    search.mostFindings = 1;
+    Finding finding = search.run(ofMinutes(5)).findings().getFirst();
+    assertThat(finding.name()).isEqualTo(LOST);
+    assertThat(finding.reason() + "/report.html").isEqualTo(LOST + " in " + finding.report());
+  }
+
+  @Test
+  void oneBugInTwoWorkloadsIsListedOnceWithTheEvidenceOfBothAlsoAfterResuming() throws Exception {
+    search.server = ExplorerTest::withoutSyncs;
+    ExploreTable first = search.run(ofMinutes(10));
+    for (ExploreTable table : List.of(first, search.run(ofSeconds(10)))) {
+      assertThat(table.reason()).startsWith("1 finding in ");
+      assertThat(table.findings().getFirst().related())
+          .isNotEmpty()
+          .allMatch(each -> each.why().contains("power-loss"));
+      assertThat(table.everyFinding()).extracting(Finding::name).contains(LOST, "durable: lost");
+      for (Finding each : table.everyFinding()) {
+        assertThat(folder.resolve(each.report()).getParent()).exists().isNotEqualTo(folder);
+        assertThat(folder.resolve("finding-" + each.number() + ".schedule")).exists();
+      }
+    }
+    assertThat(folder.resolve("explore.html")).content().contains("Probably the same cause");
+    assertThat(folder.resolve("junit.xml")).content().contains("failures=\"1\"", "durable: lost");
+  }
+
+  @Test
+  void aFrequentFindingDoesNotHideAnotherBugWithTheSameViolation() throws Exception {
+    Predicate<Job> lostTerm = job -> !job.script().stretches().isEmpty() && has(job, "kill");
+    search.server = job -> has(job, "power-loss") || lostTerm.test(job) ? LOST : "";
+    assertThat(search.run(ofMinutes(10)).findings())
+        .extracting(each -> each.schedule().contains("power-loss"))
+        .containsExactlyInAnyOrder(true, false);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"power-loss", "partition", "pause"})
+  void afterAFindingMostButNotAllTimeGoesToTrialsThatAvoidIt(String family) throws Exception {
+    search.server = job -> has(job, family) ? LOST : "";
+    var _ = search.run(ofMinutes(5));
+    List<Outcome> later =
+        search.outcomes.stream()
+            .dropWhile(each -> each.status() == Status.VALID)
+            .skip(1)
+            .filter(each -> each.job().finding() == 0 && each.job().purpose() != Purpose.LEARN)
+            .toList();
+    long all = later.stream().mapToLong(Outcome::millis).sum();
+    long provoking =
+        later.stream().filter(each -> has(each.job(), family)).mapToLong(Outcome::millis).sum();
+    assertThat(provoking).isBetween(1L, all / 3);
+  }
+
+  @Test
+  void aWaivedFindingIsListedButNeitherReplayedNorCountedUntilItsWaiverEnds() throws Exception {
+    search.server = job -> has(job, "power-loss") ? LOST : "";
+    search.waivers = waiving("*", "linearizable");
+    search.mostFindings = 1;
+    ExploreTable table = search.run(ofMinutes(3));
+    assertThat(table.overall()).isEqualTo(Verdict.VALID);
+    assertThat(table.reason()).startsWith("No finding, besides 1 waived, in ");
+    assertThat(table.findings().getFirst().waiver()).isEqualTo("BUG-7 (until 2999-01-01)");
+    assertThat(search.outcomes).allMatch(each -> each.job().finding() == 0);
+    assertThat(folder.resolve("junit.xml")).content().contains("failures=\"0\"", "skipped=\"1\"");
+    search.waivers = Waivers.NONE;
+    ExploreTable resumed = search.run(ofMinutes(1));
+    assertThat(resumed.overall()).isEqualTo(Verdict.INVALID);
+    assertThat(resumed.findings().getFirst().state()).startsWith("confirmed");
+  }
+
+  @Test
+  void aWaiverForOneWorkloadDoesNotCoverTheSameViolationInAnother() throws Exception {
+    search.server = job -> has(job, "kill") ? LOST : "";
+    search.waivers = waiving("register", "linearizable");
+    ExploreTable table = search.run(ofMinutes(2));
+    assertThat(table.overall()).isEqualTo(Verdict.INVALID);
+    assertThat(table.findings().getFirst().schedule()).doesNotContain("workload=register");
+    assertThat(table.everyFinding()).anyMatch(each -> each.status() == Status.WAIVED);
+  }
+
+  @Test
+  void aSearchInWhichEveryTrialIsWaivedIsUnknown() throws Exception {
+    search.server = _ -> LOST;
+    search.waivers = waiving("*", "linearizable");
+    assertThat(search.run(ofMinutes(1)).overall()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, 0, 75", "60, 20, 75", "180, 0, 198", "180, 30, 198", "600, 5, 660"})
+  void slowTrialsEndWithinTheToleranceCountedFromTheCommandsStart(
+      long budget, long startup, long limit) throws Exception {
+    search.startup = ofSeconds(startup);
+    search.millis =
+        job -> {
+          Script script = job.script();
+          return script.stretches().isEmpty()
+              ? 9_000L * (1 + script.faults().size())
+              : 9_000L * (1 + script.stretches().size());
+        };
+    var _ = search.run(ofSeconds(budget));
+    assertThat(startup + search.clockMillis.get() / 1_000).isBetween(limit * 3 / 4, limit);
+    assertThat(search.lines).noneMatch(line -> line.contains("exceed"));
+  }
+
+  @Test
+  void aReplayMayExceedTheBudgetAndIsAnnouncedButShrinkingDoesNotStart() throws Exception {
+    search.server = _ -> LOST;
+    search.millis = _ -> 55_000;
+    var _ = search.run(ofMinutes(1));
+    assertThat(search.outcomes)
+        .extracting(each -> each.job().purpose())
+        .containsExactly(Purpose.SWARM, Purpose.REPLAY);
+    assertThat(search.lines.get(1)).contains("exceed its time budget", "replay finding 1");
+  }
+
+  @Test
+  void aSearchThatHasNoTimeForAnotherTrialSaysSo() throws Exception {
+    search.millis = _ -> 160_000;
+    var _ = search.run(ofSeconds(165));
+    assertThat(search.outcomes).hasSize(1);
+    assertThat(search.lines.getLast()).startsWith("stopping early");
+  }
+}

@@ -1,0 +1,45 @@
+package dev.assay.lab.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.lab.suite.Waivers;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HeadlineTest {
+  private static final Guarantee LATE = violated("recovers", "no-recovery", "Too late.");
+  private static final Guarantee DIED = violated("survives", "unprovoked-death", "n1 died.");
+  private static final Guarantee LOST = violated("durable", "lost", "7 is lost.");
+
+  private static Guarantee violated(String name, String anomaly, String reason) {
+    return Guarantee.invalid(name, anomaly, reason, List.of(), List.of());
+  }
+
+  @Test
+  void theTextOfAnExitIsAboutThatExit() {
+    Headline both = Headline.of(List.of(LATE, DIED), "bad epoch", _ -> false);
+    assertThat(both.anomaly()).isEqualTo("survives: node-exits");
+    assertThat(both.reason()).isEqualTo("n1 died.");
+    assertThat(Headline.of(List.of(LATE), "bad epoch", _ -> false).reason())
+        .isEqualTo("A node exited. Too late.");
+  }
+
+  @Test
+  void aWaivedViolationDoesNotHideAnotherInTheSameTrial() {
+    assertThat(Headline.of(List.of(LATE, LOST), "", _ -> false).violation()).isEqualTo(LOST);
+    assertThat(Headline.of(List.of(LATE, LOST), "", LOST::equals).violation()).isEqualTo(LATE);
+  }
+
+  @Test
+  void aWaiverOfExitsCoversTheirFailedRecoveryButNeitherLostDataNorAHang() {
+    var waiver = new Waivers.Waiver(1, "*", "*", "survives", "node-exits", LocalDate.MAX, "known");
+    WaiverCheck check = new WaiverCheck(new Waivers(List.of(waiver), List.of()), "store");
+    List<String> exit = List.of("survives: unprovoked-death", "recovers: no-recovery");
+    List<String> loss = List.of("survives: unprovoked-death", "durable: lost");
+    assertThat(check.covering(List.of(new Violations("set", exit, true, false)))).hasSize(1);
+    assertThat(check.covering(List.of(new Violations("set", loss, true, false)))).isEmpty();
+    assertThat(check.find("set", "recovers: no-recovery", false)).isEmpty();
+  }
+}
