@@ -76,8 +76,7 @@ final class SqlEndpointsIT {
     var _ =
         servers.mariadb(
             server,
-            "CREATE USER tester@localhost IDENTIFIED BY '%s'; GRANT ALL ON own.* TO tester@localhost"
-                .formatted(PASSWORD));
+            "GRANT ALL ON own.* TO tester@localhost IDENTIFIED BY '%s'".formatted(PASSWORD));
     String run = "--system mysql --set database=own --endpoints 127.0.0.1:" + server;
     String login = " --connect user=tester --connect password-file=" + data.resolve("password");
 

@@ -1,9 +1,7 @@
 package dev.assay.engine;
 
 import dev.assay.core.run.RunFiles;
-import dev.assay.engine.system.Descriptions;
 import dev.assay.plugin.description.DescribedSecrets;
-import dev.assay.plugin.description.Description;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
@@ -24,7 +22,7 @@ final class DescriptionFiles implements AutoCloseable {
 
   /** Writes the copy, if the test has a description. */
   DescriptionFiles(TestDefinition test, RunFiles files, RunListener listener) throws IOException {
-    this.secrets = Descriptions.of(test.spec().own()).map(Description::secrets);
+    this.secrets = test.system().server().ability(DescribedSecrets.class);
     this.settings = test.nodeSettings();
     this.files = files;
     this.listener = listener;

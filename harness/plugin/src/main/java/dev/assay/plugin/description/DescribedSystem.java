@@ -54,6 +54,7 @@ public record DescribedSystem(
     return new SystemDefinition(
         new ServerDefinition(name(), launcher, probes, claims(builtIn))
             .with(Abilities.Containers.class, launcher)
+            .with(DescribedSecrets.class, description.secrets())
             .with(Abilities.Bootstrap.class, clients)
             .with(Abilities.CheckedFiles.class, program.logFiles().isEmpty() ? null : checked)
             .with(Membership.class, description.changesMembers() ? hooks : null)
