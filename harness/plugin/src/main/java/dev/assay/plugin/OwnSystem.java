@@ -230,7 +230,7 @@ public final class OwnSystem implements SystemUnderTest {
       boolean leads = BoundedCalls.call(() -> asked.leads(address), READY_MILLIS);
       return new NodeStatus(true, leads ? "leader" : "follower", -1, "ready");
     } catch (IOException e) {
-      return new NodeStatus(true, "looking", -1, "the leader query failed: " + e.getMessage());
+      return new NodeStatus(true, "", -1, "the leader query failed: " + e.getMessage());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new NodeStatus(false, "", -1, "interrupted");

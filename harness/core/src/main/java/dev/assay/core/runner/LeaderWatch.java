@@ -7,7 +7,6 @@ import dev.assay.core.spi.Cluster.NodeStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,7 @@ final class LeaderWatch {
   private final Cluster cluster;
   private final Traffic traffic;
   private final Reachability reach;
-  private final BiConsumer<String, NodeStatus> seen;
+  private final Observer seen;
 
   /** The node that was elected last comes first. */
   private final List<Node> nodes = new ArrayList<>();
@@ -51,9 +50,21 @@ final class LeaderWatch {
   /** Whether a fault removed it. After a leader steps down, no node waits for a timeout. */
   private boolean removed;
 
+  /** Receives a node's status, and the time of the query. */
+  interface Observer {
+    void accept(String node, NodeStatus status, long askedNanos);
+  }
+
   private static final class Node {
     private final String name;
     private boolean claims;
+
+    /** Whether it was elected, and has not been seen to step down or to die since. */
+    private boolean inTerm;
+
+    /** Since when it can reach a quorum; -1 if it cannot. */
+    private long connectedNanos = -1;
+
     private boolean asking;
     private boolean down;
     private long epoch = -1;
@@ -69,11 +80,7 @@ final class LeaderWatch {
 
   /** Passes every status to {@code seen}. */
   LeaderWatch(
-      RunnerTasks turns,
-      Cluster cluster,
-      Traffic traffic,
-      Reachability reach,
-      BiConsumer<String, NodeStatus> seen) {
+      RunnerTasks turns, Cluster cluster, Traffic traffic, Reachability reach, Observer seen) {
     this.turns = turns;
     this.cluster = cluster;
     this.traffic = traffic;
@@ -135,7 +142,12 @@ final class LeaderWatch {
 
   /** Call after a fault has begun or ended. */
   void update() {
-    nodes.forEach(node -> node.claims &= !reach.isDead(node.name));
+    for (Node node : nodes) {
+      node.claims &= !reach.isDead(node.name);
+      node.inTerm &= !reach.isDead(node.name);
+      long since = node.connectedNanos < 0 ? turns.now() : node.connectedNanos;
+      node.connectedNanos = reach.reachesQuorum(node.name) ? since : -1;
+    }
     goneNanos = led ? turns.now() : goneNanos;
     removed = led ? !reach.reachesQuorum(leader()) : removed;
     led = nodes.getFirst().claims && reach.reachesQuorum(leader());
@@ -161,7 +173,7 @@ final class LeaderWatch {
       if (due && reportsRoles && !node.asking && reach.runs(node.name)) {
         node.asking = true;
         node.askedNanos = now;
-        cluster.status(node.name, status -> turns.soon(() -> answered(node, status)));
+        cluster.status(node.name, status -> turns.soon(() -> answered(node, status, now)));
       }
     }
   }
@@ -178,29 +190,36 @@ final class LeaderWatch {
     return nodes.stream().map(other -> other.name).filter(name -> !name.equals(node.name));
   }
 
-  private void answered(Node node, NodeStatus status) {
+  private void answered(Node node, NodeStatus status, long askedNanos) {
     node.asking = false;
     node.down = !status.reachable();
     reportsRoles &= !status.servesUnled();
     if (!reportsRoles || !reach.runs(node.name) || !status.reachable()) {
       return;
     }
-    seen.accept(node.name, status);
-    // A deposed leader that returns claims to lead for a moment; a lasting claim counts.
-    boolean lasting =
-        lostNanos >= 0
-            && turns.now() - lostNanos > election.nanos()
-            && reach.reachesQuorum(node.name);
+    seen.accept(node.name, status, askedNanos);
     // A new leader may report its epoch a moment after its role.
     boolean again = status.epoch() > node.epoch && !(led && node.name.equals(leader()));
-    boolean fresh = status.leads() && (!node.claims || again || lasting);
+    boolean fresh = status.leads() && (!node.inTerm || again);
     node.claims = status.leads();
-    node.epoch = status.epoch();
+    if (!status.mode().isEmpty()) {
+      node.inTerm = status.leads();
+      node.epoch = status.epoch();
+    }
     if (fresh) {
       elect(node);
+    } else if (node.claims && !node.name.equals(leader()) && isUndisputed(node)) {
+      follow(node);
     } else {
       update();
     }
+  }
+
+  /** A deposed leader that returns claims to lead for a moment; a lasting claim is true. */
+  private boolean isUndisputed(Node node) {
+    return lostNanos >= 0
+        && node.connectedNanos >= 0
+        && turns.now() - Math.max(lostNanos, node.connectedNanos) > election.nanos();
   }
 
   /** Asks the leader for its status soon, since a request has failed. */
@@ -214,8 +233,9 @@ final class LeaderWatch {
       nodes.stream()
           .filter(node -> reach.reachesQuorum(node.name))
           .max(
-              Comparator.comparingLong(node ->
-                  node.name.equals(answeredBy) ? Long.MAX_VALUE : sent(node) - node.sentBefore))
+              Comparator.comparingLong(
+                  node ->
+                      node.name.equals(answeredBy) ? Long.MAX_VALUE : sent(node) - node.sentBefore))
           .ifPresent(this::elect);
     }
   }
@@ -229,6 +249,11 @@ final class LeaderWatch {
         && lostNanos - goneNanos < election.nanos() / 3) {
       election.add(turns.now() - goneNanos);
     }
+    follow(node);
+  }
+
+  /** Takes the node for the leader. */
+  private void follow(Node node) {
     node.claims = true;
     nodes.remove(node);
     nodes.addFirst(node);

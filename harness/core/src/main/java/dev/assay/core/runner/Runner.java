@@ -265,6 +265,9 @@ public final class Runner implements Execution {
       disconnected = true;
       interrupt();
     }
+    if (event.kind().equals(Events.DIED)) {
+      watch.died(event.node());
+    }
     if (event.kind().equals(Events.DIED) && !event.provoked()) {
       main.crashed(event.node());
       giveUpIfDead();
@@ -364,14 +367,15 @@ public final class Runner implements Execution {
     long probingSince = turns.now();
     firstProcess = firstFinalProcess();
     journal.event("healed", recovery.healedValue());
-    watch.awaitHealth(() -> {
-      clients =
-          unrecorded(
-              probes(),
-              probeErrors::add,
-              () -> recovered(recovery.tookNanos(turns.now() - probingSince)));
-      clients.start();
-    });
+    watch.awaitHealth(
+        () -> {
+          clients =
+              unrecorded(
+                  probes(),
+                  probeErrors::add,
+                  () -> recovered(recovery.tookNanos(turns.now() - probingSince)));
+          clients.start();
+        });
     turns.after(Math.min(recovery.leftNanos(), mostWaitNanos), this::giveUpRecovery);
     giveUpIfDead();
   }

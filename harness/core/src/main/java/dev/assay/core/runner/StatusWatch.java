@@ -45,6 +45,10 @@ final class StatusWatch {
   private final Map<String, Asked> answers = new TreeMap<>();
 
   private final Set<Leader> leaders = new LinkedHashSet<>();
+
+  /** When each node was last seen to begin or to end a term. */
+  private final Map<String, Long> changedNanos = new TreeMap<>();
+
   private boolean stopped;
   private boolean sparing;
   private long due;
@@ -139,11 +143,12 @@ final class StatusWatch {
     Map<String, String> errors = unhealthy();
     Map<String, String> troubles = new TreeMap<>();
     (errors.isEmpty() && clients != null ? clients.unserved() : errors)
-        .forEach((node, error) -> {
-          String log = cluster.logEnd(node);
-          troubles.put(
-              node, "%.400s%s".formatted(error, log.isEmpty() ? "" : "; its log ends: " + log));
-        });
+        .forEach(
+            (node, error) -> {
+              String log = cluster.logEnd(node);
+              troubles.put(
+                  node, "%.400s%s".formatted(error, log.isEmpty() ? "" : "; its log ends: " + log));
+            });
     return troubles;
   }
 
@@ -196,7 +201,7 @@ final class StatusWatch {
     Asked complete = new Asked(question.atNanos(), status);
     asked.put(node, complete);
     answers.put(node, complete);
-    note(node, status);
+    note(node, status, question.atNanos());
     @Nullable Watching watching = keen;
     if (watching != null && healthy(asked, watching.sinceNanos())) {
       keen = null;
@@ -204,20 +209,34 @@ final class StatusWatch {
     }
   }
 
-  /** Records a new leader, if this status shows one. */
-  void note(String node, NodeStatus status) {
+  /**
+   * Records a new leader, if this status shows one. Without epochs, a node begins a second term
+   * only after it has reported another role or has died; a query that it missed shows neither.
+   */
+  void note(String node, NodeStatus status, long askedNanos) {
+    if (status.epoch() < 0 && askedNanos < changedNanos.getOrDefault(node, Long.MIN_VALUE)) {
+      // The answer may be older than the one that showed the change.
+      return;
+    }
     if (status.leads() && cluster.nodes().contains(node)) {
       noteLeader(new Leader(node, status.epoch()));
-    } else if (status.reachable() || !cluster.ours() || !cluster.runs(node)) {
-      // Without epochs, only this distinguishes a node's second term from its first.
-      // A paused leader that wakes up is still in its first.
-      leaders.remove(new Leader(node, -1));
+    } else if (!status.mode().isEmpty() && leaders.remove(new Leader(node, -1))) {
+      changedNanos.put(node, turns.now());
     }
+  }
+
+  /** Ends the node's term, if it leads. */
+  void died(String node) {
+    leaders.remove(new Leader(node, -1));
+    changedNanos.put(node, turns.now());
   }
 
   private void noteLeader(Leader leader) {
     if (leaders.contains(leader)) {
       return;
+    }
+    if (leader.epoch() < 0) {
+      changedNanos.put(leader.node(), turns.now());
     }
     if (leaders.size() < MOST_LEADERS) {
       leaders.add(leader);

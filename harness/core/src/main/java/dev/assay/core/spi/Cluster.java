@@ -102,7 +102,7 @@ public interface Cluster extends AutoCloseable {
    *
    * @param reachable whether the node answered at all
    * @param mode {@code leader}, {@code follower}, {@code observer}, {@code standalone}, {@code
-   *     looking}, {@code serving} (for a node that reports no role), or empty
+   *     looking}, {@code serving} (for a server without roles), or empty if it gave no answer
    * @param epoch the node's current epoch, or -1 if unknown
    * @param detail the node's response, or why the query failed
    */

@@ -83,6 +83,7 @@ final class World {
     final List<String> queried = new ArrayList<>();
     String leader = "n1";
     long epoch = 1;
+    final Map<String, String> modes = new HashMap<>();
     final Map<String, Long> statusNanos = new HashMap<>();
     private @Nullable Consumer<NodeEvent> listener;
 
@@ -103,9 +104,10 @@ final class World {
       queried.add(node);
       if (!statusHangs) {
         String mode = looking ? "looking" : node.equals(leader) ? "leader" : "follower";
+        String reported = modes.getOrDefault(node, mode);
         driver.at(
             driver.now() + statusNanos.getOrDefault(node, MILLI),
-            () -> done.accept(new NodeStatus(true, mode, epoch, mode)));
+            () -> done.accept(new NodeStatus(true, reported, epoch, reported)));
       }
     }
 

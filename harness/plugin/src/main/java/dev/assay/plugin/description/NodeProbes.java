@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds a node's status: from its port, the hooks, and the protocol or the client program. */
 final class NodeProbes implements StatusProbe {
+  /** The mode of a node that gave no answer, which does not show that it has stopped leading. */
+  private static final String NO_ROLE = "";
+
   private static final int CONNECT_MILLIS = 500;
   private static final Duration WAIT = Duration.ofMillis(800);
   private static final Duration RESTART_PAUSE = Duration.ofMillis(100);
@@ -85,9 +88,9 @@ final class NodeProbes implements StatusProbe {
   private NodeStatus probe(NodePlan node) {
     try {
       Hook.Result ready = hooks.has("ready") ? hooks.call("ready", node) : null;
-      return ready != null && ready.status() != 0 ? open("looking", ready.text()) : role(node);
+      return ready != null && ready.status() != 0 ? open(NO_ROLE, ready.text()) : role(node);
     } catch (IOException e) {
-      return open("looking", ErrorText.message(e));
+      return open(NO_ROLE, ErrorText.message(e));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new NodeStatus(false, "", -1, "interrupted");
@@ -98,7 +101,7 @@ final class NodeProbes implements StatusProbe {
     if (hooks.has("leader")) {
       Hook.Result result = hooks.call("leader", node);
       return open(
-          result.status() == 0 ? "leader" : result.status() == 1 ? "follower" : "looking",
+          result.status() == 0 ? "leader" : result.status() == 1 ? "follower" : NO_ROLE,
           result.text());
     }
     if (protocol != null) {
@@ -116,7 +119,7 @@ final class NodeProbes implements StatusProbe {
       if (failed > 1) {
         MonotonicClock.pause(RESTART_PAUSE.multipliedBy(Math.min(failed, 10)));
       }
-      return open("looking", "leads: " + e.getMessage());
+      return open(NO_ROLE, "leads: " + e.getMessage());
     }
   }
 

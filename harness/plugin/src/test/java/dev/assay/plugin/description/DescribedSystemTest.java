@@ -170,12 +170,13 @@ final class DescribedSystemTest {
   void aFailedInitNamesNodeStatusAndOutput() throws IOException {
     SystemDefinition system = system(PLAIN + "hooks: {init: 'echo no quorum >&2; exit 3'}");
     assertThatIOException()
-        .isThrownBy(() ->
-            system
-                .server()
-                .ability(Abilities.Bootstrap.class)
-                .orElseThrow()
-                .initialize(List.of(node(1)), () -> false))
+        .isThrownBy(
+            () ->
+                system
+                    .server()
+                    .ability(Abilities.Bootstrap.class)
+                    .orElseThrow()
+                    .initialize(List.of(node(1)), () -> false))
         .withMessageStartingWith("n1: hook init exited with 3: no quorum");
   }
 
@@ -183,12 +184,13 @@ final class DescribedSystemTest {
   void aHookIsKilledAtItsTimeout() throws IOException {
     SystemDefinition system = system(PLAIN + "hooks: {init: {run: yes again, timeout: 300ms}}");
     assertThatIOException()
-        .isThrownBy(() ->
-            system
-                .server()
-                .ability(Abilities.Bootstrap.class)
-                .orElseThrow()
-                .initialize(List.of(node(1)), () -> true))
+        .isThrownBy(
+            () ->
+                system
+                    .server()
+                    .ability(Abilities.Bootstrap.class)
+                    .orElseThrow()
+                    .initialize(List.of(node(1)), () -> true))
         .withMessageStartingWith("n1: hook init timed out and was killed");
   }
 
@@ -217,7 +219,7 @@ final class DescribedSystemTest {
     assertThat(status(system(PLAIN + "hooks: {leader: exit 1}")).mode()).isEqualTo("follower");
     assertThat(status(system(PLAIN + "hooks: {leader: exit 2}")).serves()).isFalse();
     assertThat(status(system(PLAIN + "hooks: {leader: exit 0, ready: 'echo busy; exit 1'}")))
-        .isEqualTo(new NodeStatus(true, "looking", -1, "hook ready exited with 1: busy"));
+        .isEqualTo(new NodeStatus(true, "", -1, "hook ready exited with 1: busy"));
     SystemDefinition leading = system(PLAIN + "hooks: {leader: exit 0}");
     assertThat(status(leading).leads()).isTrue();
     port.close();
