@@ -6,6 +6,7 @@ import socket
 import socketserver
 import sys
 import threading
+import time
 from pathlib import Path
 
 ROLE = sys.argv[1]
@@ -41,6 +42,7 @@ def store(op):
 class Handler(socketserver.StreamRequestHandler):
     def handle(self):
         for op in map(json.loads, self.rfile):
+            op["received"] = time.time()  # a clock fault counts only if the server reads the clock
             result = store(op) if ROLE == "store" else forward(STORE, op)
             self.wfile.write(json.dumps(result).encode() + b"\n")
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,12 @@ import org.jspecify.annotations.Nullable;
 public final class PlannedNemesis implements Nemesis {
   private static final long ATTEMPT_PAUSE_NANOS = 500_000_000;
 
+  /** How long a fault looks for a connection or a file; a restarted node has them by then. */
+  private static final long SEARCH_NANOS = 10_000_000_000L;
+
+  /** Retries end well before the runner's deadline for an injection, which hides their reason. */
+  private static final long RETRY_NANOS = 30_000_000_000L;
+
   /** Limits the wait for a client entry from the earlier run, which may not recur. */
   private static final long MOST_LINE_NANOS = 1_000_000_000;
 
@@ -43,6 +50,7 @@ public final class PlannedNemesis implements Nemesis {
   private final NodeGroups groups;
   private final Roles roles;
   private final @Nullable ClientLines lines;
+  private final Set<String> optional;
   private final Map<Track, TrackQueue> queues = new EnumMap<>(Track.class);
   private final Map<Integer, Active> active = new TreeMap<>();
 
@@ -98,6 +106,17 @@ public final class PlannedNemesis implements Nemesis {
   /** Only a replay of an earlier run's timing needs {@code lines}. */
   public PlannedNemesis(
       Cluster cluster, Driver driver, List<PlannedFault> plan, @Nullable ClientLines lines) {
+    this(cluster, driver, plan, lines, Set.of());
+  }
+
+  /** The run may do without the {@code optional} kinds if they do not apply to the server. */
+  public PlannedNemesis(
+      Cluster cluster,
+      Driver driver,
+      List<PlannedFault> plan,
+      @Nullable ClientLines lines,
+      Set<String> optional) {
+    this.optional = Set.copyOf(optional);
     this.cluster = cluster;
     this.driver = driver;
     this.groups = NodeGroups.of(cluster);
@@ -184,16 +203,17 @@ public final class PlannedNemesis implements Nemesis {
         trigger.moment(),
         nanos,
         node ->
-            driver.post(() -> {
-              if (node.isEmpty()) {
-                queue(begun.kind).release(begun.fault.id());
-                String why = "the trigger '" + trigger.moment() + "' did not occur within ";
-                begun.answer(notApplied(begun.fault, "begin", why + nanos / 1_000_000 + " ms"));
-              } else {
-                String hit = trigger.hitsMomentNode() ? node : "";
-                driver.at(driver.now() + trigger.delayNanos(), () -> inject(begun, hit));
-              }
-            }));
+            driver.post(
+                () -> {
+                  if (node.isEmpty()) {
+                    queue(begun.kind).release(begun.fault.id());
+                    String why = "the trigger '" + trigger.moment() + "' did not occur within ";
+                    begun.answer(notApplied(begun.fault, "begin", why + nanos / 1_000_000 + " ms"));
+                  } else {
+                    String hit = trigger.hitsMomentNode() ? node : "";
+                    driver.at(driver.now() + trigger.delayNanos(), () -> inject(begun, hit));
+                  }
+                }));
   }
 
   private void inject(Active begun, String special) {
@@ -218,16 +238,15 @@ public final class PlannedNemesis implements Nemesis {
 
   /**
    * Retries a fault that was not proven, as part of the same fault. A reset needs connections and
-   * damage needs a file, which a starting node may not have yet. A cut of idle links, such as those
-   * between followers, moves to other links. Links are healed first, since their proof compares
-   * with their earlier state.
+   * damage needs a file, which a starting node may not have yet. A fault of idle links, such as
+   * those between followers, moves to other links. Links are healed first, since their proof
+   * compares with their earlier state.
    */
   private boolean injectAgain(Active begun, FaultAction action, Evidence evidence) {
     Object idle = evidence.details().get(Events.IDLE);
-    boolean futile = Events.IDLE_ALL.equals(idle) || evidence.details().containsKey(Events.BYPASS);
     boolean again =
         !evidence.proven()
-            && !futile
+            && !isFutile(begun, evidence)
             && !begun.ending
             && ++begun.attempts < begun.kind.mostAttempts();
     if (again) {
@@ -244,7 +263,16 @@ public final class PlannedNemesis implements Nemesis {
     return again;
   }
 
-  /** The same cut with the node order rotated by one, unless it targets the leader. */
+  private boolean isFutile(Active begun, Evidence evidence) {
+    Map<String, Object> details = evidence.details();
+    long spentNanos = driver.now() - begun.sinceNanos - begun.waitedNanos;
+    return Events.IDLE_ALL.equals(details.get(Events.IDLE))
+        || Events.INAPPLICABLE_ALWAYS.equals(details.get(Events.INAPPLICABLE))
+        || details.containsKey(Events.BYPASS)
+        || spentNanos >= (evidence.wasInapplicable() ? SEARCH_NANOS : RETRY_NANOS);
+  }
+
+  /** The same fault with the node order rotated by one, unless it targets the leader. */
   private FaultAction elsewhere(Active begun, FaultAction action) {
     if (begun.kind.hitsLeader()) {
       return action;
@@ -284,13 +312,14 @@ public final class PlannedNemesis implements Nemesis {
     cluster.heal(
         action.on(back),
         healed ->
-            driver.post(() -> {
-              if (begun.kind.has(Trait.BRIEF)) {
-                begun.restarted = healed;
-              }
-              Evidence both = Evidence.all(List.of(evidence, healed), "; then: ");
-              begun.answer(report(begun.fault, "begin", action, both));
-            }));
+            driver.post(
+                () -> {
+                  if (begun.kind.has(Trait.BRIEF)) {
+                    begun.restarted = healed;
+                  }
+                  Evidence both = Evidence.all(List.of(evidence, healed), "; then: ");
+                  begun.answer(report(begun.fault, "begin", action, both));
+                }));
   }
 
   private void rolled(Active begun, FaultAction action, Evidence evidence) {
@@ -347,12 +376,14 @@ public final class PlannedNemesis implements Nemesis {
       cluster.heal(
           action,
           evidence ->
-              driver.post(() -> {
-                queue(ended.kind).release(fault.id());
-                Flapping flapped = ended.flapping;
-                Evidence all = flapped == null ? evidence : evidence.with("flaps", flapped.turns);
-                done.accept(report(fault, "end", action, all));
-              }));
+              driver.post(
+                  () -> {
+                    queue(ended.kind).release(fault.id());
+                    Flapping flapped = ended.flapping;
+                    Evidence all =
+                        flapped == null ? evidence : evidence.with("flaps", flapped.turns);
+                    done.accept(report(fault, "end", action, all));
+                  }));
     }
   }
 
@@ -363,7 +394,7 @@ public final class PlannedNemesis implements Nemesis {
     return value;
   }
 
-  private static Map<String, Object> report(
+  private Map<String, Object> report(
       PlannedFault fault, String phase, FaultAction action, Evidence evidence) {
     Map<String, Object> value = fault.fields(phase, evidence);
     if (phase.equals("begin")
@@ -374,6 +405,9 @@ public final class PlannedNemesis implements Nemesis {
           "proof",
           "%s; then flapping: the links were alternately healed and cut, every %s ms"
               .formatted(evidence.proof(), millis));
+    }
+    if (evidence.wasInapplicable() && optional.contains(fault.kind())) {
+      value.put(Events.OPTIONAL, true);
     }
     value.put("nodes", action.nodes());
     value.put(

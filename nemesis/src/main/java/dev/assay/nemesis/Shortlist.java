@@ -62,6 +62,13 @@ public final class Shortlist {
     return List.copyOf(chosen);
   }
 
+  /** Those of the expanded {@code kinds} that only a group, such as {@code mixed}, asks for. */
+  public static Set<String> implied(List<String> words, List<String> kinds) {
+    Set<String> implied = new TreeSet<>(words.isEmpty() ? List.of() : kinds);
+    named(words, kinds).forEach(implied::remove);
+    return implied;
+  }
+
   /** Those of the expanded {@code kinds} that the user named, and not only by a group of kinds. */
   static List<String> named(List<String> words, List<String> kinds) {
     List<String> groups = groups(kinds);

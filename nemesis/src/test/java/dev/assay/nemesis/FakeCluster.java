@@ -29,6 +29,7 @@ final class FakeCluster implements Cluster {
   boolean injectHangs;
   int unprovenInjections;
   int skipsAfter = Integer.MAX_VALUE;
+  Evidence skip = Evidence.skipped("no file");
   long statusMillis = 1;
   private final Driver driver;
 
@@ -70,7 +71,7 @@ final class FakeCluster implements Cluster {
       boolean proven = unprovenInjections-- <= 0;
       Evidence seen =
           injected.size() > skipsAfter
-              ? Evidence.skipped("no file")
+              ? skip
               : new Evidence(proven, "seen " + action.kind(), Map.of("probes", 6L));
       driver.at(driver.now() + injectMillis * MILLI, () -> done.accept(seen));
     }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
+import dev.assay.checker.history.Events;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.fault.PlannedFault;
@@ -15,6 +17,7 @@ import dev.assay.core.spi.Cluster.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -363,5 +366,39 @@ class PlannedNemesisTest {
     cluster.skipsAfter = 1;
     beginAndEnd("rolling-restart");
     assertThat(answers.getFirst()).containsEntry("applied", true).containsEntry("proven", false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mixed", "reset"})
+  void aFaultThatCannotApplyIsTriedOnceAndIsOptionalUnlessItWasNamed(String word) {
+    cluster.skipsAfter = 0;
+    cluster.skip = Evidence.inapplicable("only UDP");
+    Set<String> optional = Shortlist.implied(List.of(word, "kill"), List.of("kill", "reset"));
+    new PlannedNemesis(cluster, driver, List.of(), null, optional)
+        .begin(fault(0, "reset", Map.of()), answers::add);
+    runFor(SECOND);
+    assertThat(cluster.injected).hasSize(1);
+    assertThat(answers.getFirst()).containsEntry("proof", "only UDP");
+    assertThat(answers.getFirst().containsKey(Events.OPTIONAL)).isEqualTo(word.equals("mixed"));
+  }
+
+  @Test
+  void theSearchForAConnectionEndsWithItsReason() {
+    cluster.skipsAfter = 0;
+    cluster.skip = Evidence.inapplicableNow("no connection");
+    cluster.injectMillis = 2_000;
+    begin(fault(0, "reset", Map.of()));
+    runFor(15 * SECOND);
+    assertThat(cluster.injected).hasSizeGreaterThan(1);
+    assertThat(answers.getFirst()).containsEntry("proof", "no connection");
+  }
+
+  @Test
+  void slowRetriesEndBeforeTheRunnersDeadline() {
+    cluster.unprovenInjections = Integer.MAX_VALUE;
+    cluster.injectMillis = 5_000;
+    begin(fault(0, "reset", Map.of()));
+    runFor(45 * SECOND);
+    assertThat(answers.getFirst()).containsEntry("proof", "seen reset");
   }
 }

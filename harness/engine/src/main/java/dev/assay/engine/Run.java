@@ -33,6 +33,7 @@ import dev.assay.nemesis.ClientLines;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.MinorityFaults;
 import dev.assay.nemesis.PlannedNemesis;
+import dev.assay.nemesis.Shortlist;
 import dev.assay.nemesis.Stretches;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -112,12 +113,25 @@ public final class Run {
   public static List<PlannedFault> drive(
       Stage stage, RunSpec spec, List<PlannedFault> plan, boolean replay, HistorySink sink)
       throws IOException, InterruptedException {
+    return drive(stage, spec, spec.faults(), plan, replay, sink);
+  }
+
+  /** The same for faults that the user asked for with these {@code words}. */
+  public static List<PlannedFault> drive(
+      Stage stage,
+      RunSpec spec,
+      List<String> words,
+      List<PlannedFault> plan,
+      boolean replay,
+      HistorySink sink)
+      throws IOException, InterruptedException {
     Stage.Parts parts = stage.parts();
     Driver driver = parts.driver();
     Cluster cluster = parts.cluster();
     ClientLines lines = new ClientLines(stage.observing(sink), driver);
     boolean stepwise = PlanStep.isStepwise(plan);
-    Nemesis nemesis = new PlannedNemesis(cluster, driver, plan, lines);
+    Nemesis nemesis =
+        new PlannedNemesis(cluster, driver, plan, lines, Shortlist.implied(words, spec.faults()));
     Duration limit = Duration.ofMillis(spec.timeLimitMillis());
     FailoverFaults failover =
         stepwise || !parts.steers()

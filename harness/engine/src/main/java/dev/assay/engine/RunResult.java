@@ -1,5 +1,6 @@
 package dev.assay.engine;
 
+import dev.assay.checker.exercise.LeftOutFaults;
 import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
@@ -75,6 +76,7 @@ public record RunResult(
   /** The fault kinds of the named groups that could not be used, with reasons. */
   public Map<String, String> unavailable() {
     Map<String, String> kinds = new TreeMap<>(description.unavailable());
+    kinds.putAll(LeftOutFaults.in(judgement.guarantees()));
     for (String kind : spec().faultPolicy().swarm()) {
       if (judgement.faults().stream().noneMatch(tally -> tally.kind().equals(kind))) {
         kinds.put(kind, NO_TIME + "the stretches; another seed selects other fault kinds");

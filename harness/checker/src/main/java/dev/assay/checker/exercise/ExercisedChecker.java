@@ -23,8 +23,9 @@ import java.util.stream.Stream;
 /**
  * Checks the {@code exercised} guarantee: every kind of operation named in the {@code run} event or
  * invoked before the final phase succeeded at least once, every requested kind of fault was proven
- * in effect at least once, every proven fault was proven healed, and no link fault was bypassed.
- * The verdict is never invalid: a run that tested nothing proves nothing about the system.
+ * in effect at least once, every proven fault was proven healed, and no link fault was bypassed. A
+ * {@linkplain LeftOutFaults kind that does not apply} need not be proven if another one is. The
+ * verdict is never invalid: a run that tested nothing proves nothing about the system.
  */
 public final class ExercisedChecker implements Checker {
   private static final String NAME = "exercised";
@@ -49,8 +50,11 @@ public final class ExercisedChecker implements Checker {
     List<String> askedFor = FaultTally.kindsAskedFor(history);
     List<RecordedFault> recorded = RecordedFault.all(history);
     List<String> notes = new ArrayList<>();
+    Map<String, String> leftOut = LeftOutFaults.of(recorded);
     for (FaultTally fault : faults) {
-      if (fault.proven() == 0 && askedFor.contains(fault.kind())) {
+      if (leftOut.containsKey(fault.kind())) {
+        notes.add("The fault %s does not apply, and was left out.".formatted(fault.kind()));
+      } else if (fault.proven() == 0 && askedFor.contains(fault.kind())) {
         gaps.add(neverProven(fault, recorded));
       } else {
         skipped(fault, recorded).ifPresent(notes::add);
@@ -60,10 +64,10 @@ public final class ExercisedChecker implements Checker {
       }
     }
     Optional<String> missed = missedTraffic(history, faults);
-    if (!gaps.isEmpty() || missed.isPresent()) {
-      return List.of(unknown(gaps, missed).followedBy(notes));
-    }
-    return List.of(valid(history, faults, notes));
+    boolean complete = gaps.isEmpty() && missed.isEmpty();
+    Guarantee result =
+        complete ? valid(history, faults, notes) : unknown(gaps, missed).followedBy(notes);
+    return List.of(LeftOutFaults.addedTo(result, leftOut));
   }
 
   /** A crash may precede every operation, so only what follows it counts. */
@@ -156,12 +160,13 @@ public final class ExercisedChecker implements Checker {
             .toList();
     return !cuts.isEmpty()
         && cuts.stream()
-            .allMatch(cut -> {
-              Map.Entry<Long, String> leader = leaders.floorEntry(cut.begunNanos());
-              return leader != null
-                  && !cut.is(FaultKind::hitsLeader)
-                  && !cut.nodes.contains(leader.getValue());
-            });
+            .allMatch(
+                cut -> {
+                  Map.Entry<Long, String> leader = leaders.floorEntry(cut.begunNanos());
+                  return leader != null
+                      && !cut.is(FaultKind::hitsLeader)
+                      && !cut.nodes.contains(leader.getValue());
+                });
   }
 
   /** A bypass spoils the whole run; idle links do so only if a fault kind stayed unproven. */
@@ -205,15 +210,16 @@ public final class ExercisedChecker implements Checker {
     Events.texts(Events.run(history), "kinds").stream()
         .filter(kind -> !kinds.containsKey(kind))
         .forEach(kind -> gaps.add("no client invoked the operation %s".formatted(kind)));
-    kinds.forEach((kind, counts) -> {
-      if (counts[1] == 0) {
-        gaps.add(
-            counts[0] == 1
-                ? "the only %s operation before the final phase did not succeed".formatted(kind)
-                : "none of the %d %s operations succeeded before the final phase"
-                    .formatted(counts[0], kind));
-      }
-    });
+    kinds.forEach(
+        (kind, counts) -> {
+          if (counts[1] == 0) {
+            gaps.add(
+                counts[0] == 1
+                    ? "the only %s operation before the final phase did not succeed".formatted(kind)
+                    : "none of the %d %s operations succeeded before the final phase"
+                        .formatted(counts[0], kind));
+          }
+        });
     return gaps;
   }
 }

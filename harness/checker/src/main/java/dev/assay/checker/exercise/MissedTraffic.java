@@ -36,8 +36,8 @@ public final class MissedTraffic {
         entry.f().equals(FaultKind.ISOLATE_CLIENTS.word())
             ? "Clients cannot be cut off: no client has sent a byte through Assay's proxy. Make the"
                 + " clients use only the address that Assay gives them."
-            : "Partitions cannot be proven to take effect: no link that Assay can cut has carried a"
-                + " byte, so the nodes communicate in another way or not at all."
+            : "Link faults cannot be proven to take effect: no link that Assay can cut has carried"
+                + " a byte, so the nodes communicate in another way or not at all."
                 + WAY_OUT);
   }
 }

@@ -174,6 +174,11 @@ final class RecordedFault {
         && (ended == null || FaultWindows.nothingDone(ended));
   }
 
+  /** Whether it did not apply to the server, and the user had not named its kind. */
+  boolean isDispensable() {
+    return begun != null && Boolean.TRUE.equals(Events.fields(begun).get(Events.OPTIONAL));
+  }
+
   /** What the nemesis observed when it began the fault, or why it did not; empty if unknown. */
   String proof() {
     if (ended != null && Events.fields(ended).get(Events.BYPASS) instanceof String path) {

@@ -313,4 +313,42 @@ class RunCheckersTest {
     assertThat(found.verdict()).isEqualTo(Verdict.VALID);
     assertThat(found.reason()).endsWith("The fault pause was skipped (1 of 2): n1 is down.");
   }
+
+  private static RunHistory withReset(boolean optional) {
+    return new RunHistory()
+        .run(List.of("read"), List.of("kill", "reset"))
+        .operation("read", 1L, EntryType.OK)
+        .inapplicable(0, "reset", optional);
+  }
+
+  private static Guarantee afterAKill(RunHistory run) {
+    run.fault(9, "kill", "begin", true).fault(9, "kill", "end", true);
+    return judge(new ExercisedChecker(), run);
+  }
+
+  @Test
+  void aDefaultFaultThatDoesNotApplyIsLeftOutWithItsReason() {
+    Guarantee found = afterAKill(withReset(true));
+    assertThat(found.verdict()).isEqualTo(Verdict.VALID);
+    assertThat(LeftOutFaults.in(List.of(found))).isEqualTo(Map.of("reset", "only UDP"));
+  }
+
+  @Test
+  void aNamedFaultThatDoesNotApplyMakesTheVerdictUnknown() {
+    Guarantee found = afterAKill(withReset(false));
+    assertThat(found.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(found.reason()).endsWith("could not be applied (started once): only UDP.");
+  }
+
+  @Test
+  void aKindThatWasAppliedOnceWithoutAProofIsNotLeftOut() {
+    RunHistory run = withReset(true).fault(1, "reset", "begin", false);
+    assertThat(afterAKill(run).verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void aRunInWhichNoFaultAppliesDoesNotPass() {
+    RunHistory run = withReset(true).inapplicable(1, "kill", true);
+    assertThat(judge(new ExercisedChecker(), run).verdict()).isEqualTo(Verdict.UNKNOWN);
+  }
 }

@@ -53,6 +53,16 @@ public final class RunHistory {
     return fault(id, kind, "begin", false, false);
   }
 
+  /** A whole fault that did not apply to the server; {@code optional} unless it was named. */
+  public RunHistory inapplicable(long id, String kind, boolean optional) {
+    Map<String, Object> value = new HashMap<>(Map.of("fault", id, "phase", "begin"));
+    line(EntryType.INVOKE, new Actor.Nemesis(), kind, nextOperation, Map.copyOf(value));
+    value.putAll(Map.of("applied", false, "proven", false, "proof", "only UDP"));
+    value.putAll(Map.of("inapplicable", "always", "optional", optional));
+    return line(EntryType.INFO, new Actor.Nemesis(), kind, nextOperation++, Map.copyOf(value))
+        .neverInEffect(id, kind);
+  }
+
   /** The end of a fault of which there was nothing to end. */
   public RunHistory neverInEffect(long id, String kind) {
     return fault(id, kind, "end", false, false);

@@ -64,7 +64,7 @@ final class DamageFaults implements FaultFamily {
       boolean flip = action.kind() == ActionKind.BIT_FLIP;
       DurableFiles files = checkedFiles(name, disk);
       if (Damage.places(disk, files, flip).isEmpty()) {
-        return Evidence.skipped(name + obstacle(files, flip));
+        return Evidence.inapplicableNow(name + obstacle(files, flip));
       }
     }
     List<Evidence> parts = new ArrayList<>();
@@ -182,10 +182,11 @@ final class DamageFaults implements FaultFamily {
       List<String> named = action.texts("named");
       Place place =
           places.reversed().stream()
-              .filter(each ->
-                  then == null
-                      ? named.contains(CallLog.pattern(each.name().replaceFirst(".*/", "")))
-                      : each.name().equals(then.file()))
+              .filter(
+                  each ->
+                      then == null
+                          ? named.contains(CallLog.pattern(each.name().replaceFirst(".*/", "")))
+                          : each.name().equals(then.file()))
               .findFirst()
               .orElse(drawn);
       long millionths = action.figure("millionths", 0);

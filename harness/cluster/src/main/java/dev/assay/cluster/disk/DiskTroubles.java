@@ -2,6 +2,7 @@ package dev.assay.cluster.disk;
 
 import dev.assay.cluster.MonotonicClock;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -25,6 +26,22 @@ final class DiskTroubles {
   private final AtomicLong refusals = new AtomicLong();
   private final NamedCalls named = new NamedCalls();
   private final SyncLatency latency = new SyncLatency(MonotonicClock::nanos);
+
+  private final Set<Call> made = ConcurrentHashMap.newKeySet();
+  private volatile boolean ofHarness;
+
+  /**
+   * While this is set, calls are the harness's: no fault waits for them, and they prove nothing.
+   */
+  void ofHarness(boolean harness) {
+    ofHarness = harness;
+    named.ignore(harness);
+  }
+
+  /** Whether the node itself has ever made such a call. */
+  boolean hasMade(Call call) {
+    return made.contains(call);
+  }
 
   SyncLatency latency() {
     return latency;
@@ -83,6 +100,10 @@ final class DiskTroubles {
 
   /** The errno for a call of the node, or 0 for success. */
   int ask(Call call) {
+    if (ofHarness) {
+      return refusing(call);
+    }
+    made.add(call);
     int errno = fails(call) ? EIO : refusing(call);
     if (errno != 0) {
       refusals.incrementAndGet();

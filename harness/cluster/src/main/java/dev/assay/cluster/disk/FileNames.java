@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class FileNames {
   private final Path root;
   private final Path removed;
   private final Map<String, UnsyncedBlocks> files = new TreeMap<>();
-  private final Deque<Change> undos = new ArrayDeque<>();
+  private final Deque<Undo> undos = new ArrayDeque<>();
 
   /** Removed or replaced files that a power loss would bring back. */
   private final Map<Path, UnsyncedBlocks> held = new TreeMap<>();
@@ -31,9 +32,15 @@ final class FileNames {
 
   private long number;
 
+  /** The names that the held files had. */
+  private final Map<Path, String> formerNames = new TreeMap<>();
+
   interface Change {
     void run() throws IOException;
   }
+
+  /** Reverts the change of names that {@code what} describes. */
+  private record Undo(String what, Change change) {}
 
   /** Tracks {@code root}; deleted files wait in its sibling {@code removed} until a sync. */
   FileNames(Path root, Path removed) {
@@ -98,21 +105,27 @@ final class FileNames {
     undoCreation(name);
   }
 
+  private void undoable(String what, Change undo) {
+    undos.push(new Undo(what, undo));
+  }
+
   private void undoCreation(String name) {
-    undos.push(() -> {
-      files.remove(name);
-      Files.deleteIfExists(path(name));
-    });
+    undoable(
+        "create " + name,
+        () -> {
+          files.remove(name);
+          Files.deleteIfExists(path(name));
+        });
   }
 
   void makeFolder(String name) throws IOException {
     Files.createDirectory(path(name));
-    undos.push(() -> Files.delete(path(name)));
+    undoable("create " + name, () -> Files.delete(path(name)));
   }
 
   void removeFolder(String name) throws IOException {
     Files.delete(path(name));
-    undos.push(() -> Files.createDirectory(path(name)));
+    undoable("delete " + name, () -> Files.createDirectory(path(name)));
   }
 
   void remove(String name) throws IOException {
@@ -122,15 +135,18 @@ final class FileNames {
     UnsyncedBlocks file = files.remove(name);
     if (file != null) {
       held.put(away, file);
+      formerNames.put(away, name);
     }
-    undos.push(() -> {
-      Files.move(away, path(name));
-      gone.remove(away);
-      UnsyncedBlocks back = held.remove(away);
-      if (back != null) {
-        files.put(name, back);
-      }
-    });
+    undoable(
+        "delete " + name,
+        () -> {
+          Files.move(away, path(name));
+          gone.remove(away);
+          UnsyncedBlocks back = held.remove(away);
+          if (back != null) {
+            files.put(name, back);
+          }
+        });
   }
 
   /** Moves a file or a folder, replacing an existing file. */
@@ -140,10 +156,12 @@ final class FileNames {
     }
     Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
     move(from, to);
-    undos.push(() -> {
-      Files.move(path(to), path(from), StandardCopyOption.ATOMIC_MOVE);
-      move(to, from);
-    });
+    undoable(
+        "rename " + from + " to " + to,
+        () -> {
+          Files.move(path(to), path(from), StandardCopyOption.ATOMIC_MOVE);
+          move(to, from);
+        });
   }
 
   private void move(String from, String to) {
@@ -161,6 +179,7 @@ final class FileNames {
     files.values().forEach(UnsyncedBlocks::commit);
     undos.clear();
     held.clear();
+    formerNames.clear();
     for (Path file : gone) {
       Files.delete(file);
     }
@@ -181,31 +200,67 @@ final class FileNames {
     return dirty;
   }
 
-  /** What a power loss discarded; {@code names} counts the undone name changes. */
-  record Loss(long bytes, int files, int names) {}
+  /** What a power loss discarded: bytes by file, and the changes of names in their order. */
+  record Loss(Map<String, Long> files, List<String> names) {
+    /** The most files, and the most changes, that the text names. */
+    private static final int MOST_NAMED = 5;
+
+    long bytes() {
+      return files.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** The files that lost most come first. */
+    String text(String node) {
+      if (files.isEmpty() && names.isEmpty()) {
+        return "all data on the disk of " + node + " had been synced";
+      }
+      List<String> largest =
+          files.entrySet().stream()
+              .sorted(Collections.reverseOrder(Map.Entry.comparingByValue()))
+              .map(file -> file.getValue() + " in " + file.getKey())
+              .toList();
+      return "%s lost %d unsynced bytes%s and %d directory change%s%s"
+          .formatted(
+              node,
+              bytes(),
+              list(largest),
+              names.size(),
+              names.size() == 1 ? "" : "s",
+              list(names));
+    }
+
+    private static String list(List<String> items) {
+      List<String> named = items.stream().limit(MOST_NAMED).map("%.200s"::formatted).toList();
+      String more =
+          items.size() > MOST_NAMED ? ", and " + (items.size() - MOST_NAMED) + " more" : "";
+      return items.isEmpty() ? "" : " (" + String.join(", ", named) + more + ")";
+    }
+  }
 
   /** Undoes unsynced data, then names, newest first. */
   Loss lose(Survivors survivors) throws IOException {
-    long bytes = 0;
-    int count = 0;
+    Map<String, Long> bytes = new TreeMap<>();
     for (Map.Entry<Path, UnsyncedBlocks> each : dirty().entrySet()) {
       try (FileChannel channel =
           FileChannel.open(each.getKey(), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
         long lost = each.getValue().lose(channel, survivors);
-        bytes += lost;
-        count += lost > 0 ? 1 : 0;
+        if (lost > 0) {
+          String name = root.relativize(each.getKey()).toString();
+          bytes.merge(formerNames.getOrDefault(each.getKey(), name), lost, Long::sum);
+        }
       }
     }
-    int changes = undos.size();
+    List<String> changes = undos.reversed().stream().map(Undo::what).toList();
     while (!undos.isEmpty()) {
-      undos.pop().run();
+      undos.pop().change().run();
     }
     held.clear();
+    formerNames.clear();
     // A real file system frees deleted files that were still open.
     for (String name : files.keySet().stream().filter(FileNames::isHidden).toList()) {
       files.remove(name);
       Files.deleteIfExists(path(name));
     }
-    return new Loss(bytes, count, changes);
+    return new Loss(bytes, changes);
   }
 }

@@ -142,7 +142,7 @@ public final class NodeDisk implements AutoCloseable {
    * While this is set, calls are the harness's: no fault waits for them, and none is a crash point.
    */
   void configuring(boolean harness) {
-    troubles.named().ignore(harness);
+    troubles.ofHarness(harness);
     journal.ofNode(!harness);
   }
 

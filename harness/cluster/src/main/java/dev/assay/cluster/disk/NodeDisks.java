@@ -177,8 +177,9 @@ public final class NodeDisks implements AutoCloseable {
         return Evidence.skipped("not running: " + String.join(", ", down));
       }
       for (String name : action.nodes()) {
-        if (!disk(name).calls().used()) {
-          return Evidence.skipped(name + " has no file in its " + NodeDisk.DATA + "/ folder");
+        String unused = unused(name, action.kind());
+        if (!unused.isEmpty()) {
+          return Evidence.inapplicableNow(name + unused);
         }
       }
       return switch (action.kind()) {
@@ -187,6 +188,21 @@ public final class NodeDisks implements AutoCloseable {
         case DISK_ERROR -> error(action);
         default -> refuse(action);
       };
+    }
+
+    /** Test calls stand for the node's only if it makes such calls itself. Empty if it does. */
+    private String unused(String name, ActionKind kind) {
+      DiskTroubles troubles = disk(name).troubles();
+      String folder = " its " + NodeDisk.DATA + "/ folder";
+      if (!disk(name).calls().used()) {
+        return " has no file in" + folder;
+      }
+      if (!troubles.hasMade(Call.WRITE)) {
+        return " has written nothing to" + folder;
+      }
+      return kind == ActionKind.DISK_SLOW && !troubles.hasMade(Call.SYNC)
+          ? " has never synced a file in" + folder
+          : "";
     }
 
     @Override
@@ -290,11 +306,7 @@ public final class NodeDisks implements AutoCloseable {
         }
         FileNames.Loss loss = disk(name).calls().lose(survivors);
         details.put(name + " bytes lost", loss.bytes());
-        seen.add(
-            loss.bytes() + loss.names() == 0
-                ? "all data on the disk of " + name + " had been synced"
-                : "%s lost %d unsynced bytes (files affected: %d; directory changes lost: %d)"
-                    .formatted(name, loss.bytes(), loss.files(), loss.names()));
+        seen.add(loss.text(name));
       }
       return new Evidence(
           killed.proven(), killed.proof() + "; " + String.join(", ", seen), details);

@@ -37,6 +37,14 @@ public interface FaultyNode {
     return true;
   }
 
+  /**
+   * Whether a process that is not the node's holds its client port, as when the node's command only
+   * asks a service manager to run the server.
+   */
+  default boolean servedElsewhere() throws IOException {
+    return false;
+  }
+
   /** Queries its status. */
   default NodeStatus status() {
     return server().probe().status(statusPlan());

@@ -1,5 +1,6 @@
 package dev.assay.cluster.fault;
 
+import dev.assay.checker.history.Events;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.linux.SocketTable;
@@ -92,6 +93,22 @@ public final class LinkFaults implements FaultFamily {
 
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
+    Evidence probes = apply(action);
+    boolean complete =
+        probes.wasSkipped()
+            || probes.details().containsKey(Events.BYPASS)
+            || action.kind() == ActionKind.RESET
+            || (holds != null && LinkHolds.knows(action));
+    return complete ? probes : requireUsed(action, probes);
+  }
+
+  /** Whether the system has sent anything over one of these links. */
+  public boolean carried(List<Link> links) {
+    return links.stream().anyMatch(link -> proxy.gate(link).used());
+  }
+
+  /** Like {@link #inject}, but leaves it to the caller whether the system uses the links. */
+  public Evidence apply(FaultAction action) throws IOException, InterruptedException {
     if (action.links().isEmpty()) {
       return Evidence.skipped("the fault names no link");
     }
@@ -106,10 +123,7 @@ public final class LinkFaults implements FaultFamily {
           case BANDWIDTH -> prove(action, _ -> narrow.inject(action, open(action)));
           default -> reset(action);
         };
-    return bypass(action)
-        .map(path -> LinkUse.bypassed(evidence, false, path))
-        .orElseGet(
-            () -> action.kind() == ActionKind.CUT ? requireUsed(action, evidence) : evidence);
+    return bypass(action).map(path -> LinkUse.bypassed(evidence, false, path)).orElse(evidence);
   }
 
   private Optional<String> bypass(FaultAction action) throws IOException, InterruptedException {
@@ -253,10 +267,11 @@ public final class LinkFaults implements FaultFamily {
   private static long established(List<LinkProxy.Ends> ends) throws IOException {
     Set<SocketTable.Pair> table = SocketTable.established();
     return ends.stream()
-        .flatMap(e ->
-            Stream.of(
-                new SocketTable.Pair(e.targetPort(), e.proxyPort()),
-                new SocketTable.Pair(e.proxyPort(), e.targetPort())))
+        .flatMap(
+            e ->
+                Stream.of(
+                    new SocketTable.Pair(e.targetPort(), e.proxyPort()),
+                    new SocketTable.Pair(e.proxyPort(), e.targetPort())))
         .filter(table::contains)
         .count();
   }

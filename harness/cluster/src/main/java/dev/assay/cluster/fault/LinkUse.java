@@ -23,7 +23,9 @@ public final class LinkUse {
     return with(probes, proven, path + ", bypassing the proxy", Events.BYPASS, path);
   }
 
-  /** A cut's evidence, unproven if none of its links was used; {@code all} lists every link. */
+  /**
+   * A link fault's evidence, unproven if none of its links was used; {@code all} lists every link.
+   */
   public static Evidence requireUsed(
       Evidence probes, Collection<Link> cut, Collection<Link> all, Predicate<Link> used) {
     if (cut.stream().anyMatch(used)) {
@@ -31,8 +33,7 @@ public final class LinkUse {
     }
     boolean peers = cut.stream().anyMatch(LinkUse::betweenNodes);
     if (all.stream().filter(link -> betweenNodes(link) == peers).anyMatch(used)) {
-      return with(
-          probes, false, "the system never used the cut links", Events.IDLE, Events.IDLE_CUT);
+      return with(probes, false, "the system never used these links", Events.IDLE, Events.IDLE_CUT);
     }
     String why = "Assay never saw traffic %s".formatted(peers ? "between nodes" : "from clients");
     return with(probes, false, why, Events.IDLE, Events.IDLE_ALL);
@@ -41,7 +42,7 @@ public final class LinkUse {
   private static Evidence with(
       Evidence probes, boolean proven, String why, String field, String value) {
     return new Evidence(
-            proven, why + ", so the cut tested nothing; " + probes.proof(), probes.details())
+            proven, why + ", so the fault tested nothing; " + probes.proof(), probes.details())
         .with(field, value);
   }
 }

@@ -94,6 +94,9 @@ public final class NodeFaults implements FaultFamily {
     if (action.kind() == ActionKind.PAUSE) {
       return pause(action);
     }
+    if (action.kind() == ActionKind.STOP && SignalReach.ignoreTerm(running(action).values())) {
+      return Evidence.inapplicable("the server ignores SIGTERM");
+    }
     Evidence seen = killRunning(action, () -> {});
     return holdsAny(action) ? seen : Evidence.skipped(seen.proof());
   }
@@ -184,7 +187,8 @@ public final class NodeFaults implements FaultFamily {
       seen.add(
           node.getKey().name() + " was already down" + (node.getValue() ? "" : " unexpectedly"));
     }
-    return new Evidence(proven, String.join(", ", seen), details);
+    return SignalReach.checked(
+        new Evidence(proven, String.join(", ", seen), details), victims.keySet());
   }
 
   private void killHeld(Map<FaultyNode, Life> victims) throws IOException, InterruptedException {
@@ -406,7 +410,9 @@ public final class NodeFaults implements FaultFamily {
       control.signal(Signal.STOP, victims.values());
     }
     Evidence seen = threadStates(action, victims, true);
-    return victims.isEmpty() ? Evidence.skipped(seen.proof()) : seen;
+    return victims.isEmpty()
+        ? Evidence.skipped(seen.proof())
+        : SignalReach.checked(seen, victims.keySet());
   }
 
   private Evidence resume(FaultAction action) throws IOException, InterruptedException {
@@ -481,11 +487,12 @@ public final class NodeFaults implements FaultFamily {
       Life life = entry.getValue();
       AtomicReference<ProcessControl.Held> last = new AtomicReference<>();
       boolean so =
-          deadline.poll(() -> {
-            ProcessControl.Held now = control.look(life);
-            last.set(now);
-            return now.held() == (stopped ? now.threads() : 0);
-          });
+          deadline.poll(
+              () -> {
+                ProcessControl.Held now = control.look(life);
+                last.set(now);
+                return now.held() == (stopped ? now.threads() : 0);
+              });
       ProcessControl.Held held = Objects.requireNonNull(last.get());
       proven &= so && (held.threads() > 0 || !stopped);
       String name = entry.getKey().name();

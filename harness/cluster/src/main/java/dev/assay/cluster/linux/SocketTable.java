@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /** The kernel's tables of sockets in {@code /proc}. */
 public final class SocketTable {
   private static final int ESTABLISHED = 1 << 1;
+  private static final int UNCONNECTED = 1 << 7;
   private static final int LISTENING = 1 << 10;
   private static final int LOCAL = 1;
   private static final int REMOTE = 2;
@@ -58,6 +59,13 @@ public final class SocketTable {
             .collect(Collectors.toSet());
     return pairs(
         "self", it -> peer.equals(it.remote().getAddress()) && inodes.contains(it.inode()));
+  }
+
+  /** The listening TCP sockets and the unconnected UDP sockets in a process's namespace. */
+  public static List<KernelSocket.Inet> servers(long pid) throws IOException {
+    List<KernelSocket.Inet> servers = new ArrayList<>(sockets("" + pid, true, LISTENING));
+    servers.addAll(sockets("" + pid, false, UNCONNECTED));
+    return servers;
   }
 
   /** Whether a program of this namespace accepts TCP connections to an address. */
@@ -158,8 +166,10 @@ public final class SocketTable {
     return inodes.isEmpty()
         ? List.of()
         : among.stream()
-            .filter(process ->
-                OpenSocket.of(process.pid()).stream().anyMatch(own -> inodes.contains(own.inode())))
+            .filter(
+                process ->
+                    OpenSocket.of(process.pid()).stream()
+                        .anyMatch(own -> inodes.contains(own.inode())))
             .toList();
   }
 }

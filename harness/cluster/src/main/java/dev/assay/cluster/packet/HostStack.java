@@ -1,5 +1,6 @@
 package dev.assay.cluster.packet;
 
+import dev.assay.cluster.linux.OpenSocket;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.SocketGroup;
 import dev.assay.cluster.linux.SocketTable;
@@ -177,5 +178,20 @@ public final class HostStack extends LocalStack {
   @Override
   public List<String> neighbours(long pid) {
     return List.of();
+  }
+
+  /** Other programs of a host have UDP ports too. */
+  @Override
+  public synchronized boolean hasUdpPort(long pid) throws IOException {
+    if (owners == null) {
+      return false;
+    }
+    Set<Long> inodes =
+        owners.get().stream()
+            .flatMap(process -> OpenSocket.of(process.pid()).stream())
+            .map(OpenSocket::inode)
+            .collect(Collectors.toSet());
+    return SocketTable.servers(pid).stream()
+        .anyMatch(socket -> !socket.tcp() && inodes.contains(socket.inode()));
   }
 }

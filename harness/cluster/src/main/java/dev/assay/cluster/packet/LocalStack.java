@@ -101,6 +101,13 @@ class LocalStack implements NetworkStack {
   }
 
   @Override
+  public boolean hasUdpPort(long pid) throws IOException {
+    return SocketTable.servers(pid).stream()
+        .filter(socket -> !socket.tcp() && !socket.local().getAddress().isLoopbackAddress())
+        .anyMatch(socket -> socket.local().getPort() < PacketRules.FIRST_PROBE_PORT);
+  }
+
+  @Override
   public final int receive(ProbeEnd end) throws IOException, InterruptedException {
     return probes.receive(end);
   }

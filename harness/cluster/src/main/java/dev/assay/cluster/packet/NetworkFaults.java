@@ -80,14 +80,58 @@ public final class NetworkFaults implements FaultFamily {
     if (holds != null && LinkHolds.knows(action)) {
       return both(action, holds::inject, clients::inject);
     }
-    Deed between =
-        switch (action.kind()) {
-          case CUT -> this::cut;
-          case RESET -> this::reset;
-          default -> this::worsen;
-        };
     traffic.observe();
-    return both(action, between, clients::inject);
+    return switch (action.kind()) {
+      case CUT -> both(action, this::cut, clients::inject);
+      case RESET -> resetAll(action);
+      default -> worsenAll(action);
+    };
+  }
+
+  private Evidence resetAll(FaultAction action) throws IOException, InterruptedException {
+    List<Link> links = action.links().stream().filter(LinkUse::betweenNodes).toList();
+    if (links.isEmpty() || Deadline.in(RESET_LIMIT).poll(() -> !established(links).isEmpty())) {
+      return both(action, this::reset, clients::inject);
+    }
+    traffic.observe();
+    return traffic.isOnlyUdp()
+        ? Evidence.inapplicable("the nodes use UDP, and have no TCP connection to one another")
+        : Evidence.inapplicableNow(
+            "there is no TCP connection on the links (%s)".formatted(EvidenceText.links(links)));
+  }
+
+  /** The probes' evidence counts if the system uses any of the links, of clients or of nodes. */
+  private Evidence worsenAll(FaultAction action) throws IOException, InterruptedException {
+    List<Link> own = action.links().stream().filter(link -> !LinkUse.betweenNodes(link)).toList();
+    List<Link> rest = action.links().stream().filter(LinkUse::betweenNodes).toList();
+    if (rest.isEmpty()) {
+      return clients.inject(action);
+    }
+    Evidence probes = both(action, this::worsen, clients::apply);
+    if (!probes.proven() || clients.carried(own)) {
+      return probes;
+    }
+    Evidence used = traffic.requireUsed(probes, rest);
+    return used.proven() || !meetsServers(with(action, rest)) ? used : probes;
+  }
+
+  /**
+   * Whether the rules count packets while no probe runs. On a host, nothing else shows datagrams or
+   * short connections.
+   */
+  private synchronized boolean meetsServers(FaultAction action)
+      throws IOException, InterruptedException {
+    // The probes' last packets are still on their way.
+    Deadline.in(SILENCE.plusNanos(2 * LinkQuality.leastNanos(action))).sleep();
+    long before = quality.affected(action);
+    Deadline deadline = Deadline.in(LIMIT);
+    while (!deadline.passed()) {
+      Deadline.in(SILENCE).sleep();
+      if (quality.affected(action) > before) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override
@@ -310,6 +354,13 @@ public final class NetworkFaults implements FaultFamily {
       }
       return TokenBucket.nanos(
           size(action) - PacketLine.burst(LinkFaults.rate(action)), LinkFaults.rate(action));
+    }
+
+    /** The packets that the fault has dropped or delayed so far. */
+    private long affected(FaultAction action) throws IOException, InterruptedException {
+      return action.kind() == ActionKind.LOSS
+          ? network.stopped(action.links()).all()
+          : network.held(action.links());
     }
 
     /** Measures a baseline, then applies the fault. */

@@ -52,6 +52,9 @@ public interface NetworkStack {
   /** The addresses that the node's server has exchanged packets with, if no probe has run yet. */
   List<String> neighbours(long pid) throws IOException;
 
+  /** Whether the node's server is known to receive datagrams from other machines. */
+  boolean hasUdpPort(long pid) throws IOException;
+
   /** Starts to receive a probe, and returns its port. {@link #received} must follow. */
   int receive(ProbeEnd end) throws IOException, InterruptedException;
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which links the servers themselves have used. A cut of a link that is silent at the moment is
+ * Which links the servers themselves have used. A fault of a link that is silent at the moment is
  * proven only if the link was used before.
  */
 final class NodeTraffic {
@@ -24,6 +24,8 @@ final class NodeTraffic {
   /** Once there are gates, the tests of holds may touch any namespace at any time. */
   private volatile Map<Link, PacketGate> gates = Map.of();
 
+  private boolean sawTcp;
+
   NodeTraffic(NodeNetworks network) {
     this.network = network;
   }
@@ -35,13 +37,14 @@ final class NodeTraffic {
   synchronized void observe() {
     network
         .lives()
-        .forEach((node, pid) -> {
-          try {
-            observe(node, pid, probed.add(pid) && gates.isEmpty());
-          } catch (IOException _) {
-            // The node was killed meanwhile; its peers still show their side.
-          }
-        });
+        .forEach(
+            (node, pid) -> {
+              try {
+                observe(node, pid, probed.add(pid) && gates.isEmpty());
+              } catch (IOException _) {
+                // The node was killed meanwhile; its peers still show their side.
+              }
+            });
   }
 
   private void observe(String node, long pid, boolean untouched) throws IOException {
@@ -49,12 +52,31 @@ final class NodeTraffic {
     List<String> neighbours = untouched ? stack.neighbours(pid) : List.of();
     for (Map.Entry<String, String> peer : network.addresses().entrySet()) {
       Link link = new Link(node, peer.getKey());
-      if (!peer.getKey().equals(node)
-          && !used.contains(link)
-          && (neighbours.contains(peer.getValue())
-              || !stack.connections(pid, peer.getValue()).isEmpty())) {
+      if (peer.getKey().equals(node) || (sawTcp && used.contains(link))) {
+        continue;
+      }
+      boolean connected = !stack.connections(pid, peer.getValue()).isEmpty();
+      sawTcp |= connected;
+      if (connected || neighbours.contains(peer.getValue())) {
         used.addAll(List.of(link, new Link(link.to(), link.from())));
       }
+    }
+  }
+
+  /** Whether all nodes run with a UDP port open, and no TCP connection between two was seen. */
+  synchronized boolean isOnlyUdp() {
+    Map<String, Long> lives = network.lives();
+    return !sawTcp
+        && lives.size() == network.addresses().size()
+        && lives.entrySet().stream().allMatch(life -> hasUdpPort(life.getKey(), life.getValue()));
+  }
+
+  private boolean hasUdpPort(String node, long pid) {
+    try {
+      return network.stack(node).hasUdpPort(pid);
+    } catch (IOException _) {
+      // The node was killed meanwhile.
+      return false;
     }
   }
 
@@ -65,11 +87,12 @@ final class NodeTraffic {
   }
 
   Evidence requireUsed(Evidence probes, List<Link> cut) {
-    gates.forEach((link, gate) -> {
-      if (gate.used()) {
-        used.add(link);
-      }
-    });
+    gates.forEach(
+        (link, gate) -> {
+          if (gate.used()) {
+            used.add(link);
+          }
+        });
     return LinkUse.requireUsed(probes, cut, used, used::contains);
   }
 }

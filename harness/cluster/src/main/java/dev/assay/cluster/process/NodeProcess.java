@@ -5,6 +5,7 @@ import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.linux.TemporaryFolders;
 import dev.assay.cluster.node.NodeDevices;
 import dev.assay.cluster.node.NodeUser;
@@ -18,6 +19,7 @@ import dev.assay.core.spi.SystemUnderTest;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -98,6 +101,18 @@ final class NodeProcess implements FaultyNode {
   @Override
   public boolean listens() {
     return placement.listens(node);
+  }
+
+  @Override
+  public boolean servedElsewhere() throws IOException {
+    long namespace = placement.namespace(node.plan()).orElse(ProcessHandle.current().pid());
+    int port = node.plan().clientPort();
+    if (!SocketTable.listens(namespace, port)) {
+      return false;
+    }
+    List<ProcessState> own = processes();
+    return own.stream().allMatch(each -> Files.isReadable(Path.of("/proc/" + each.pid() + "/fd")))
+        && SocketTable.listeners(OptionalLong.of(namespace), port, own).isEmpty();
   }
 
   @Override

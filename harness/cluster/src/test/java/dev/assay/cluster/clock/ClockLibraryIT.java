@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.cluster.Deadline;
-import dev.assay.cluster.clock.NodeClocks.ClockLibrary;
-import dev.assay.cluster.clock.NodeClocks.NodeClock;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package dev.assay.cluster.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.cluster.clock.NodeClocks.NodeClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +15,10 @@ class NodeClockTest {
     clock.add(1, 0);
     clock.add(2, 500);
     clock.change(1, 40);
-    assertThat(Files.readString(clock.file())).isEqualToIgnoringNewLines("+0.540000");
+    assertThat(Files.readString(clock.file())).startsWith("+0.540000000");
     clock.remove(1);
     clock.change(1, 90);
-    assertThat(Files.readString(clock.file())).isEqualToIgnoringNewLines("+0.500000");
+    assertThat(Files.readString(clock.file())).startsWith("+0.500000000");
     assertThat(clock.of(1)).isZero();
   }
 }

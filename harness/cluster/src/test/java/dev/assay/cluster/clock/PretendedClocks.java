@@ -1,23 +1,17 @@
 package dev.assay.cluster.clock;
 
-import dev.assay.cluster.clock.NodeClocks.ClockFaults;
-import dev.assay.cluster.clock.NodeClocks.ClockFaults.ClockProbe;
-import dev.assay.cluster.clock.NodeClocks.ClockFaults.ClockReading;
-import dev.assay.cluster.clock.NodeClocks.NodeClock;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.FaultyNode;
-import dev.assay.cluster.fault.FaultyNode.Life;
 import dev.assay.cluster.fault.NodeFaults;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** Clocks of pretended nodes: files that nobody looks at but the harness, and that at once. */
 public final class PretendedClocks implements AutoCloseable {
-  private static final double MILLIS_PER_SECOND = 1e3;
   private final Map<String, NodeClock> clocks = new TreeMap<>();
   private final ClockFaults faults;
 
@@ -45,8 +39,7 @@ public final class PretendedClocks implements AutoCloseable {
   }
 
   private static double offset(NodeClock clock) throws IOException {
-    Path file = clock.file();
-    return Double.parseDouble(Files.readString(file).strip()) * MILLIS_PER_SECOND;
+    return NodeClock.Setting.in(Files.readString(clock.file())).orElseThrow().offsetMillis();
   }
 
   @Override
@@ -62,15 +55,11 @@ public final class PretendedClocks implements AutoCloseable {
     }
 
     @Override
-    public ClockReading read(NodeClock clock) throws IOException {
-      double wanted = clock.offsetMillis();
-      double seen = offset(clock);
-      return new ClockReading(seen, seen, wanted);
-    }
-
-    @Override
-    public boolean has(Life life) {
-      return life.running();
+    public List<ServerClock> look(FaultyNode node) throws IOException {
+      String text = Files.readString(node.statusPlan().folder().resolve("clock"));
+      return node.running().isEmpty()
+          ? List.of()
+          : List.of(new Applied(node.name(), NodeClock.Setting.in(text).orElseThrow()));
     }
   }
 }

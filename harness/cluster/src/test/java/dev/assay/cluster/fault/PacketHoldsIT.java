@@ -3,6 +3,7 @@ package dev.assay.cluster.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.checker.history.Events;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.linux.NetworkNamespace;
 import dev.assay.cluster.linux.Program;
@@ -12,6 +13,7 @@ import dev.assay.cluster.packet.NodeNetworks;
 import dev.assay.cluster.packet.PacketRules;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -176,5 +178,29 @@ final class PacketHoldsIT extends HoldScenarios {
     assertSilent(ends.b());
     heal(hold);
     assertThat(read(ends.b())).isEqualTo(1);
+  }
+
+  private Evidence attempt(ActionKind kind) throws Exception {
+    return faults.inject(new FaultAction(7, kind, List.of("a"), List.of(AB, BA), Map.of()));
+  }
+
+  @Test
+  void aResetDoesNotApplyToNodesThatUseOnlyUdp() throws Exception {
+    assertThat(attempt(ActionKind.RESET).details())
+        .containsEntry(Events.INAPPLICABLE, Events.INAPPLICABLE_NOW);
+    for (Node node : List.of(a, b)) {
+      closing(NetworkNamespace.call(node.pid(), () -> new DatagramSocket(7001)));
+    }
+    assertThat(attempt(ActionKind.RESET).details())
+        .containsEntry(Events.INAPPLICABLE, Events.INAPPLICABLE_ALWAYS);
+    var _ = connect();
+    assertThat(attempt(ActionKind.RESET).wasInapplicable()).isFalse();
+  }
+
+  @Test
+  void aDelayBetweenNodesThatNeverTalkProvesNothing() throws Exception {
+    Evidence seen = attempt(ActionKind.DELAY);
+    assertThat(seen.proof()).startsWith("Assay never saw traffic between nodes");
+    assertThat(seen.proven()).isFalse();
   }
 }

@@ -180,6 +180,15 @@ final class ProxyBypassIT {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"DELAY", "LOSS", "BANDWIDTH"})
+  void aWorseLinkThatTheSystemNeverUsedProvesNothing(ActionKind kind) throws Exception {
+    try (LinkProxy proxy = LinkProxy.open(List.of(new Route(IDLE, "peer", port)))) {
+      assertThat(unproven(new LinkFaults(proxy), fault(0, kind, IDLE)))
+          .containsEntry(Events.IDLE, Events.IDLE_ALL);
+    }
+  }
+
   @Test
   void aBypassThatBeginsLaterMakesHoldsUnproven() throws Exception {
     try (LinkProxy proxy = LinkProxy.open(List.of(new Route(USED, "peer", port)))) {

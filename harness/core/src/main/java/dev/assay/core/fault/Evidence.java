@@ -1,5 +1,6 @@
 package dev.assay.core.fault;
 
+import dev.assay.checker.history.Events;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,18 +28,36 @@ public record Evidence(boolean proven, String proof, Map<String, Object> details
     return new Evidence(false, why, Map.of(SKIPPED, true));
   }
 
+  /** Skipped, because the server has given the fault nothing to act on so far. */
+  public static Evidence inapplicableNow(String why) {
+    return skipped(why).with(Events.INAPPLICABLE, Events.INAPPLICABLE_NOW);
+  }
+
+  /** Skipped, because the way in which the server works rules the fault out. */
+  public static Evidence inapplicable(String why) {
+    return skipped(why).with(Events.INAPPLICABLE, Events.INAPPLICABLE_ALWAYS);
+  }
+
+  public boolean wasInapplicable() {
+    return details.containsKey(Events.INAPPLICABLE);
+  }
+
   public boolean wasSkipped() {
     return details.containsKey(SKIPPED);
   }
 
   /**
-   * Joins the proofs and merges the details. Proven, or skipped, if there are parts and all are.
+   * Joins the proofs and merges the details. Proven, skipped or inapplicable if there are parts and
+   * all are.
    */
   public static Evidence all(Collection<Evidence> parts, String separator) {
     Map<String, Object> details = new TreeMap<>();
     parts.forEach(part -> details.putAll(part.details));
     if (!parts.stream().allMatch(Evidence::wasSkipped)) {
       details.remove(SKIPPED);
+    }
+    if (!parts.stream().allMatch(Evidence::wasInapplicable)) {
+      details.remove(Events.INAPPLICABLE);
     }
     return new Evidence(
         !parts.isEmpty() && parts.stream().allMatch(Evidence::proven),

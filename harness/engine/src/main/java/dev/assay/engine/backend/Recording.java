@@ -34,7 +34,8 @@ public record Recording(
     RunSpec spec = UserSystem.claimed(run.spec(), test.system());
     try (HistoryWriter writer = HistoryWriter.create(files.history());
         Stage stage = opener.open()) {
-      List<PlannedFault> all = Run.drive(stage, spec, run.plan(), test.faults().fixed(), writer);
+      List<PlannedFault> all =
+          Run.drive(stage, spec, run.faultWords(), run.plan(), test.faults().fixed(), writer);
       if (!all.equals(run.plan())) {
         RunSpecJson.write(files.run(), run.withPlan(all));
       }

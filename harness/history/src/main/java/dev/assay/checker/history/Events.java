@@ -134,10 +134,28 @@ public final class Events {
   public static final String BYPASS = "bypass";
 
   /**
-   * A field of a nemesis completion for a cut that is not proven because its links never carried
+   * A field of a nemesis completion for a fault that is not proven because its links never carried
    * traffic: {@link #IDLE_CUT} or {@link #IDLE_ALL}.
    */
   public static final String IDLE = "idle";
+
+  /**
+   * A field of a nemesis completion for a fault that found nothing in the server to act on, such as
+   * a reset without TCP connections: {@link #INAPPLICABLE_NOW} or {@link #INAPPLICABLE_ALWAYS}.
+   */
+  public static final String INAPPLICABLE = "inapplicable";
+
+  /** Another attempt may succeed. */
+  public static final String INAPPLICABLE_NOW = "now";
+
+  /** The way in which the server works rules the fault out. */
+  public static final String INAPPLICABLE_ALWAYS = "always";
+
+  /**
+   * True beside {@link #INAPPLICABLE} if the user did not name the fault's kind, so that the run
+   * may do without it.
+   */
+  public static final String OPTIONAL = "optional";
 
   /** Other links are in use, so a cut of those could be proven. */
   public static final String IDLE_CUT = "cut";

@@ -1,6 +1,7 @@
 package dev.assay.lab.suite;
 
 import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.exercise.LeftOutFaults;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.lab.suite.Waivers.Waiver;
@@ -31,19 +32,35 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
     return counts;
   }
 
-  /** Every requested fault kind, including those of runs that were not done. */
+  /** Every requested fault kind, including those of runs that were not done, unless left out. */
   public List<Kind> kinds() {
     Map<String, Kind> kinds = new TreeMap<>();
     for (SuiteRun run : runs) {
       List<String> kindsProven = run.judgement().map(Judgement::kindsProven).orElse(List.of());
       int done = run.judgement().isPresent() ? 1 : 0;
-      for (String kind : run.planned().spec().faults()) {
+      List<String> asked = new ArrayList<>(run.planned().spec().faults());
+      asked.removeAll(leftOut(run).keySet());
+      for (String kind : asked) {
         int proven = kindsProven.contains(kind) ? 1 : 0;
         Kind before = kinds.getOrDefault(kind, new Kind(kind, 0, 0));
         kinds.put(kind, new Kind(kind, before.asked() + done, before.proven() + proven));
       }
     }
     return List.copyOf(kinds.values());
+  }
+
+  private static Map<String, String> leftOut(SuiteRun run) {
+    return run.judgement().map(Judgement::guarantees).map(LeftOutFaults::in).orElse(Map.of());
+  }
+
+  /** A clause for each kind that applied to no run. */
+  private String leftOut() {
+    Map<String, String> reasons = new TreeMap<>();
+    runs.forEach(run -> reasons.putAll(leftOut(run)));
+    kinds().forEach(kind -> reasons.remove(kind.word()));
+    StringBuilder text = new StringBuilder();
+    reasons.forEach((kind, why) -> text.append("; %s was left out: %s".formatted(kind, why)));
+    return text.toString();
   }
 
   /** The requested fault kinds that were never proven. */
@@ -79,10 +96,13 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers) {
     counts().forEach((status, count) -> parts.add(count + " " + SuiteRun.word(status, " ")));
     String runsInAll = runs.size() + (runs.size() == 1 ? " run: " : " runs: ");
     List<String> missing = kindsNotProven();
+    String leftOut = leftOut();
     return runsInAll
         + String.join(", ", parts)
+        + leftOut
         + (missing.isEmpty()
-            ? "; every requested fault kind was proven at least once"
+            ? "; every %s fault kind was proven at least once"
+                .formatted(leftOut.isEmpty() ? "requested" : "other")
             : "; fault kinds never proven: " + String.join(", ", missing))
         + faults();
   }

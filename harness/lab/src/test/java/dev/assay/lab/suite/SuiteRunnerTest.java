@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.engine.backend.Backends;
 import dev.assay.lab.PlannedRun;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -93,6 +95,21 @@ final class SuiteRunnerTest {
     assertThat(summary.kindsNotProven()).containsExactly("pause");
     assertThat(summary.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(summary.reason()).contains("never proven: pause");
+  }
+
+  @Test
+  void aKindThatDoesNotApplyIsNamedAndLeavesTheSuiteValid() {
+    Guarantee exercised =
+        Guarantee.valid("exercised", "", Map.of("leftOut", Map.of("reset", "only UDP")));
+    List<FaultTally> faults = Requests.valid("kill").faults();
+    Judgement judgement =
+        new Judgement(
+            Verdict.VALID, "", List.of(exercised), List.of(), List.of(), faults, List.of());
+    SuiteRun run =
+        Requests.ended(Requests.planned("set", 1, "kill", "reset"), judgement, Waivers.NONE);
+    SuiteSummary summary = new SuiteSummary(List.of(run), Waivers.NONE);
+    assertThat(summary.verdict()).isEqualTo(Verdict.VALID);
+    assertThat(summary.reason()).contains("reset was left out: only UDP; every other fault kind");
   }
 
   @Test

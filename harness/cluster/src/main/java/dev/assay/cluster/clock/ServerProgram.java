@@ -1,0 +1,136 @@
+package dev.assay.cluster.clock;
+
+import dev.assay.cluster.fault.FaultyNode.Life;
+import dev.assay.cluster.linux.KernelSocket;
+import dev.assay.cluster.linux.OpenSocket;
+import dev.assay.cluster.linux.ProcessState;
+import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.cluster.linux.SocketTable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A process that serves for a node: it listens on a port, or is a worker that such a process has
+ * forked. A wrapper script and the tools that it runs are none.
+ */
+record ServerProgram(long pid, Path executable) {
+  /** Bounds the work for a server with a process per connection. */
+  private static final int MOST = 256;
+
+  // Positions in the header of a 64-bit ELF file, and in the header of a section.
+  private static final int HEADER_BYTES = 64;
+  private static final int CLASS = 4;
+  private static final int SECTIONS = 0x28;
+  private static final int NAMES_INDEX = 0x3e;
+  private static final int SECTION_OFFSET = 0x18;
+  private static final int SECTION_SIZE = 0x20;
+  private static final int MOST_NAME_BYTES = 64 << 10;
+
+  static List<ServerProgram> of(Life life) {
+    Map<Long, List<Long>> children =
+        ProcessTable.all().stream()
+            .collect(
+                Collectors.groupingBy(
+                    ProcessState::parent,
+                    Collectors.mapping(ProcessState::pid, Collectors.toList())));
+    List<Long> own = life.processes().stream().map(ProcessState::pid).toList();
+    Set<Long> ports = own.isEmpty() ? Set.of() : ports(life.pid());
+    return family(own, children).stream()
+        .filter(pid -> OpenSocket.of(pid).stream().anyMatch(it -> ports.contains(it.inode())))
+        .flatMap(pid -> find(pid).stream())
+        .flatMap(listener -> listener.withWorkers(children))
+        .distinct()
+        .limit(MOST)
+        .toList();
+  }
+
+  private Stream<ServerProgram> withWorkers(Map<Long, List<Long>> children) {
+    return family(List.of(pid), children).stream()
+        .flatMap(each -> find(each).stream())
+        .filter(each -> each.executable.equals(executable));
+  }
+
+  /** These processes, and then their descendants. */
+  private static List<Long> family(List<Long> roots, Map<Long, List<Long>> children) {
+    List<Long> family = new ArrayList<>(roots);
+    Set<Long> seen = new TreeSet<>(roots);
+    for (int i = 0; i < family.size(); i++) {
+      children.getOrDefault(family.get(i), List.of()).stream()
+          .filter(seen::add)
+          .forEach(family::add);
+    }
+    return family;
+  }
+
+  /** The inodes of the listening TCP sockets. A UDP socket may be a mere name lookup. */
+  private static Set<Long> ports(long pid) {
+    try {
+      return SocketTable.servers(pid).stream()
+          .filter(KernelSocket.Inet::tcp)
+          .map(KernelSocket::inode)
+          .collect(Collectors.toSet());
+    } catch (IOException _) {
+      return Set.of();
+    }
+  }
+
+  private static Optional<ServerProgram> find(long pid) {
+    try {
+      return Optional.of(
+          new ServerProgram(pid, Files.readSymbolicLink(Path.of("/proc", "" + pid, "exe"))));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** One of its files in {@code /proc}. */
+  Path file(String name) {
+    return Path.of("/proc", Long.toString(pid), name);
+  }
+
+  String name() {
+    return String.valueOf(executable.getFileName());
+  }
+
+  String label() {
+    return "%s (pid %d)".formatted(name(), pid);
+  }
+
+  /** Whether its executable has the sections that Go's linker writes, even when it strips. */
+  boolean isGo() throws IOException {
+    try (FileChannel elf = FileChannel.open(file("exe"))) {
+      ByteBuffer header = read(elf, 0, HEADER_BYTES);
+      if (header.get(CLASS) != 2 || header.getLong(SECTIONS) == 0) {
+        return false;
+      }
+      long index = Short.toUnsignedLong(header.getShort(NAMES_INDEX));
+      ByteBuffer section = read(elf, header.getLong(SECTIONS) + index * HEADER_BYTES, HEADER_BYTES);
+      int length = Math.clamp(section.getLong(SECTION_SIZE), 0, MOST_NAME_BYTES);
+      byte[] names = read(elf, section.getLong(SECTION_OFFSET), length).array();
+      String text = new String(names, StandardCharsets.ISO_8859_1);
+      return Stream.of(".go.buildinfo", ".gopclntab", ".note.go.buildid").anyMatch(text::contains);
+    }
+  }
+
+  /** Bytes outside the file are zero. */
+  private static ByteBuffer read(FileChannel file, long position, int length) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(length).order(ByteOrder.nativeOrder());
+    if (position >= 0) {
+      var _ = file.read(bytes, position);
+    }
+    return bytes;
+  }
+}
