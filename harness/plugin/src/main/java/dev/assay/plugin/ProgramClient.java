@@ -1,5 +1,6 @@
 package dev.assay.plugin;
 
+import dev.assay.core.run.HelperMark;
 import dev.assay.core.run.ProcessTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -137,7 +138,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   static ProcessBuilder builder(String address, List<String> words) {
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().put(ADDRESS_VARIABLE, address);
-    return builder;
+    return HelperMark.ofClient(address).on(builder);
   }
 
   private void listen() {

@@ -7,6 +7,7 @@ import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.history.Disconnection;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.Overrun;
 import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -31,10 +32,17 @@ public final class Judge {
     ReadHistory history = ReadHistory.of(entries);
     List<Guarantee> guarantees = new ArrayList<>();
     Disconnection lost = Disconnection.in(history).orElse(null);
-    ReadHistory checked = lost == null ? history : ReadHistory.of(lost.before(history));
+    Overrun overrun = Overrun.in(history).orElse(null);
+    ReadHistory connected = lost == null ? history : ReadHistory.of(lost.before(history));
+    ReadHistory checked = overrun == null ? connected : ReadHistory.of(overrun.before(connected));
     for (Checker checker : checkers) {
       ask(checker, checked, limits)
           .forEach(each -> guarantees.add(Circumstance.addedTo(each, checked)));
+    }
+    if (overrun != null) {
+      // Of a run that was cut short, only a violation says something.
+      guarantees.removeIf(each -> each.verdict() != Verdict.INVALID);
+      guarantees.addFirst(Guarantee.unknown("bounded", overrun.reason()));
     }
     if (lost != null) {
       // A host that is about to fail can explain any of these.

@@ -3,6 +3,7 @@ package dev.assay.checker.exercise;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Overrun;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,10 @@ public final class RunHistory {
   public RunHistory died(String node, boolean provoked) {
     Map<String, Object> value = Map.of("provoked", provoked, "detail", "exit status 137");
     return line(EntryType.EVENT, new Actor.Node(node), "died", -1, value);
+  }
+
+  public RunHistory overrun(String node, String detail) {
+    return line(EntryType.EVENT, new Actor.Node(node), Overrun.EVENT, -1, Map.of("detail", detail));
   }
 
   public RunHistory started(String node) {

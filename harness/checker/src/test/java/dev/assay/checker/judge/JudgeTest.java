@@ -77,6 +77,25 @@ class JudgeTest {
         .isEqualTo(Verdict.UNKNOWN);
   }
 
+  private static RunHistory overrun(RunHistory history) {
+    return history.overrun("n1", "Node n1 took too much.");
+  }
+
+  @Test
+  void afterAnOverrunOnlyAnEarlierViolationIsInvalid() {
+    Map<String, Object> unprovoked = Map.of("provoked", false);
+    Judgement later =
+        judge(overrun(run()).event("died", unprovoked).operation("read", 1L, EntryType.OK).build());
+    assertThat(later.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(later.reason()).startsWith("Node n1 took too much.");
+    for (RunHistory earlier :
+        List.of(run().event("died", unprovoked), run().operation("read", 1L, EntryType.OK))) {
+      assertThat(judge(overrun(earlier).build()).guarantees())
+          .extracting(Guarantee::verdict)
+          .containsExactly(Verdict.UNKNOWN, Verdict.INVALID);
+    }
+  }
+
   @Test
   void invalidComesBeforeUnknownBeforeValid() {
     Judgement cut = judge(run().build());

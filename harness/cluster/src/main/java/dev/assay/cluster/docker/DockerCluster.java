@@ -6,6 +6,7 @@ import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.Parallel;
+import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.FaultyNode.Life;
@@ -176,12 +177,20 @@ public final class DockerCluster extends StartedCluster<ContainerNode> {
     super.tell(event);
   }
 
+  /** A container's processes all descend from its first one. */
+  @Override
+  protected Optional<WatchedNode.Local> local(ContainerNode node) {
+    List<Path> folders = List.of(node.statusPlan().folder());
+    return Optional.of(new WatchedNode.Local(node, Set.of(), folders, Optional.empty()));
+  }
+
   @Override
   public void close() {
     dispatcher.close();
     devices.clocks().close();
     nodes.values().forEach(ContainerNode::retire);
     layout.close(nodes.values());
+    stopWatching();
     devices.disks().close();
     network.close();
   }

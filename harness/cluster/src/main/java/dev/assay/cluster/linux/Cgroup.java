@@ -56,10 +56,16 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
     }
   }
 
+  /** The mount point of a v1 controller, or that of v2 for the empty name. */
+  static Optional<Path> root(String controller) {
+    return controller.isEmpty()
+        ? Optional.of(ROOT).filter(_ -> isUnified())
+        : hierarchy(controller);
+  }
+
   /** A process's folder for a v1 controller, or its v2 folder for the empty name. */
-  private static Optional<Path> folder(long pid, String controller) {
-    Optional<Path> root =
-        controller.isEmpty() ? Optional.of(ROOT).filter(_ -> isUnified()) : hierarchy(controller);
+  static Optional<Path> folder(long pid, String controller) {
+    Optional<Path> root = root(controller);
     try {
       return KernelText.lines(Path.of("/proc", Long.toString(pid), "cgroup")).stream()
           .map(line -> line.split(":", 3))
@@ -92,7 +98,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
     }
   }
 
-  private static boolean isUnified() {
+  static boolean isUnified() {
     return Files.exists(ROOT.resolve("cgroup.controllers"));
   }
 
@@ -162,7 +168,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
         : Stream.of(CPU, MEMORY).flatMap(name -> hierarchy(name).stream()).distinct().toList();
   }
 
-  private static boolean removed(Path group) {
+  static boolean removed(Path group) {
     try {
       return Files.deleteIfExists(group) || Files.notExists(group);
     } catch (IOException busy) {
@@ -242,7 +248,7 @@ public record Cgroup(Path cpu, Path memory, boolean unified) {
     return Long.parseLong(Files.readString(file).strip());
   }
 
-  private static long field(Path file, String name) throws IOException {
+  static long field(Path file, String name) throws IOException {
     for (String line : Files.readAllLines(file)) {
       if (line.startsWith(name + " ")) {
         return Long.parseLong(line.substring(name.length() + 1).strip());

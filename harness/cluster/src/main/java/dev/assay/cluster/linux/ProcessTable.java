@@ -33,6 +33,14 @@ public final class ProcessTable {
     return numbered(PROC);
   }
 
+  /** The pids of all processes, zombies included. */
+  public static List<Long> pids() {
+    return Arrays.stream(Objects.requireNonNullElse(PROC.toFile().list(), new String[0]))
+        .filter(name -> Character.isDigit(name.charAt(0)))
+        .map(Long::valueOf)
+        .toList();
+  }
+
   /** The live processes of a process group. */
   public static List<ProcessState> group(long group) {
     return all().stream().filter(p -> p.group() == group && !p.dead()).toList();

@@ -85,6 +85,11 @@ public final class TemporaryFolders implements AutoCloseable {
     return List.copyOf(words);
   }
 
+  /** Where the machine sees a node's versions of the folders, once they exist. */
+  public List<Path> of(String node) {
+    return folders.stream().map(folder -> folder.resolve(name).resolve(node)).toList();
+  }
+
   /** Whether a command line still has that prefix. */
   public static boolean isEntering(List<String> command) {
     return command.contains(MOUNT_PAIRS);

@@ -2,6 +2,7 @@ package dev.assay.cluster.node;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.command.CommandFaults;
 import dev.assay.cluster.command.FaultCommands;
 import dev.assay.cluster.fault.LinkFaults;
@@ -12,7 +13,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.StillBroken;
-import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.system.Bounds;
 import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -173,9 +175,15 @@ public final class EndpointCluster extends RealCluster {
     return false;
   }
 
-  /** Does nothing: this cluster has no node events. */
+  /** Only their client programs are bounded. */
   @Override
-  public void listen(Consumer<NodeEvent> events) {}
+  protected List<WatchedNode> watched() {
+    return nodes().stream()
+        .map(
+            node ->
+                new WatchedNode(node, Bounds.of(system), Set.of(address(node)), Optional.empty()))
+        .toList();
+  }
 
   @Override
   public void start(Consumer<String> done) {
@@ -196,6 +204,7 @@ public final class EndpointCluster extends RealCluster {
     if (!broken.isEmpty()) {
       left.accept(broken);
     }
+    stopWatching();
     proxy().close();
     run.close();
   }

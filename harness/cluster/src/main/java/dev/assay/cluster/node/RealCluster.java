@@ -1,5 +1,8 @@
 package dev.assay.cluster.node;
 
+import dev.assay.checker.history.Events;
+import dev.assay.cluster.bounds.BoundsWatch;
+import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.fault.FaultDispatcher;
 import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.core.fault.ActionKind;
@@ -15,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster of real servers that clients reach over the network. */
 public abstract class RealCluster implements Cluster {
@@ -25,6 +29,8 @@ public abstract class RealCluster implements Cluster {
   protected final FaultDispatcher dispatcher = new FaultDispatcher(List.of());
 
   private final LinkProxy proxy;
+  private volatile Consumer<NodeEvent> listener = _ -> {};
+  private volatile @Nullable BoundsWatch bounds;
 
   protected RealCluster(LinkProxy proxy) {
     this.proxy = proxy;
@@ -32,6 +38,39 @@ public abstract class RealCluster implements Cluster {
 
   /** Prepares a status query; throws {@code IllegalArgumentException} for an unknown node. */
   protected abstract Supplier<NodeStatus> question(String node);
+
+  /** The nodes of all groups, for the watch over their bounds. */
+  protected abstract List<WatchedNode> watched();
+
+  /** Also starts to watch the bounds; {@link #close} must call {@link #stopWatching}. */
+  @Override
+  public final void listen(Consumer<NodeEvent> events) {
+    listener = events;
+    stopWatching();
+    bounds = BoundsWatch.start(watched(), events);
+  }
+
+  /** Passes a node event to the listener. An exit that a bound has caused follows the overrun. */
+  protected void tell(NodeEvent event) {
+    BoundsWatch watch = bounds;
+    checkCeilings();
+    boolean ofBound =
+        watch != null && event.kind().equals(Events.DIED) && watch.hasCondemned(event.node());
+    if (watch != null) {
+      watch.wakeUp();
+    }
+    listener.accept(
+        ofBound ? new NodeEvent(event.node(), Events.DIED, true, event.detail()) : event);
+  }
+
+  /** See {@link BoundsWatch#checkCeilings}. */
+  protected final void checkCeilings() {
+    Optional.ofNullable(bounds).ifPresent(BoundsWatch::checkCeilings);
+  }
+
+  protected final void stopWatching() {
+    Optional.ofNullable(bounds).ifPresent(BoundsWatch::close);
+  }
 
   /** The {@code host:port} at which clients reach a node through the fault proxy. */
   public final String address(String node) {

@@ -2,6 +2,7 @@ package dev.assay.cluster.node;
 
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.Parallel;
+import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultDispatcher;
@@ -18,9 +19,10 @@ import dev.assay.cluster.resource.ResourceLimiter;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.ErrorText;
-import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.Membership;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -46,8 +49,6 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   protected final Map<String, N> nodes = new LinkedHashMap<>();
 
   private final Topology topology;
-
-  private volatile Consumer<NodeEvent> listener = _ -> {};
 
   protected StartedCluster(Topology topology, LinkProxy proxy) {
     super(proxy);
@@ -103,14 +104,31 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   }
 
   @Override
-  public final void listen(Consumer<NodeEvent> events) {
-    listener = events;
+  protected final List<WatchedNode> watched() {
+    return nodes.values().stream()
+        .map(
+            node ->
+                new WatchedNode(
+                    node.name(), Bounds.of(node.server()), addresses(node), local(node)))
+        .toList();
   }
 
-  /** Passes a node event to the listener. */
-  protected void tell(NodeEvent event) {
-    listener.accept(event);
+  private Set<String> addresses(N node) {
+    NodePlan plan = node.statusPlan();
+    Set<String> addresses = new TreeSet<>(Set.of("127.0.0.1:" + plan.clientPort()));
+    node.server()
+        .launcher()
+        .ports()
+        .client()
+        .ifPresent(port -> addresses.add(plan.hosts().get(plan.name()) + ":" + port));
+    if (proxy().hasClientPort(node.name())) {
+      addresses.add(address(node.name()));
+    }
+    return addresses;
   }
+
+  /** The part of a node that runs on this machine. */
+  protected abstract Optional<WatchedNode.Local> local(N node);
 
   @Override
   public final void start(Consumer<String> done) {
@@ -161,7 +179,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     return "";
   }
 
-  private static String attempt(Start start) {
+  private String attempt(Start start) {
     try {
       return start.run();
     } catch (IOException e) {
@@ -172,6 +190,8 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     } catch (RuntimeException e) {
       LOG.error("cannot start the system under test", e);
       return ErrorText.message(e);
+    } finally {
+      checkCeilings();
     }
   }
 

@@ -83,9 +83,12 @@ final class NodeProcess implements FaultyNode {
     this.placement = placement;
     this.run = run;
     this.events = events;
-    this.processes =
-        MarkedProcesses.ofThisHarness(
-            Set.of(RunRecord.MARK_VARIABLE + "=" + run.mark(), NODE_VARIABLE + "=" + plan.name()));
+    this.processes = MarkedProcesses.ofThisHarness(marks());
+  }
+
+  /** The entries that its processes have in their environment. */
+  Set<String> marks() {
+    return Set.of(RunRecord.MARK_VARIABLE + "=" + run.mark(), NODE_VARIABLE + "=" + plan.name());
   }
 
   @Override

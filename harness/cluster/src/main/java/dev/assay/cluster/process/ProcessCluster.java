@@ -3,6 +3,7 @@ package dev.assay.cluster.process;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.fault.FaultFamily;
@@ -13,6 +14,7 @@ import dev.assay.cluster.fault.NodeFaults;
 import dev.assay.cluster.fault.NodeHealth;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.fault.ProcessControl;
+import dev.assay.cluster.linux.Ceiling;
 import dev.assay.cluster.linux.Cgroup;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
@@ -29,6 +31,7 @@ import dev.assay.cluster.resource.ResourceLimiter;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.SystemUnderTest;
+import dev.assay.core.system.Bounds;
 import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.Topology;
@@ -40,10 +43,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +67,7 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   private final RunRecord run;
   private final NodeDevices devices;
   private final NodeCgroups groups;
+  private final Map<String, Ceiling> ceilings = new ConcurrentHashMap<>();
   private Signal stopSignal = Signal.TERM;
 
   private ProcessCluster(Topology topology, Wiring wiring, RunRecord run, Set<ActionKind> planned)
@@ -195,6 +201,19 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
   }
 
   @Override
+  protected Optional<WatchedNode.Local> local(NodeProcess node) {
+    List<Path> folders = new ArrayList<>(List.of(node.statusPlan().folder()));
+    folders.addAll(new TemporaryFolders(TemporaryFolders.ofMachine(), run.mark()).of(node.name()));
+    // On a host, packet rules recognise the node by the cgroup that it is in.
+    Optional<Ceiling> ceiling =
+        wiring instanceof HostWiring
+            ? Optional.empty()
+            : WatchedNode.ceiling(run.mark(), node.name(), Bounds.of(node.server()), groups.used());
+    ceiling.ifPresent(created -> ceilings.put(node.name(), created));
+    return Optional.of(new WatchedNode.Local(node, node.marks(), folders, ceiling));
+  }
+
+  @Override
   protected void startAll(List<FaultyNode> group) throws IOException, InterruptedException {
     for (FaultyNode node : group) {
       var _ = node.start();
@@ -240,6 +259,8 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
           .forEach(left -> ProcessHandle.of(left.pid()).ifPresent(ProcessHandle::destroyForcibly));
       Thread.currentThread().interrupt();
     } finally {
+      stopWatching();
+      ceilings.values().forEach(Ceiling::close);
       wiring.close();
     }
     // A sandbox's pids mean other processes in the machine's /dev/shm; its nodes have their own.

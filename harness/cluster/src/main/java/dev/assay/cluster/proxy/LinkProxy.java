@@ -113,6 +113,12 @@ public final class LinkProxy implements AutoCloseable {
     }
   }
 
+  /** Whether clients can reach a node through this proxy. */
+  public boolean hasClientPort(String node) {
+    Link link = new Link(FaultAction.CLIENTS, node);
+    return entrances.values().stream().anyMatch(each -> each.route().link().equals(link));
+  }
+
   /** The port to connect to for a route. */
   public int port(Link link, String port) {
     return entrances.values().stream()

@@ -99,7 +99,7 @@ public final class MarkedProcesses {
       to.put(process.pid(), process);
       add(process.pid(), process.startTicks());
     }
-    return from.removeAll(moved);
+    return from.removeAll(new HashSet<>(moved));
   }
 
   private boolean isKnown(ProcessState process) {

@@ -3,6 +3,7 @@ package dev.assay.cluster.reaper;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisk;
+import dev.assay.cluster.linux.Ceiling;
 import dev.assay.cluster.linux.Cgroup;
 import dev.assay.cluster.linux.Mounts;
 import dev.assay.cluster.linux.ProcessState;
@@ -74,12 +75,12 @@ public final class Reaper {
   /** Cleans up after all dead runs in a results folder; returns a message for each step. */
   public static List<String> clean(Path results) throws IOException, InterruptedException {
     List<String> done = new ArrayList<>();
-    if (!Files.isDirectory(results)) {
-      return done;
+    if (Files.isDirectory(results)) {
+      for (Path file : records(results.toRealPath(), DEPTH)) {
+        cleanRun(file, done);
+      }
     }
-    for (Path file : records(results.toRealPath(), DEPTH)) {
-      cleanRun(file, done);
-    }
+    Ceiling.removeAbandoned();
     return done;
   }
 
@@ -138,14 +139,18 @@ public final class Reaper {
   public static void cleanAfterSandbox(String mark) throws IOException, InterruptedException {
     new TemporaryFolders(TemporaryFolders.ofMachine(), mark).close();
     var _ = removeCgroups(mark, new ArrayList<>());
+    Ceiling.removeAll(mark);
   }
 
   private static boolean removeCgroups(String mark, List<String> done)
       throws IOException, InterruptedException {
     Map<Path, Boolean> groups = Cgroup.removeAll(NodeCgroups.prefix(mark));
-    groups.forEach((group, gone) ->
-        done.add(
-            group + ", a cgroup of a dead run, " + (gone ? "was removed" : "cannot be removed")));
+    groups.forEach(
+        (group, gone) ->
+            done.add(
+                group
+                    + ", a cgroup of a dead run, "
+                    + (gone ? "was removed" : "cannot be removed")));
     return !groups.containsValue(false);
   }
 

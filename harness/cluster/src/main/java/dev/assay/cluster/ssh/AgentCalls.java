@@ -7,6 +7,7 @@ import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Claims;
 import java.io.IOException;
 import java.util.Set;
@@ -29,6 +30,7 @@ interface AgentCalls {
       boolean answersAlone,
       boolean inheritsEnvironment,
       Abilities.Upgrade upgrade,
+      Bounds bounds,
       Abilities.@Nullable User user) {}
 
   /**

@@ -3,6 +3,7 @@ package dev.assay.cluster.ssh;
 import dev.assay.checker.history.Disconnection;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.Parallel;
+import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.node.StartedCluster;
@@ -16,6 +17,7 @@ import dev.assay.core.run.HostClock;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Bounds;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
@@ -205,6 +207,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
                   server.probe().answersAlone(),
                   server.launcher().inheritsEnvironment(),
                   server.upgrade(),
+                  Bounds.of(server),
                   server.ability(Abilities.User.class).orElse(null)));
           node.host.onLoss(why -> lost(node, why, node.host.silent()));
         });
@@ -246,6 +249,12 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     return 2 * up > group.size();
   }
 
+  /** The agent on its host watches it. */
+  @Override
+  protected Optional<WatchedNode.Local> local(RemoteNode node) {
+    return Optional.empty();
+  }
+
   @Override
   public void skipShutdown() {
     kill = true;
@@ -255,6 +264,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   public void close() {
     closed = true;
     dispatcher.close();
+    stopWatching();
     proxy().close();
     try {
       Parallel.each(nodes.values(), node -> node.host.stop(kill));

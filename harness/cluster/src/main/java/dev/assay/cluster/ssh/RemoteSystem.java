@@ -6,6 +6,7 @@ import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.DurableFiles;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Launcher;
 import dev.assay.core.system.NodePorts;
 import dev.assay.core.system.ServerDefinition;
@@ -27,6 +28,7 @@ record RemoteSystem(AgentCalls.Order order, HarnessCalls harness)
     return new ServerDefinition("the system", this, this, order.claims())
         .with(Abilities.CheckedFiles.class, this)
         .with(Abilities.Upgrade.class, order.upgrade())
+        .with(Bounds.class, order.bounds())
         .with(Abilities.User.class, order.user());
   }
 

@@ -3,6 +3,7 @@ package dev.assay.core.runner;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.Overrun;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.Runner.RunCompletion;
@@ -116,7 +117,9 @@ public final class CrashRecovery implements Execution {
     value.put("provoked", event.provoked());
     value.put("detail", event.detail());
     journal.event(new Actor.Node(event.node()), event.kind(), value);
-    if (event.kind().equals(Events.DIED)) {
+    if (event.kind().equals(Overrun.EVENT)) {
+      end("interrupted", new RunCompletion.CutShort());
+    } else if (event.kind().equals(Events.DIED)) {
       String log = "it has exited; its log ends: " + parts.cluster().logEnd(event.node());
       giveUp(Map.of(event.node(), log));
     } else {
@@ -128,10 +131,11 @@ public final class CrashRecovery implements Execution {
     turns.after(
         problem.isEmpty() ? Math.min(QUORUM_NANOS, settings.recoveryNanos()) : 0, this::startAll);
     Runnable served =
-        step(() -> {
-          journal.event(Events.QUORUM_SERVED, Map.of());
-          startAll();
-        });
+        step(
+            () -> {
+              journal.event(Events.QUORUM_SERVED, Map.of());
+              startAll();
+            });
     // The other nodes could bring back what these have lost.
     Runnable read =
         parts.workload().operations().contains("read")
@@ -145,12 +149,13 @@ public final class CrashRecovery implements Execution {
   private Runnable step(Runnable step) {
     long stage = healedNanos;
     return () ->
-        turns.soon(() -> {
-          if (stage == healedNanos) {
-            step.run();
-            clients.start();
-          }
-        });
+        turns.soon(
+            () -> {
+              if (stage == healedNanos) {
+                step.run();
+                clients.start();
+              }
+            });
   }
 
   private void startAll() {
@@ -180,17 +185,18 @@ public final class CrashRecovery implements Execution {
 
   private Consumer<String> whenAllServe(Runnable then) {
     return problem ->
-        turns.soon(() -> {
-          if (problem.isEmpty()) {
-            watch.limitTo(nodes);
-            watch.awaitHealth(step(then));
-          } else if (started < nodes.size()) {
-            end("interrupted", new RunCompletion.NotStarted(problem));
-          } else if (nodes.stream().allMatch(parts.cluster()::runs)) {
-            // Otherwise the event of an exit follows.
-            giveUp(Map.of("the cluster", problem));
-          }
-        });
+        turns.soon(
+            () -> {
+              if (problem.isEmpty()) {
+                watch.limitTo(nodes);
+                watch.awaitHealth(step(then));
+              } else if (started < nodes.size()) {
+                end("interrupted", new RunCompletion.NotStarted(problem));
+              } else if (nodes.stream().allMatch(parts.cluster()::runs)) {
+                // Otherwise the event of an exit follows.
+                giveUp(Map.of("the cluster", problem));
+              }
+            });
   }
 
   private void setUp() {
@@ -200,11 +206,12 @@ public final class CrashRecovery implements Execution {
         stage(
             Generators.phases(once, Generators.eachNode(once)),
             new Journal(parts.driver(), _ -> {}),
-            step(() -> {
-              clients = recorded;
-              journal.event(Events.PHASE, "main");
-              write();
-            }));
+            step(
+                () -> {
+                  clients = recorded;
+                  journal.event(Events.PHASE, "main");
+                  write();
+                }));
   }
 
   private void write() {
@@ -218,10 +225,11 @@ public final class CrashRecovery implements Execution {
     turns.after(settings.finalNanos(), () -> giveUp(watch.troubles(clients)));
     steps.read(
         nodes,
-        step(() -> {
-          journal.event(Events.SERVING, Map.of("millis", millis));
-          end(Events.END, new RunCompletion.Completed());
-        }));
+        step(
+            () -> {
+              journal.event(Events.SERVING, Map.of("millis", millis));
+              end(Events.END, new RunCompletion.Completed());
+            }));
   }
 
   private void giveUp(Map<String, String> troubles) {

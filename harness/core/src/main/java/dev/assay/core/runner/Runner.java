@@ -6,6 +6,7 @@ import dev.assay.checker.history.Disconnection;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.Overrun;
 import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
@@ -73,7 +74,7 @@ public final class Runner implements Execution {
 
   private final boolean duringStart;
   private boolean struck;
-  private boolean disconnected;
+  private boolean cutShort;
   private final KeysSeen keys = new KeysSeen();
   private final CompletableFuture<RunCompletion> ended = new CompletableFuture<>();
   private Stage stage = Stage.WAITING;
@@ -261,8 +262,9 @@ public final class Runner implements Execution {
     value.put("provoked", event.provoked());
     value.put("detail", event.detail());
     journal.event(new Actor.Node(event.node()), event.kind(), value);
-    if (event.kind().equals(Disconnection.EVENT) && stage != Stage.INTERRUPTED) {
-      disconnected = true;
+    boolean fatal = event.kind().equals(Disconnection.EVENT) || event.kind().equals(Overrun.EVENT);
+    if (fatal && stage != Stage.INTERRUPTED) {
+      cutShort = true;
       interrupt();
     }
     if (event.kind().equals(Events.DIED)) {
@@ -486,7 +488,7 @@ public final class Runner implements Execution {
       journal.event("end", Map.of("entries", journal.entries()));
     }
     closeAll();
-    ended.complete(disconnected ? new RunCompletion.Disconnected() : end);
+    ended.complete(cutShort ? new RunCompletion.CutShort() : end);
   }
 
   private void crashed(Throwable e) {
@@ -535,8 +537,8 @@ public final class Runner implements Execution {
 
     record Interrupted() implements RunCompletion {}
 
-    /** The connection to a node's host was lost. The history so far can be checked. */
-    record Disconnected() implements RunCompletion {}
+    /** A host was disconnected or a bound was exceeded. The history so far can be checked. */
+    record CutShort() implements RunCompletion {}
 
     /** The cluster did not start, or never served. */
     record NotStarted(String reason) implements RunCompletion {}

@@ -10,6 +10,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.system.Bounds;
 import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.SystemDefinition;
@@ -17,6 +18,7 @@ import dev.assay.core.system.Topology;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
+import dev.assay.engine.UsageException;
 import dev.assay.engine.UserSystem;
 import dev.assay.nemesis.DefaultFaults;
 import dev.assay.nemesis.FaultKinds;
@@ -92,6 +94,7 @@ abstract class RealBackend implements Backend {
   public final TestDefinition prepare(TestDefinition test, Path out, RunListener listener)
       throws IOException, InterruptedException {
     var _ = UserSystem.claimed(test.spec(), test.system());
+    var _ = UsageException.unlessGiven(() -> Bounds.of(test.system().server()));
     SystemDefinition system = attach(test);
     Reaper.clean(out).forEach(listener::notice);
     if (RunSeries.current().map(RunSeries::begin).orElse(true) || this instanceof DockerBackend) {

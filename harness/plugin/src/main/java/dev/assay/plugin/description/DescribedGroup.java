@@ -1,6 +1,7 @@
 package dev.assay.plugin.description;
 
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Bounds;
 import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.SystemProvider;
@@ -35,6 +36,7 @@ final class DescribedGroup {
   private final YamlValue entry;
   private final Optional<Template> system;
   private final Optional<Abilities.User> user;
+  private final Bounds bounds;
   private final boolean side;
   private final Map<String, Template> settings;
 
@@ -42,9 +44,11 @@ final class DescribedGroup {
   static List<String> names(YamlValue groups, String main) {
     Map<String, YamlValue> entries = groups.map(NAME, NAME_FORM, entry -> entry);
     groups.require(entries.size() <= MOST_GROUPS, "at most " + MOST_GROUPS + " groups are allowed");
-    entries.forEach((name, entry) ->
-        entry.require(
-            !RESERVED.contains(name) && !name.equals(main), "this name is taken: choose another"));
+    entries.forEach(
+        (name, entry) ->
+            entry.require(
+                !RESERVED.contains(name) && !name.equals(main),
+                "this name is taken: choose another"));
     return entries.isEmpty()
         ? List.of()
         : Stream.concat(entries.keySet().stream(), Stream.of(main)).toList();
@@ -59,7 +63,8 @@ final class DescribedGroup {
         "give one of system, file, command and image");
     system = entry.get("system").optional(value -> Template.of(value, value.text(), global));
     if (system.isPresent() || entry.get("file").present()) {
-      var _ = entry.withKeys(KEYS + (system.isPresent() ? "user system" : "user file"));
+      var _ =
+          entry.withKeys(KEYS + (system.isPresent() ? "user bounds system" : "user bounds file"));
       description = entry.get("file").optional(DescribedGroup::read);
     } else {
       description =
@@ -67,6 +72,7 @@ final class DescribedGroup {
               new Description(entry.withKeys(KEYS + Description.SERVER_KEYS), name, groups));
     }
     user = Description.user(entry);
+    bounds = Description.bounds(entry);
     side = entry.get("side").optional(YamlValue::bool).orElse(false);
     nodes =
         entry
@@ -107,12 +113,15 @@ final class DescribedGroup {
     try {
       SystemProvider provider =
           description
-              .<SystemProvider>map(file ->
-                  new DescribedSystem(file, file.protocol().map(builtIns).orElse(null), builtIns))
+              .<SystemProvider>map(
+                  file ->
+                      new DescribedSystem(
+                          file, file.protocol().map(builtIns).orElse(null), builtIns))
               .orElseGet(() -> builtIns.apply(system.orElseThrow().fill(global)));
       ServerDefinition server = provider.define(own).server();
-      return new NodeGroup(
-          name, server.with(Abilities.User.class, user.orElse(null)), nodes, own, side);
+      Bounds all = server.ability(Bounds.class).orElse(bounds).overriddenBy(bounds);
+      server = server.with(Abilities.User.class, user.orElse(null)).with(Bounds.class, all);
+      return new NodeGroup(name, server, nodes, own, side);
     } catch (IllegalArgumentException wrong) {
       throw entry.wrong(String.valueOf(wrong.getMessage()));
     }

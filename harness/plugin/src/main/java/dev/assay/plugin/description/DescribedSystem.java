@@ -3,6 +3,7 @@ package dev.assay.plugin.description;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Claims;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.StatusProbe;
@@ -62,6 +63,7 @@ public record DescribedSystem(
             .with(
                 Abilities.IsolatedLogWrites.class,
                 description.claims.isolatedLogWrites() ? new Abilities.IsolatedLogWrites() : null)
+            .with(Bounds.class, description.bounds)
             .with(Abilities.User.class, description.user.orElse(null)),
         clients,
         description.groups.stream()

@@ -4,12 +4,14 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Claims.PowerLoss;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ public final class Description {
   /** The keys that the top level shares with inline groups. */
   static final String SERVER_KEYS =
       "version port command programs environment files settings lists hooks client claims image"
-          + " arguments user";
+          + " arguments user bounds";
 
   private static final String RELATIVE_PATH = "(?!(.*/)?\\.\\.?(/|$))[\\w.-]+(/[\\w.-]+)*";
   private static final Duration HOOK_TIMEOUT = Duration.ofSeconds(10);
@@ -46,6 +48,7 @@ public final class Description {
   final ClientChoice client;
   final Claims claims;
   final Optional<Abilities.User> user;
+  final Bounds bounds;
   final List<DescribedGroup> groups;
 
   private final DescribedSecrets secrets;
@@ -110,6 +113,7 @@ public final class Description {
     claims = claims(top.get("claims"));
     defaults = defaults(top.get("defaults"), groupNames);
     user = user(top);
+    bounds = bounds(top);
     groups = groups(top.get("groups"), groupNames, global);
     secrets = new DescribedSecrets(top, this);
     workloads = top.get("defaults").get("workloads");
@@ -130,6 +134,21 @@ public final class Description {
         !user.present() || user.scalar().matches("[A-Za-z_][\\w.-]{0,31}|\\d{1,9}"),
         "expected a user's name or number");
     return user.optional(YamlValue::scalar).map(Abilities.User::new);
+  }
+
+  static Bounds bounds(YamlValue server) {
+    YamlValue all = server.get("bounds").withKeys(String.join(" ", Bounds.Resource.words()));
+    Map<Bounds.Resource, Long> given = new EnumMap<>(Bounds.Resource.class);
+    for (Bounds.Resource resource : Bounds.Resource.values()) {
+      YamlValue value = all.get(resource.word());
+      Optional<String> text = value.optional(YamlValue::scalar);
+      try {
+        text.ifPresent(amount -> given.put(resource, resource.parse(amount)));
+      } catch (IllegalArgumentException wrong) {
+        throw value.wrong(String.valueOf(wrong.getMessage()));
+      }
+    }
+    return new Bounds(given);
   }
 
   private static Optional<String> word(YamlValue value, String what, List<String> known) {

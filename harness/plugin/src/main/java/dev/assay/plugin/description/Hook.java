@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.run.HelperMark;
 import dev.assay.core.run.ProcessTree;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +45,8 @@ record Hook(String name, String script, Duration timeout) {
     String seconds = String.format(Locale.ROOT, "%.3f", (limit.toMillis() + 1) / 1e3);
     List<String> words = new ArrayList<>(List.of("timeout", "-s", "KILL", seconds));
     words.addAll(Placeholders.words(script, values));
-    Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
+    HelperMark mark = HelperMark.ofHook(values.getOrDefault("address", ""));
+    Process process = mark.on(new ProcessBuilder(words)).redirectErrorStream(true).start();
     long began = MonotonicClock.nanos();
     try {
       process.getOutputStream().close();

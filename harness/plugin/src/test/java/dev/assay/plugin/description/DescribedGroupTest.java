@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Bounds;
 import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.SystemDefinition;
@@ -70,10 +71,28 @@ final class DescribedGroupTest {
         .containsExactly(
             tuple("z", "etcd", 3, true), tuple("y", "b", 5, false), tuple("x", "x", 1, false));
     assertThat(groups)
-        .map(group ->
-            group.server().ability(Abilities.User.class).map(Abilities.User::name).orElse(""))
+        .map(
+            group ->
+                group.server().ability(Abilities.User.class).map(Abilities.User::name).orElse(""))
         .containsExactly("", "other", "999");
     assertThat(groups.getLast().server().probe().reportsLeader()).isFalse();
+  }
+
+  @Test
+  void eachGroupHasItsOwnBoundsWhichOverrideThoseOfItsFile() throws IOException {
+    Files.writeString(folder.resolve("b.yaml"), "name: b\nbounds: {log: 1k, disk: 2k}\n" + SERVER);
+    String text =
+        """
+        bounds: {processes: 7}
+        groups:
+          z: {system: etcd, bounds: {memory: 3g}}
+          y: {file: b.yaml, bounds: {log: 4m}}
+          x: {command: c, port: 2}
+        """;
+    assertThat(define(text, Map.of()).otherGroups())
+        .map(group -> group.server().ability(Bounds.class).orElseThrow())
+        .containsExactly(
+            Bounds.parse("memory=3g"), Bounds.parse("log=4m,disk=2k"), Bounds.parse(""));
   }
 
   @Test

@@ -45,6 +45,7 @@ final class DescriptionTest {
       groups:
         p: {system: etcd, nodes: 1, side: true, set: {q: r}}
         s: {command: t, port: 2}
+      bounds: {processes: 5, memory: 1g, log: 1m, disk: 1k}
       programs: [f]
       environment: {G: h}
       files: {i/j: k}
@@ -61,7 +62,7 @@ final class DescriptionTest {
   private static final String VALUES =
       """
       ["text", "Two Words", "", "5s", "0s", "none", "etcd", "node", 0, 5, 10, 501, 70000, -1, 1.5,
-       "0", "5", "500", "501", "65535", "65536", "false",
+       "0", "5", "500", "501", "65535", "65536", "false", "5g", "0g",
        true, null, [], ["text"], ["set"], ["kill"], [5], [[]], {}, {"a": "b"}, {"A b": "c"},
        {"../a": "b"}, {"run": "a"}, {"each": "a"}, {"protocol": "etcd"},
        {"protocol": "etcd", "program": "a"}, {"protocol": "etcd", "follows": "node"}]
@@ -85,6 +86,8 @@ final class DescriptionTest {
           claims:\\n  failover: 5 | :6: claims.failover: expected
           claims: {recovery: 5} | :5: claims.recovery: expected a time, such as 500ms
           claims: {checked-files: '[a'} | :5: claims.checked-files: not a glob
+          bounds: {memory: 16} | :5: bounds.memory: expected a size, such as 512m or 16g, not '16'
+          bounds: {proceses: 1} | :5: bounds: unknown key proceses (did you mean processes?)
           programs: etcd | :5: programs: expected a list, such as [a, b], not 'etcd'
           files: {a: '{{hots}}'} | :5: files.a: unknown placeholder hots (did you mean host?)
           files: {../a: b} | :5: files.../a: the key must be a relative path

@@ -6,6 +6,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.Overrun;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
@@ -273,6 +274,7 @@ public record Section(String id, String title, Consumer<Html> content) {
         case "leader" -> "observed as leader" + epoch(event);
         case "died" -> (unprovoked(event) ? "died unexpectedly" : "died") + after;
         case "started" -> "started" + after;
+        case Overrun.EVENT -> detail;
         case "healed" -> "all faults healed";
         case "serving" -> "serving again" + lasting(event, " after ");
         case Events.NOT_SERVING ->
