@@ -51,7 +51,10 @@ final class TrialDurations {
     }
   }
 
-  /** Uses the upper quartile, of any kind until one of the same has ended; 0 before any has. */
+  /**
+   * Uses the upper quartile, of any kind until one of the same has ended; 0 before any has. It is
+   * rounded down, because the first trial also sets up the sandbox.
+   */
   long expectedMillis(Job job) {
     List<Long> sorted =
         waitMillis
@@ -59,6 +62,7 @@ final class TrialDurations {
             .stream()
             .sorted()
             .toList();
-    return sorted.isEmpty() ? 0 : workMillis(job) + waits(job) * sorted.get(3 * sorted.size() / 4);
+    int quartile = 3 * (sorted.size() - 1) / 4;
+    return sorted.isEmpty() ? 0 : workMillis(job) + waits(job) * sorted.get(quartile);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.lab.Trials;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.report.suite.SuiteTable.Status;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,6 +17,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class TimeBudgetTest {
+  @Test
+  void aSlowFirstTrialDoesNotMakeTheOthersSeemTooLong() {
+    Job job = new Job(Purpose.LEARN, Script.of("set"), List.of(), 0);
+    TrialDurations durations = new TrialDurations();
+    for (long millis : new long[] {20_000, 3_000}) {
+      durations.ended(
+          new Outcome(job, Status.VALID, true, "", "", "", Outcome.Seen.NOTHING, "", millis, 0));
+    }
+    assertThat(durations.expectedMillis(job)).isEqualTo(3_000);
+  }
+
   @Test
   void anOverrunIsAnnouncedOnceWhileItsTrialStillRuns() throws Exception {
     AtomicLong clock = new AtomicLong();
