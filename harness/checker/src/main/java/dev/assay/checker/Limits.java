@@ -5,7 +5,7 @@ package dev.assay.checker;
  *
  * @param timeoutMillis wall-clock time
  * @param memoryBytes the approximate memory that the search may hold
- * @param allKeys whether to check the remaining keys once one has a violation
+ * @param allKeys whether to check the remaining keys to their end once one has a violation
  * @param explains whether a history without a valid order is reduced to a counterexample
  */
 public record Limits(long timeoutMillis, long memoryBytes, boolean allKeys, boolean explains) {

@@ -35,6 +35,12 @@ public final class Meter {
     return new Meter(limits, MonotonicClock::nanos, heap, total, unit);
   }
 
+  /** Releases all memory, for another check before the same deadline. Returns this meter. */
+  public Meter withoutMemory() {
+    heldBytes = 0;
+    return this;
+  }
+
   public void step() {
     steps++;
     if (steps % STEPS_PER_LOOK == 0) {

@@ -2,16 +2,21 @@ package dev.assay.lab;
 
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.ReportOrder;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
 import java.util.List;
 import java.util.Set;
 
-/** A run's result from its history alone; each class is {@code guarantee: anomaly}. */
+/** A run's result from its history alone; each class is {@code guarantee: worst anomaly}. */
 public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, String reason) {
   public static RunFindings of(RunSpec spec, Judgement judgement) {
-    var classes = violations(judgement).stream().map(RunFindings::classOf).sorted().distinct();
+    var classes =
+        violations(judgement).stream()
+            .map(each -> each.name() + ": " + Earliest.worstAnomaly(each))
+            .sorted()
+            .distinct();
     return new RunFindings(spec, judgement.verdict(), classes.toList(), judgement.reason());
   }
 

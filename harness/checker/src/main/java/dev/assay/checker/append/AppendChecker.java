@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -70,9 +71,13 @@ public final class AppendChecker implements Checker {
     List<OperationRecord> operations = Operations.ofClients(history);
     for (Map.Entry<String, List<OperationRecord>> key : Operations.byKey(operations).entrySet()) {
       Appended list = Appended.of(key.getKey(), key.getValue());
-      if (new ReadAudit(list, tally).audit()) {
-        new OrderAudit(list, tally).audit();
-      }
+      tally.narrowing(
+          (end, into) -> {
+            Appended prefix = list.upTo(end);
+            if (new ReadAudit(prefix, into).audit()) {
+              new OrderAudit(prefix, list, into).audit();
+            }
+          });
       acknowledged += list.acknowledged().size();
       reads += list.reads().size();
     }
@@ -95,7 +100,10 @@ public final class AppendChecker implements Checker {
         fine &= auditElements(read);
         if (longest != null
             && !longest.shown().subList(0, read.shown().size()).equals(read.shown())) {
-          tally.violation(INCOMPATIBLE_ORDER, () -> incompatible(longest, read));
+          tally.violation(
+              INCOMPATIBLE_ORDER,
+              Math.max(longest.end(), read.end()),
+              () -> incompatible(longest, read));
           fine = false;
         }
       }
@@ -107,12 +115,12 @@ public final class AppendChecker implements Checker {
       boolean fine = true;
       for (Object element : read.shown()) {
         if (!seen.add(element)) {
-          tally.violation(DUPLICATED, () -> duplicated(element, read));
+          tally.violation(DUPLICATED, read.end(), () -> duplicated(element, read));
           fine = false;
         }
         @Nullable OperationRecord append = list.appends().get(element);
         if (append == null || append.failed() || append.invokeIndex() > read.end()) {
-          tally.violation(PHANTOM, () -> phantom(element, append, read));
+          tally.violation(PHANTOM, read.end(), () -> phantom(element, append, read));
           fine = false;
         }
       }
@@ -165,13 +173,19 @@ public final class AppendChecker implements Checker {
     }
   }
 
-  /** Checks that each element has a possible append time. Reads must be prefixes of the longest. */
-  record OrderAudit(Appended list, Tally tally) {
+  /**
+   * Checks that each element has a possible append time. Reads must be prefixes of the longest.
+   *
+   * @param whole the list with its later reads too, which decide whether an element is lost
+   */
+  record OrderAudit(Appended list, Appended whole, Tally tally) {
     /**
      * A lower or upper bound, as a history index, on when an element took effect. It comes from the
-     * append of {@code element}, or from a read that misses or returns it.
+     * append of {@code element}, or from a read that misses or returns it. {@code known} is the
+     * completion of the read from which it follows.
      */
-    private record Bound(long index, OperationRecord operation, @Nullable Object element) {
+    private record Bound(
+        long index, OperationRecord operation, @Nullable Object element, long known) {
       boolean ofRead() {
         return operation.f().equals("read");
       }
@@ -204,27 +218,29 @@ public final class AppendChecker implements Checker {
         Object element = order.get(place - 1);
         OperationRecord append = list.appends().get(element);
         after = later(after, without(lastWith[place - 1], element));
+        Read first = Objects.requireNonNull(firstWith[place]);
         if (append != null) {
-          after = later(after, new Bound(append.invokeIndex(), append, element));
-          compare(after, new Bound(append.returnIndex(), append, element), true);
+          after = later(after, new Bound(append.invokeIndex(), append, element, first.end()));
+          compare(after, new Bound(append.returnIndex(), append, element, first.end()), true);
         }
-        @Nullable Read first = firstWith[place];
-        if (first != null) {
-          compare(after, new Bound(first.end(), first.operation(), element), true);
-        }
+        compare(after, new Bound(first.end(), first.operation(), element, first.end()), true);
       }
       after = later(after, without(lastWith[order.size()], null));
       Set<Object> shown = new HashSet<>(order);
+      @Nullable Read last = whole.longest();
+      Set<Object> ever =
+          last == null || last.shown().equals(order) ? shown : new HashSet<>(last.shown());
       for (OperationRecord append : list.acknowledged()) {
         Object element = append.invoke().value();
         if (!shown.contains(element)) {
-          compare(after, new Bound(append.returnIndex(), append, element), false);
+          compare(
+              after, new Bound(append.returnIndex(), append, element, -1), ever.contains(element));
         }
       }
     }
 
     private static @Nullable Bound without(@Nullable Read read, @Nullable Object element) {
-      return read == null ? null : new Bound(read.begin(), read.operation(), element);
+      return read == null ? null : new Bound(read.begin(), read.operation(), element, read.end());
     }
 
     private static @Nullable Bound later(@Nullable Bound one, @Nullable Bound other) {
@@ -233,7 +249,10 @@ public final class AppendChecker implements Checker {
 
     private void compare(@Nullable Bound after, Bound before, boolean shown) {
       if (after != null && after.index() >= before.index()) {
-        tally.violation(anomaly(after, before, shown), () -> counterexample(after, before, shown));
+        tally.violation(
+            anomaly(after, before, shown),
+            Math.max(after.known(), before.known()),
+            () -> counterexample(after, before, shown));
       }
     }
 
@@ -322,6 +341,11 @@ public final class AppendChecker implements Checker {
         }
       }
       return list;
+    }
+
+    /** Without the reads that completed after this index. */
+    Appended upTo(long end) {
+      return new Appended(key, appends, reads.stream().filter(read -> read.end() <= end).toList());
     }
 
     List<OperationRecord> acknowledged() {

@@ -106,7 +106,7 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
       for (OperationRecord transfer : bank.transfers) {
         if (transfer.invoke().value() instanceof Map<?, ?> what
             && Boolean.TRUE.equals(what.get("doomed"))) {
-          tally.violation(NOT_REFUSED, () -> notRefused(bank, transfer));
+          tally.violation(NOT_REFUSED, transfer, () -> notRefused(bank, transfer));
         } else {
           transfers++;
         }
@@ -116,22 +116,24 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
     private void audit(Bank bank, OperationRecord read, Balances shown) {
       Bank.Terms terms = bank.terms;
       if (shown.nil() != null) {
-        tally.violation(NIL_BALANCE, () -> impossible(bank, read, String.valueOf(shown.nil())));
+        tally.violation(
+            NIL_BALANCE, read, () -> impossible(bank, read, String.valueOf(shown.nil())));
         return;
       }
       if (shown.amounts().isEmpty()) {
         OperationRecord proof = bank.knownOpenBefore(read);
         if (proof != null && (terms == null ? total.orElse(1) : terms.total()) != 0) {
-          tally.violation(WRONG_TOTAL, () -> vanished(bank, proof, read));
+          tally.violation(WRONG_TOTAL, read, () -> vanished(bank, proof, read));
         }
         return;
       }
       Map<String, Long> amounts = shown.amounts();
-      amounts.forEach((account, amount) -> {
-        if (amount < 0 && !negativeBalances) {
-          tally.violation(NEGATIVE, () -> overdrawn(bank, read, account, amount));
-        }
-      });
+      amounts.forEach(
+          (account, amount) -> {
+            if (amount < 0 && !negativeBalances) {
+              tally.violation(NEGATIVE, read, () -> overdrawn(bank, read, account, amount));
+            }
+          });
       if (terms != null) {
         reads++;
         compared |= total.isPresent() || terms.since().id() != read.id();
@@ -144,14 +146,14 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
       boolean wrong = shown.sum() != terms.total();
       if (!unexpected.isEmpty()) {
         String what = "accounts that were not opened: " + String.join(", ", unexpected);
-        tally.violation(TORN, () -> torn(bank, terms, read, what));
+        tally.violation(TORN, read, () -> torn(bank, terms, read, what));
       } else if (wrong && bank.opened() && !shown.amounts().keySet().equals(terms.accounts())) {
         Set<String> missing = new TreeSet<>(terms.accounts());
         missing.removeAll(shown.amounts().keySet());
         String what = "no account named " + String.join(", ", missing);
-        tally.violation(TORN, () -> torn(bank, terms, read, what));
+        tally.violation(TORN, read, () -> torn(bank, terms, read, what));
       } else if (wrong) {
-        tally.violation(WRONG_TOTAL, () -> wrongTotal(bank, terms, read, shown));
+        tally.violation(WRONG_TOTAL, read, () -> wrongTotal(bank, terms, read, shown));
       }
     }
   }

@@ -97,7 +97,7 @@ public final class BarrierChecker implements Checker {
           .filter(party -> party.begunToEnter(pass.returnIndex()))
           .forEach(party -> begun.add(party.number()));
       if (begun.size() < round.size()) {
-        tally.violation(ENTERED_EARLY, () -> enteredEarly(round, pass, begun));
+        tally.violation(ENTERED_EARLY, pass, () -> enteredEarly(round, pass, begun));
       }
     }
 
@@ -125,7 +125,8 @@ public final class BarrierChecker implements Checker {
       }
       OperationRecord proof = proof(enter, leave, exit.returnIndex());
       if (proof != null) {
-        tally.violation(LEFT_EARLY, () -> leftEarly(round, party.number(), enter, exit, proof));
+        tally.violation(
+            LEFT_EARLY, exit, () -> leftEarly(round, party.number(), enter, exit, proof));
       }
     }
 

@@ -12,6 +12,7 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
@@ -91,8 +92,8 @@ public final class ConfigChecker implements Checker {
           if (sight.isLook()) {
             lookForPhantom(sight);
           }
-          lookForFork(values.putIfAbsent(sight.version(), sight), sight);
-          lookForFork(versions.putIfAbsent(sight.value(), sight), sight);
+          lookForFork(Earliest.keep(values, sight.version(), sight, Sight::operation), sight);
+          lookForFork(Earliest.keep(versions, sight.value(), sight, Sight::operation), sight);
         }
         lookBack(sessions, sight);
       }
@@ -102,7 +103,7 @@ public final class ConfigChecker implements Checker {
     private void lookForPhantom(Sight look) {
       OperationRecord write = key.writes().get(look.value());
       if (write == null || write.failed() || write.invokeIndex() > look.operation().returnIndex()) {
-        tally.violation(PHANTOM, () -> phantom(write, look));
+        tally.violation(PHANTOM, look.operation(), () -> phantom(write, look));
       }
     }
 
@@ -165,7 +166,8 @@ public final class ConfigChecker implements Checker {
     }
 
     private void report(String anomaly, Sight before, Sight sight, String why) {
-      tally.violation(anomaly, () -> counterexample(before, sight, why));
+      long index = Earliest.index(before.operation(), sight.operation());
+      tally.violation(anomaly, index, () -> counterexample(before, sight, why));
     }
 
     private Explanation counterexample(Sight before, Sight sight, String why) {

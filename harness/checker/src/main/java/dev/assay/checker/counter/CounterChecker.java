@@ -10,6 +10,7 @@ import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.linear.UniqueCounter;
 import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
@@ -63,10 +64,7 @@ public final class CounterChecker implements Checker {
           count(operation);
         }
       }
-      UniqueCounter.Conflict conflict = UniqueCounter.conflict(key.getValue());
-      if (conflict != null) {
-        note(Words.on(key.getKey()), conflict, key.getValue(), tally);
-      }
+      tally.narrowing((end, into) -> audit(key.getKey(), key.getValue(), end, into));
     }
     tally.doubtIf(acknowledged == 0, "No increment was acknowledged.");
     tally.doubt(NodesAsked.gap(history, operations, "read"));
@@ -74,6 +72,16 @@ public final class CounterChecker implements Checker {
         Map.of("acknowledged", acknowledged, "reads", reads),
         "All %d reads show a count that the increments explain (%d acknowledged increments)."
             .formatted(reads, acknowledged));
+  }
+
+  /** Checks the reads that completed up to the index {@code end}. */
+  private static void audit(String key, List<OperationRecord> all, long end, Tally tally) {
+    List<OperationRecord> prefix =
+        all.stream().filter(each -> each.returnIndex() <= end || !isRead(each)).toList();
+    UniqueCounter.Conflict conflict = UniqueCounter.conflict(prefix);
+    if (conflict != null) {
+      note(Words.on(key), conflict, prefix, tally);
+    }
   }
 
   private static boolean isRead(OperationRecord operation) {
@@ -107,6 +115,7 @@ public final class CounterChecker implements Checker {
     boolean back = from != null && count(read) < before;
     tally.violation(
         !few ? PHANTOM_INCREMENT : back ? WENT_BACK : LOST_INCREMENT,
+        Earliest.index(from == null ? read : from, read),
         () -> counterexample(of, conflict, before, between));
   }
 

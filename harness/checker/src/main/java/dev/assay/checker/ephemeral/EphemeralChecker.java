@@ -96,13 +96,14 @@ public final class EphemeralChecker implements Checker {
 
     private Guarantee evaluate() {
       boolean decided =
-          tally.within(() -> {
-            List<OperationRecord> operations = Operations.ofClients(history);
-            history.forEach(lives::line);
-            operations.forEach(this::collect);
-            watchExpiries(operations);
-            lookThroughLists();
-          });
+          tally.within(
+              () -> {
+                List<OperationRecord> operations = Operations.ofClients(history);
+                history.forEach(lives::line);
+                operations.forEach(this::collect);
+                watchExpiries(operations);
+                lookThroughLists();
+              });
       if (decided && !tally.violated() && !lists.isEmpty()) {
         gone = nodes.values().stream().filter(this::lookedForAfterItsEnd).count();
       }
@@ -196,7 +197,8 @@ public final class EphemeralChecker implements Checker {
       if (life.timeoutMillis >= 0) {
         expiries++;
         if (passedMillis < EARLY * life.timeoutMillis) {
-          tally.violation("expired-early", () -> explain.expiredEarly(life, own, event));
+          tally.violation(
+              "expired-early", event.index(), () -> explain.expiredEarly(life, own, event));
         }
       }
     }
@@ -235,7 +237,7 @@ public final class EphemeralChecker implements Checker {
             && node.untouchedAt(list.returnIndex())) {
           held++;
           if (!shown.contains(node.id())) {
-            tally.violation("vanished", () -> explain.vanished(node, list, sign));
+            tally.violation("vanished", list, () -> explain.vanished(node, list, sign));
           }
         }
       }
@@ -264,11 +266,11 @@ public final class EphemeralChecker implements Checker {
         OperationRecord left = leftBefore(node, list);
         Entry expired = expiredBefore(node, list);
         if (drop != null) {
-          tally.violation("survives", () -> explain.survivesDropping(node, drop, list));
+          tally.violation("survives", list, () -> explain.survivesDropping(node, drop, list));
         } else if (left != null) {
-          tally.violation("survives", () -> explain.survivesLeaving(node, left, list));
+          tally.violation("survives", list, () -> explain.survivesLeaving(node, left, list));
         } else if (expired != null) {
-          tally.violation("survives", () -> explain.survivesExpiry(node, expired, list));
+          tally.violation("survives", list, () -> explain.survivesExpiry(node, expired, list));
         } else {
           end.check(node, list, tally, explain);
         }
@@ -326,7 +328,7 @@ public final class EphemeralChecker implements Checker {
       if (gone != null && serving != null && reached(node, list)) {
         long millis = allowedMillis(node);
         tally.violation(
-            "survives", () -> explain.survivesTheEnd(node, gone, serving, millis, list));
+            "survives", list, () -> explain.survivesTheEnd(node, gone, serving, millis, list));
       }
     }
 

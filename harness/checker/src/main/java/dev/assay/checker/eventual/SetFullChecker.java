@@ -14,7 +14,10 @@ import dev.assay.checker.model.SetModel;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -88,6 +91,9 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
     @Nullable OperationRecord lastPresent;
     @Nullable OperationRecord lastAbsent;
 
+    /** The first read that missed it although it was known; null where reads may be stale. */
+    @Nullable OperationRecord firstAbsent;
+
     /** The number of the latest scan of a read that returned it. */
     int scan;
 
@@ -124,8 +130,13 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
 
     void check(List<OperationRecord> operations) {
       operations.forEach(this::collect);
-      reads.forEach(this::notePresent);
+      reads.stream()
+          .sorted(Comparator.comparingLong(OperationRecord::returnIndex))
+          .forEach(this::notePresent);
       noteAbsent();
+      if (failOnStale) {
+        noteFirstAbsent();
+      }
       Map<Element, OperationRecord> missed = ofRun ? missedAtTheEnd() : Map.of();
       long before = tally.count("stable");
       for (Element element : elements.values()) {
@@ -165,6 +176,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
     private void notePresent(OperationRecord read) {
       meter.look();
       scan++;
+      long begin = begin(read);
       long end = read.returnIndex();
       for (Object value : SetModel.elements(Values.completion(read))) {
         Element element = elements.get(value);
@@ -179,7 +191,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
             oddity("duplicated", value, read, "more than once");
           }
           element.scan = scan;
-          element.lastPresent = read;
+          element.lastPresent = begin(element.lastPresent) > begin ? element.lastPresent : read;
           element.provenBy(read, end);
         }
       }
@@ -194,6 +206,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       String name = EntryJson.valueText(value);
       tally.violation(
           anomaly,
+          read,
           () ->
               Explanation.of("a read%s returned the element %s %s", of, name, how)
                   .then("%s returned the element %s %s.", read, name, how)
@@ -225,14 +238,37 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
         mark(read);
         long begin = begin(read);
         long end = read.returnIndex();
-        open.removeIf(element -> {
-          if (end < element.firstAdd) {
-            // This read does not count. Earlier ones matter only if one of them returned it.
-            return element.lastPresent == null || begin(element.lastPresent) > begin;
-          }
-          element.lastAbsent = element.scan == scan ? null : read;
-          return element.scan != scan;
-        });
+        open.removeIf(
+            element -> {
+              if (end < element.firstAdd) {
+                // This read does not count. Earlier ones matter only if one of them returned it.
+                return element.lastPresent == null || begin(element.lastPresent) > begin;
+              }
+              element.lastAbsent = element.scan == scan ? null : read;
+              return element.scan != scan;
+            });
+      }
+    }
+
+    /** Goes forwards. An element stays in the list only while reads return it. */
+    private void noteFirstAbsent() {
+      Deque<Element> waiting = new ArrayDeque<>();
+      elements.values().stream()
+          .filter(element -> element.knownAt < begin(element.lastAbsent))
+          .sorted(Comparator.comparingLong(element -> element.knownAt))
+          .forEach(waiting::add);
+      List<Element> open = new ArrayList<>();
+      List<OperationRecord> byEnd = new ArrayList<>(waiting.isEmpty() ? List.of() : reads);
+      byEnd.sort(Comparator.comparingLong(OperationRecord::returnIndex));
+      for (OperationRecord read : byEnd) {
+        while (!waiting.isEmpty() && waiting.element().knownAt < begin(read)) {
+          open.add(waiting.remove());
+        }
+        mark(read);
+        for (Element element : open) {
+          element.firstAbsent = element.scan != scan && element.knownAt < begin(read) ? read : null;
+        }
+        open.removeIf(element -> element.firstAbsent != null);
       }
     }
 
@@ -248,11 +284,19 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
         long begin = begin(read);
         for (Element element : elements.values()) {
           if (element.scan != scan && element.knownAt < begin) {
-            missed.merge(element, read, (one, other) -> begin(one) > begin ? one : other);
+            missed.merge(element, read, this::decisive);
           }
         }
       }
       return missed;
+    }
+
+    /** Of two final reads, the first that proves a loss, or else the one that began last. */
+    private OperationRecord decisive(OperationRecord one, OperationRecord other) {
+      boolean both = phase.converged(one) && phase.converged(other);
+      return (both ? one.returnIndex() < other.returnIndex() : begin(one) > begin(other))
+          ? one
+          : other;
     }
 
     private void classify(Element element, @Nullable OperationRecord finalMiss) {
@@ -261,7 +305,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
       // In a run, a node that has not converged is read again, so an earlier miss is only stale.
       boolean stable = begin(element.lastPresent) > begin(absent) || (ofRun && missed);
       if (finalMiss != null && phase.converged(finalMiss)) {
-        tally.violation("lost", () -> missing(element, finalMiss, true));
+        report(element, finalMiss, true);
       } else if (finalMiss != null) {
         tally.doubtIf(
             true,
@@ -275,7 +319,7 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
           stale(element, absent);
         }
       } else if (absent != null && missed) {
-        tally.violation("lost", () -> missing(element, absent, true));
+        report(element, absent, true);
       } else {
         tally.add("never-read", 1);
       }
@@ -288,11 +332,19 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
         tally.max("longestStaleMillis", (absent.invoke().time() - known) / 1_000_000);
       }
       if (failOnStale) {
-        tally.violation("stale", () -> missing(element, absent, false));
+        report(element, absent, false);
       }
     }
 
-    private Explanation missing(Element element, OperationRecord read, boolean lost) {
+    /** {@code last} is the read that decided the element's fate. */
+    private void report(Element element, OperationRecord last, boolean lost) {
+      OperationRecord first = Objects.requireNonNullElse(element.firstAbsent, last);
+      tally.violation(lost ? "lost" : "stale", first, () -> missing(element, first, last, lost));
+    }
+
+    private Explanation missing(
+        Element element, OperationRecord read, OperationRecord end, boolean lost) {
+      boolean again = lost && !end.equals(read);
       String name = EntryJson.valueText(element.value);
       OperationRecord present = element.lastPresent;
       String last =
@@ -303,11 +355,12 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
               "the element %s%s %s", name, of, lost ? "is lost" : "was missed by a stale read")
           .then("The element %s was in the set after %s.", name, element.proof)
           .then("However, %s, began later and did not return %s.", read, name)
+          .thenIf(again, "Nor did %s.", end)
           .thenIf(lost, "That read was %s.", last)
           .thenIf(present == null, "No read returned the element.")
           .thenIf(present != null, "The element was last returned by %s.", present)
           .known(element.proof, "%s is in the set", name)
-          .showing(present)
+          .showing(present, again ? end : null)
           .broken(read, "%s is missing", name);
     }
   }

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
     /** The enqueue that was acknowledged last. */
     @Nullable OperationRecord enqueue;
 
+    /** The dequeue that completed first. */
     @Nullable OperationRecord dequeue;
   }
 
@@ -175,7 +177,9 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
       } else if (ok) {
         Element element = element(value);
         element.taken++;
-        element.dequeue = dequeue;
+        if (element.dequeue == null || dequeue.returnIndex() < element.dequeue.returnIndex()) {
+          element.dequeue = dequeue;
+        }
         lastChange = dequeue.invokeIndex();
       } else {
         element(value).maybeTaken++;
@@ -194,6 +198,7 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
         String why = element.attempts == 0 ? "no client enqueued it" : "its enqueue failed";
         tally.violation(
             "unexpected",
+            Objects.requireNonNull(element.dequeue),
             () ->
                 Explanation.of("the element %s%s was dequeued, but %s", name, of, why)
                     .then("The element %s was returned by %s.", name, element.dequeue)
@@ -219,7 +224,10 @@ public record TotalQueueChecker(boolean ofRun) implements Checker {
       if (overdue.size() > unknownTakes) {
         for (Map.Entry<Object, Element> each :
             overdue.subList((int) unknownTakes, overdue.size())) {
-          tally.violation("lost", () -> lost(each.getKey(), each.getValue(), overdue.size()));
+          tally.violation(
+              "lost",
+              Objects.requireNonNull(drain),
+              () -> lost(each.getKey(), each.getValue(), overdue.size()));
         }
       } else if (missing > (ofRun ? unknownTakes : 0)) {
         tally.doubtIf(true, unproven(missing));

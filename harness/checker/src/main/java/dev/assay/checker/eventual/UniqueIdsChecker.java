@@ -9,6 +9,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
@@ -45,12 +46,14 @@ public final class UniqueIdsChecker implements Checker {
       }
       tally.add("acknowledged", 1);
       Object id = Objects.requireNonNullElse(Values.completion(operation).value(), Nil.NIL);
-      OperationRecord earlier = first.putIfAbsent(id, operation);
+      OperationRecord earlier = Earliest.keep(first, id, operation, each -> each);
       if (earlier == null) {
         meter.hold(ID_BYTES);
       } else {
         tally.violation(
-            "duplicated", () -> twice(EntryJson.valueText(id) + of, earlier, operation));
+            "duplicated",
+            Earliest.index(earlier, operation),
+            () -> twice(EntryJson.valueText(id) + of, earlier, operation));
       }
     }
     tally.add("attempted", operations.size());

@@ -11,7 +11,7 @@ import java.util.Optional;
  * What a history proves, and what it exercised.
  *
  * @param verdict the merged verdict of all guarantees: invalid over unknown over valid
- * @param reason one sentence, from the most serious result that has a short counterexample
+ * @param reason one sentence, from the earliest safety violation or else the most serious result
  * @param operations client operations by kind and outcome, during and outside faults
  * @param faultsAskedFor the fault kinds that the run was asked to inject
  * @param faults the fault counts by kind

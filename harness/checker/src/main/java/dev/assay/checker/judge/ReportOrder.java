@@ -3,6 +3,7 @@ package dev.assay.checker.judge;
 import dev.assay.checker.exercise.Circumstance;
 import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.exercise.StretchSteps;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
@@ -19,8 +20,7 @@ public final class ReportOrder {
   private static final int SHORT = 20;
 
   private enum Rank {
-    SHORT_COUNTEREXAMPLE,
-    LONG_COUNTEREXAMPLE,
+    SAFETY,
     LIVENESS,
     NO_COUNTEREXAMPLE,
     /** Faults that missed the servers' traffic explain the other unknown verdicts. */
@@ -31,9 +31,17 @@ public final class ReportOrder {
 
   private ReportOrder() {}
 
-  /** The guarantees, led by the one that gives the verdict its reason. Ties keep their order. */
+  /**
+   * The guarantees, led by the one that gives the verdict its reason. Within a rank, the {@link
+   * Earliest} violation comes first, then short counterexamples; other ties keep their order.
+   */
   public static List<Guarantee> of(List<Guarantee> guarantees) {
-    return guarantees.stream().sorted(Comparator.comparing(ReportOrder::rank)).toList();
+    return guarantees.stream()
+        .sorted(
+            Comparator.comparing(ReportOrder::rank)
+                .thenComparingLong(Earliest::index)
+                .thenComparing(each -> each.evidence().size() > SHORT))
+        .toList();
   }
 
   /** The violated guarantees, in the order of {@link #of}. */
@@ -53,12 +61,7 @@ public final class ReportOrder {
     if (guarantee.evidence().isEmpty()) {
       return Rank.NO_COUNTEREXAMPLE;
     }
-    if (Judge.LIVENESS.contains(guarantee.name())) {
-      return Rank.LIVENESS;
-    }
-    return guarantee.evidence().size() <= SHORT
-        ? Rank.SHORT_COUNTEREXAMPLE
-        : Rank.LONG_COUNTEREXAMPLE;
+    return Judge.LIVENESS.contains(guarantee.name()) ? Rank.LIVENESS : Rank.SAFETY;
   }
 
   /**
@@ -81,10 +84,11 @@ public final class ReportOrder {
       boolean newSteps =
           lines.stream()
               .anyMatch(line -> StretchSteps.includes(line) && !circumstances.contains(line));
-      lines.removeIf(line ->
-          Circumstance.isSentence(line)
-              && !circumstances.add(line)
-              && !(newSteps && StretchSteps.isHeading(line)));
+      lines.removeIf(
+          line ->
+              Circumstance.isSentence(line)
+                  && !circumstances.add(line)
+                  && !(newSteps && StretchSteps.isHeading(line)));
       all.add(
           new Guarantee(
               each.name(),

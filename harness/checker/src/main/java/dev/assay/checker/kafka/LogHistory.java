@@ -163,9 +163,15 @@ final class LogHistory {
   }
 
   private void place(Message message, @Nullable Long offset, Transaction witness) {
-    if (offset != null && message.offsets.putIfAbsent(offset, witness) == null) {
+    if (offset == null) {
+      return;
+    }
+    Transaction other = message.offsets.putIfAbsent(offset, witness);
+    if (other == null) {
       meter.hold(BYTES_PER_OBJECT / 2);
       log(message.key).putIfAbsent(offset, message);
+    } else if (witness.id < other.id && witness.ok()) {
+      message.offsets.put(offset, witness);
     }
   }
 }

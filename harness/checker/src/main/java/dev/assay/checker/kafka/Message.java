@@ -10,7 +10,9 @@ final class Message {
   final String key;
   final Object value;
 
-  /** Its known offsets, each with a transaction that reported it. Only a duplicate has several. */
+  /**
+   * Its known offsets, each with the first transaction to report it. Only a duplicate has several.
+   */
   final NavigableMap<Long, Transaction> offsets = new TreeMap<>();
 
   @Nullable Transaction sender;

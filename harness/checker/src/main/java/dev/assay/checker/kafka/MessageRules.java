@@ -5,47 +5,84 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Tally;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /** Checks that each message has one offset of its own, and is polled if and only if committed. */
 record MessageRules(LogHistory history, FinalPolls ends, Tally tally) {
-  /** For a key, the highest offset that an ok transaction polled. */
-  private record Reach(long offset, Transaction poller) {}
-
-  void check() {
-    history.messages.forEach(this::checkOffsets);
-    Map<String, Reach> reached = new HashMap<>();
-    for (Transaction poller : history.transactions) {
-      history.meter.step();
-      for (Message message : poller.polled) {
-        checkRead(poller, message);
-        if (poller.ok() && !message.offsets.isEmpty()) {
-          Reach reach = new Reach(message.offsets.firstKey(), poller);
-          reached.merge(message.key, reach, (old, _) -> old.offset < reach.offset ? reach : old);
+  /** For one log, the first ok transaction to poll each offset or a higher one. */
+  private record Reach(NavigableMap<Long, Transaction> pollers) {
+    /** Keeps only the pollers that got further than all that completed earlier. */
+    void add(long offset, Transaction poller) {
+      Map.Entry<Long, Transaction> other = pollers.ceilingEntry(offset);
+      if (other == null || poller.index() < other.getValue().index()) {
+        pollers.put(offset, poller);
+        for (other = pollers.lowerEntry(offset);
+            other != null && other.getValue().index() >= poller.index();
+            other = pollers.lowerEntry(offset)) {
+          pollers.remove(other.getKey());
         }
       }
     }
+  }
+
+  void check() {
+    history.messages.forEach(this::checkOffsets);
+    for (Transaction poller : history.transactions) {
+      history.meter.step();
+      poller.polled.forEach(message -> checkRead(poller, message));
+    }
+    Map<String, Reach> reached = null;
     for (Transaction sender : history.transactions) {
-      if (sender.committed()) {
-        sender.sent.stream()
-            .filter(message -> !message.delivered)
-            .forEach(message -> checkUndelivered(sender, message, reached));
+      for (Message message : sender.committed() ? sender.sent : List.<Message>of()) {
+        if (!message.delivered) {
+          reached = reached == null ? reached() : reached;
+          checkUndelivered(sender, message, reached);
+        }
       }
     }
+  }
+
+  private Map<String, Reach> reached() {
+    Map<String, Reach> reached = new HashMap<>();
+    for (Transaction poller : history.transactions) {
+      for (Message message : poller.polled) {
+        if (poller.ok() && !message.offsets.isEmpty()) {
+          reached
+              .computeIfAbsent(message.key, _ -> new Reach(new TreeMap<>()))
+              .add(message.offsets.firstKey(), poller);
+        }
+      }
+    }
+    return reached;
   }
 
   private void checkOffsets(Message message) {
     for (long offset : message.offsets.keySet()) {
       Message other = history.log(message.key).getOrDefault(offset, message);
       if (!other.equals(message)) {
-        tally.violation("inconsistent-offsets", () -> conflict(other, offset, message, offset));
+        tally.violation(
+            "inconsistent-offsets",
+            index(other, offset, message, offset),
+            () -> conflict(other, offset, message, offset));
       }
       long first = message.offsets.firstKey();
       if (offset != first) {
-        tally.violation("duplicate", () -> conflict(message, first, message, offset));
+        tally.violation(
+            "duplicate",
+            index(message, first, message, offset),
+            () -> conflict(message, first, message, offset));
       }
     }
+  }
+
+  private static long index(Message first, long at, Message second, long also) {
+    return Math.max(
+        Objects.requireNonNull(first.offsets.get(at)).index(),
+        Objects.requireNonNull(second.offsets.get(also)).index());
   }
 
   /** Two messages at one offset, or one message at two. */
@@ -69,12 +106,16 @@ record MessageRules(LogHistory history, FinalPolls ends, Tally tally) {
   private void checkRead(Transaction poller, Message message) {
     Transaction sender = message.sender;
     if (sender == null) {
-      tally.violation("phantom", () -> badRead(poller, message, "no operation sent that message"));
+      tally.violation(
+          "phantom",
+          poller.index(),
+          () -> badRead(poller, message, "no operation sent that message"));
     } else if (sender.id == poller.id) {
       String flaw = "the polling transaction itself sent that message and had not yet committed";
-      tally.violation("precommitted-read", () -> badRead(poller, message, flaw));
+      tally.violation("precommitted-read", poller.index(), () -> badRead(poller, message, flaw));
     } else if (poller.ok() && sender.outcome == EntryType.FAIL) {
-      tally.violation("G1a", () -> badRead(poller, message, "the send of that message failed"));
+      tally.violation(
+          "G1a", poller.index(), () -> badRead(poller, message, "the send of that message failed"));
     }
   }
 
@@ -97,11 +138,17 @@ record MessageRules(LogHistory history, FinalPolls ends, Tally tally) {
       return;
     }
     Reach reach = reached.get(message.key);
-    if (reach != null && !message.offsets.isEmpty() && message.offsets.lastKey() <= reach.offset) {
+    Map.Entry<Long, Transaction> past =
+        reach == null || message.offsets.isEmpty()
+            ? null
+            : reach.pollers.ceilingEntry(message.offsets.lastKey());
+    if (past != null) {
+      Transaction poller = past.getValue();
+      long index = Math.max(poller.index(), sender.operation().invokeIndex());
       String proof =
           "%%s reached offset %d, so the message, at offset %d, should have been polled."
-              .formatted(reach.offset, message.offsets.lastKey());
-      tally.violation("lost-write", () -> missing(sender, message, reach.poller, proof));
+              .formatted(past.getKey(), message.offsets.lastKey());
+      tally.violation("lost-write", index, () -> missing(sender, message, poller, proof));
     }
     if (!ends.passed(message)) {
       tally.doubtIf(
@@ -111,7 +158,7 @@ record MessageRules(LogHistory history, FinalPolls ends, Tally tally) {
     Transaction last = history.lastPoll;
     if (last != null && sender.precedes(last)) {
       String proof = "%s began after that send, and was the test's last successful poll.";
-      tally.violation("unseen", () -> missing(sender, message, last, proof));
+      tally.violation("unseen", last.index(), () -> missing(sender, message, last, proof));
     } else if (sender.ok()) {
       tally.doubtIf(
           true,

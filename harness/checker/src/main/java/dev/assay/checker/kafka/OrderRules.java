@@ -74,7 +74,7 @@ record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> a
           "The %s anomaly at %s may be due to a rebalance, but the history records no rebalances."
               .formatted(anomaly, to.message));
     } else if (!(polls && internal && to.by.keys.contains(to.message.key))) {
-      tally.violation(anomaly, () -> explain(from, to, expected));
+      tally.violation(anomaly, to.by.index(), () -> explain(from, to, expected));
     }
   }
 

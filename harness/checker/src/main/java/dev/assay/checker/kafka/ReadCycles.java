@@ -48,7 +48,7 @@ record ReadCycles(LogHistory history, Tally tally) {
       }
       Transaction latest = visits[root.id].latest;
       if (root.precedes(latest)) {
-        tally.violation("G1c-realtime", () -> explain(root, latest, visits));
+        tally.violation("G1c-realtime", root.index(), () -> explain(root, latest, visits));
       }
     }
   }
@@ -66,13 +66,22 @@ record ReadCycles(LogHistory history, Tally tally) {
         return;
       }
       if (!visits[sender.id].finished()) {
-        tally.violation("G1c", () -> explain(sender, sender, visits));
+        tally.violation("G1c", index(path, sender), () -> explain(sender, sender, visits));
       } else if (visits[sender.id].latest.id > visit.latest.id) {
         visit.latest = visits[sender.id].latest;
         visit.edgeToLatest = visit.edge;
       }
     }
     path.pop();
+  }
+
+  /** The index of the cycle that leads along the open path back to {@code start}. */
+  private static long index(Deque<Visit> path, Transaction start) {
+    return path.stream()
+        .limit(MOST_EDGES_SHOWN)
+        .takeWhile(visit -> visit.poller.id != start.id)
+        .mapToLong(visit -> visit.poller.index())
+        .reduce(start.index(), Math::max);
   }
 
   /** Follows the search's open path if it returns to its start, else the edges to the latest. */

@@ -35,6 +35,7 @@ record SeekRules(LogHistory history, Tally tally) {
     if (due != null && !message.offsets.isEmpty() && due.getKey() < message.offsets.firstKey()) {
       tally.violation(
           "poll-skip",
+          poller.index(),
           () ->
               Explanation.of("a poll from offset %d skips %s", start, due.getValue())
                   .then(

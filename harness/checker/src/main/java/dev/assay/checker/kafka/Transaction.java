@@ -39,6 +39,11 @@ final class Transaction {
     return operations.get(id);
   }
 
+  /** Its last line, which may hold results even if its outcome is unknown. */
+  long index() {
+    return operation().lastEntry().index();
+  }
+
   boolean ok() {
     return outcome == EntryType.OK;
   }

@@ -25,13 +25,21 @@ record WriteCycles(LogHistory history, Tally tally) {
   private static final int BYTES_PER_EDGE = 100;
   private static final int MOST_EDGES_SHOWN = 20;
 
-  private record Edge(Transaction from, Message earlier, Transaction to, Message later) {}
+  private record Edge(Transaction from, Message earlier, Transaction to, Message later) {
+    long index() {
+      return Math.max(from.index(), to.index());
+    }
+  }
+
+  void check() {
+    List<Edge> all = edges();
+    tally.narrowing((end, into) -> check(upTo(end, all), into));
+  }
 
   /**
    * Removes the transactions that nothing precedes. Each remaining one has a remaining predecessor.
    */
-  void check() {
-    List<Edge> edges = edges();
+  private void check(List<Edge> edges, Tally found) {
     int[] incoming = new int[history.transactions.size()];
     edges.forEach(edge -> incoming[edge.to.id]++);
     Map<Integer, List<Edge>> outgoing =
@@ -51,8 +59,14 @@ record WriteCycles(LogHistory history, Tally tally) {
         .filter(edge -> incoming[edge.from.id] > 0)
         .forEach(edge -> into.putIfAbsent(edge.to.id, edge));
     if (!into.isEmpty()) {
-      tally.violation("G0", () -> explain(pair(edges).orElseGet(() -> cycle(into))));
+      List<Edge> cycle = pair(edges).orElseGet(() -> cycle(into));
+      long index = cycle.stream().mapToLong(Edge::index).max().orElseThrow();
+      found.violation("G0", index, () -> explain(cycle));
     }
+  }
+
+  private static List<Edge> upTo(long end, List<Edge> all) {
+    return end == Long.MAX_VALUE ? all : all.stream().filter(edge -> edge.index() <= end).toList();
   }
 
   private List<Edge> edges() {

@@ -38,18 +38,23 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
    * The result for a key whose operations have no legal order.
    *
    * @param shown a subset, in any order, claimed to have none; ignored if the search finds one
+   * @param end the index up to which they have none; later operations only help name the anomaly
    */
   Guarantee explain(
-      OrderChecker.KeyHistory key, List<OperationRecord> shown, int invalidKeys, Budget budget) {
+      OrderChecker.KeyHistory key,
+      List<OperationRecord> shown,
+      long end,
+      int invalidKeys,
+      Budget budget) {
+    List<OperationRecord> all = Shrinker.prefix(model, key.operations(), end);
+    List<OperationRecord> claimed = List.copyOf(Shrinker.prefix(model, inOrder(shown), end));
     if (model instanceof RegisterLike<S, C> register) {
-      ShrunkRegister<S, C> small =
-          ShrunkRegister.of(register, order, key.operations(), inOrder(shown), budget);
+      ShrunkRegister<S, C> small = ShrunkRegister.of(register, order, all, claimed, budget);
       return new Explainer<>(guarantee, small.model(), order)
           .explain(key, small.operations(), small.model().loose(), invalidKeys);
     }
     Shrinker<S, C> shrinker = new Shrinker<>(model, order, budget);
-    List<OperationRecord> small =
-        shrinker.shrink(shrinker.possible(shown) ? key.operations() : inOrder(shown));
+    List<OperationRecord> small = shrinker.shrink(shrinker.possible(claimed) ? all : claimed);
     Guarantee later = small.size() > SHORT ? later(key, small, invalidKeys, budget) : null;
     return later != null ? later : explain(key, small, Set.of(), invalidKeys);
   }
@@ -95,7 +100,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
         guarantee,
         Verdict.INVALID,
         anomaly,
-        reason(key, shown, anomaly, invalidKeys),
+        reason(key, shown, shape, anomaly, invalidKeys),
         sentences(key, shown, loose, shape, ends),
         Checks.entries(small),
         details,
@@ -136,14 +141,19 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
   }
 
   private String reason(
-      OrderChecker.KeyHistory key, List<NamedOperation<C>> shown, String anomaly, int invalidKeys) {
-    NamedOperation<C> last = shown.getLast();
+      OrderChecker.KeyHistory key,
+      List<NamedOperation<C>> shown,
+      RegisterAnomalies.@Nullable Shape shape,
+      String anomaly,
+      int invalidKeys) {
+    String last = shown.getLast().sentence();
+    NamedOperation<?> rival = shape == null ? null : shape.rival();
     return "Not %s%s%s: no valid order allows %s%s."
         .formatted(
             guarantee,
             anomaly.equals("non-" + guarantee) ? "" : " (" + anomaly + ")",
             Words.on(key.key()),
-            last.sentence(),
+            rival == null ? last : "both %s, and %s".formatted(rival.sentence(), last),
             invalidKeys == 1 ? "" : "; %d keys are affected".formatted(invalidKeys));
   }
 
@@ -225,8 +235,16 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
       List<OperationRecord> all,
       List<NamedOperation<C>> shrunk) {
 
-    /** An anomaly's name and its explanation, a sentence that begins with "However,". */
-    record Shape(String anomaly, String however) {}
+    /**
+     * An anomaly's name and its explanation, a sentence that begins with "However,".
+     *
+     * @param rival an operation that may be the wrong one instead of the last; null if none
+     */
+    record Shape(String anomaly, String however, @Nullable NamedOperation<?> rival) {
+      Shape(String anomaly, String however) {
+        this(anomaly, however, null);
+      }
+    }
 
     @Nullable Shape recognise() {
       NamedOperation<C> last = shrunk.getLast();
@@ -321,8 +339,55 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
         NamedOperation<C> change =
             value != null || order == Order.REAL_TIME ? newer : onlyProducer(seen);
         if (change != null && !producedAfter(change, wanted)) {
-          return overwritten(last, wanted, newer, seen, value != null);
+          Shape either = value == null ? either(last, wanted, newer, seen) : null;
+          return either != null ? either : overwritten(last, wanted, newer, seen, value != null);
         }
+      }
+      return null;
+    }
+
+    /** Null unless nothing but {@code read} says which of the two states is the newer one. */
+    private @Nullable Shape either(
+        NamedOperation<C> last, S wanted, NamedOperation<C> read, S seen) {
+      NamedOperation<C> one = firstWrite(wanted, last);
+      NamedOperation<C> other = firstWrite(seen, last);
+      if (order != Order.REAL_TIME
+          || one == null
+          || other == null
+          || one.equals(other)
+          || other.before(one)
+          || shrunk.stream()
+              .filter(each -> each.equals(one) || wanted.equals(produced(each.call())))
+              .anyMatch(each -> each.before(other))) {
+        return null;
+      }
+      return new Shape(
+          reads(last.call()) ? "stale-read" : "stale-cas",
+          ("However, %s and %s overlap, so either may have taken effect last. But %s saw %s and"
+                  + " completed at %s, before %s began at %s and saw %s, and no operation can have"
+                  + " changed the state that way in between. Either %3$s or %6$s may be the wrong"
+                  + " one.")
+              .formatted(
+                  one.name(),
+                  other.name(),
+                  read.name(),
+                  model.describeState(seen),
+                  Words.end(read.operation()),
+                  last.name(),
+                  Words.begin(last.operation()),
+                  model.describeState(wanted)),
+          read);
+    }
+
+    /** The write from which compare-and-sets other than {@code last} led to a state, or null. */
+    private @Nullable NamedOperation<C> firstWrite(S state, NamedOperation<C> last) {
+      NamedOperation<C> write = onlyProducer(state);
+      for (int steps = 0; steps < shrunk.size() && write != null && !write.equals(last); steps++) {
+        S before = required(write.call());
+        if (before == null) {
+          return write;
+        }
+        write = onlyProducer(before);
       }
       return null;
     }
@@ -362,10 +427,11 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
     /** Whether an operation that could follow {@code change} produces the value. */
     private boolean producedAfter(NamedOperation<C> change, S wanted) {
       return shrunk.stream()
-          .anyMatch(each ->
-              !each.name().equals(change.name())
-                  && wanted.equals(produced(each.call()))
-                  && !each.before(change));
+          .anyMatch(
+              each ->
+                  !each.name().equals(change.name())
+                      && wanted.equals(produced(each.call()))
+                      && !each.before(change));
     }
 
     /**

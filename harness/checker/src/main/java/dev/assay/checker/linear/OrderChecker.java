@@ -6,9 +6,11 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.linear.Decider.Decision;
+import dev.assay.checker.linear.EarliestViolation.Violation;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.model.RegisterLike;
 import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -29,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that the operations on each key have an order that the model allows (guarantee {@code
  * linearizable} or {@code sequential}). An independent verifier replays every order found. Keys
- * take turns with growing budgets, so a hard key does not delay a violation on another.
+ * take turns with growing budgets, so a hard key does not delay a violation on another. The result
+ * shows the {@link Earliest} violation of all keys.
  */
 public final class OrderChecker<S, C> implements Checker {
   /** The reason for the unknown verdict on a history with no operation to order. */
@@ -131,18 +134,22 @@ public final class OrderChecker<S, C> implements Checker {
         : conclude(tally(keys, limits), limits);
   }
 
-  /** A key that waits for its turn; its operations are loaded only then. */
-  private record Turn(Supplier<KeyHistory> key, long growth) {}
+  /** A key that waits for its turn, and its first line; its operations are loaded only then. */
+  private record Turn(Supplier<KeyHistory> key, long begin, long growth) {
+    static Turn first(List<OperationRecord> operations, Supplier<KeyHistory> key) {
+      return new Turn(key, operations.getFirst().invokeIndex(), 1);
+    }
+  }
 
   private Tally tally(List<List<OperationRecord>> keys, Limits limits) {
     Budget budget = Budget.start(limits);
     Tally tally = new Tally();
     Deque<Turn> left = new ArrayDeque<>();
-    keys.forEach(operations -> left.add(new Turn(() -> loaded(operations), 1)));
+    keys.forEach(operations -> left.add(Turn.first(operations, () -> loaded(operations))));
     while (!left.isEmpty() && (tally.first == null || limits.allKeys())) {
       Turn turn = left.remove();
       KeyHistory key = turn.key().get();
-      long most = turn.growth() * FIRST_TURN * (1 + key.operations().size() / 1_000);
+      long most = configurations(key, turn.growth());
       Budget searches = left.isEmpty() ? budget : budget.turn(most);
       switch (decide(new Subhistory<>(key, model, order, budget, searches))) {
         case Decision.Explained found -> explained(key, found, tally);
@@ -151,30 +158,42 @@ public final class OrderChecker<S, C> implements Checker {
           parts
               .operations()
               .reversed()
-              .forEach((part, own) ->
-                  left.addFirst(new Turn(() -> new KeyHistory(prefix + part, own), 1)));
+              .forEach(
+                  (part, own) ->
+                      left.addFirst(Turn.first(own, () -> new KeyHistory(prefix + part, own))));
         }
-        case Decision.Paused _ -> left.add(new Turn(turn.key(), turn.growth() * GROWTH));
-        case Decision.GaveUp stop ->
-            tally.gaveUp.add("Not decided" + Words.on(key.key()) + ": " + stop.why());
-        case Decision.NoOrder none -> {
-          tally.invalid++;
-          tally.first = tally.first == null ? new Invalid(key, none) : tally.first;
+        case Decision.Paused _ ->
+            left.add(new Turn(turn.key(), turn.begin(), turn.growth() * GROWTH));
+        case Decision.GaveUp stop -> {
+          tally.gaveUp.add("Not decided" + Words.on(key.key()) + ": " + stop.why());
+          tally.undecided.add(turn);
         }
+        case Decision.NoOrder none when tally.first == null ->
+            tally.first = Violation.of(key, none, Long.MAX_VALUE);
+        case Decision.NoOrder _ -> tally.alsoInvalid.add(turn);
       }
     }
-    tally.unchecked = left.size();
+    tally.undecided.addAll(left);
     return tally;
   }
 
-  private KeyHistory loaded(List<OperationRecord> operations) {
-    boolean held = operations.size() <= MOST_HELD || !(model instanceof RegisterLike);
-    return new KeyHistory(
-        operations.getFirst().invoke().key(),
-        model.expand(held ? new ArrayList<>(operations) : operations));
+  /** How many configurations the search of a key may visit in one turn. */
+  static long configurations(KeyHistory key, long growth) {
+    return growth * FIRST_TURN * (1 + key.operations().size() / 1_000);
   }
 
-  private static <S, C> Decision decide(Subhistory<S, C> history) {
+  private KeyHistory loaded(List<OperationRecord> operations) {
+    return new KeyHistory(
+        operations.getFirst().invoke().key(), model.expand(held(model, operations)));
+  }
+
+  /** A copy of a view, unless it is a register with too many operations to hold. */
+  static List<OperationRecord> held(Model<?, ?> model, List<OperationRecord> view) {
+    boolean held = view.size() <= MOST_HELD || !(model instanceof RegisterLike);
+    return held ? new ArrayList<>(view) : view;
+  }
+
+  static <S, C> Decision decide(Subhistory<S, C> history) {
     for (Decider decider : DECIDERS) {
       Decision decision = decider.decide(history);
       if (decision != null) {
@@ -206,13 +225,10 @@ public final class OrderChecker<S, C> implements Checker {
     return parts.size() < 2 ? null : new Decision.Parts(parts);
   }
 
-  /** A key without a legal order, and the reason. */
-  private record Invalid(KeyHistory key, Decision.NoOrder why) {}
-
   private static final class Tally {
-    private @Nullable Invalid first;
-    private int invalid;
-    private int unchecked;
+    private @Nullable Violation first;
+    private final List<Turn> alsoInvalid = new ArrayList<>();
+    private final List<Turn> undecided = new ArrayList<>();
     private final List<String> gaveUp = new ArrayList<>();
     private final Map<String, Object> witnesses = new TreeMap<>();
     private long keys;
@@ -235,7 +251,7 @@ public final class OrderChecker<S, C> implements Checker {
 
   private Guarantee conclude(Tally tally, Limits limits) {
     if (tally.first != null) {
-      return withOtherKeys(explain(tally.first, tally.invalid, limits), tally);
+      return invalid(tally.first, tally, limits);
     }
     if (!tally.gaveUp.isEmpty()) {
       long all = tally.keys + tally.gaveUp.size();
@@ -267,28 +283,49 @@ public final class OrderChecker<S, C> implements Checker {
     return String.format(Locale.ROOT, "%s %s (%,d operations).", subject, property, operations);
   }
 
-  private static Guarantee withOtherKeys(Guarantee invalid, Tally tally) {
-    int undecided = tally.unchecked + tally.gaveUp.size();
-    if (undecided == 0 && tally.invalid == 1) {
-      return invalid;
-    }
-    Map<String, Object> details = new TreeMap<>(invalid.details());
-    details.put(KEYS_INVALID, (long) tally.invalid);
-    details.put(KEYS_UNCHECKED, (long) undecided);
-    return invalid.withDetails(details);
-  }
-
-  /** Shrinking a counterexample has its own time limit, however long the search took. */
-  private Guarantee explain(Invalid first, int invalidKeys, Limits limits) {
+  /** Finding and shrinking a counterexample has its own time limit, however long the check took. */
+  private Guarantee invalid(Violation found, Tally tally, Limits limits) {
     long millis = Math.min(EXPLAIN_MILLIS, limits.timeoutMillis());
     Budget budget = Budget.start(new Limits(millis, limits.memoryBytes()));
-    return switch (first.why()) {
-      case Decision.Impossible _ when !limits.explains() -> {
-        String reason = "Not " + name + Words.on(first.key().key()) + ".";
-        yield Guarantee.invalid(name, "non-" + name, reason, List.of(), List.of());
+    int invalid = 1 + tally.alsoInvalid.size();
+    int undecided = tally.undecided.size();
+    if (!limits.explains()) {
+      String reason = "Not " + name + Words.on(found.key().key()) + ".";
+      Guarantee brief =
+          found.why() instanceof Decision.Contradicted
+              ? explain(found, invalid, budget)
+              : Guarantee.invalid(name, "non-" + name, reason, List.of(), List.of());
+      return withOtherKeys(brief, invalid, undecided);
+    }
+    var search = EarliestViolation.from(found, model, order, budget.slice(2));
+    tally.alsoInvalid.forEach(turn -> search.improvedBy(turn.key(), turn.begin()));
+    for (Turn turn : tally.undecided) {
+      if (search.improvedBy(turn.key(), turn.begin())) {
+        invalid++;
+        undecided--;
       }
+    }
+    Guarantee shown = explain(search.earliest(), invalid, budget);
+    long index = Math.min(search.earliest().index(), shown.evidence().getLast().index());
+    return withOtherKeys(Earliest.dated(shown, index), invalid, undecided)
+        .followedBy(search.undecided() ? List.of(Earliest.DOUBT) : List.of());
+  }
+
+  private static Guarantee withOtherKeys(Guarantee result, long invalid, long undecided) {
+    if (undecided == 0 && invalid == 1) {
+      return result;
+    }
+    Map<String, Object> details = new TreeMap<>(result.details());
+    details.put(KEYS_INVALID, invalid);
+    details.put(KEYS_UNCHECKED, undecided);
+    return result.withDetails(details);
+  }
+
+  private Guarantee explain(Violation first, int invalidKeys, Budget budget) {
+    return switch (first.why()) {
       case Decision.Impossible(Model<?, ?> part, List<OperationRecord> shown) ->
-          new Explainer<>(name, part, order).explain(first.key(), shown, invalidKeys, budget);
+          new Explainer<>(name, part, order)
+              .explain(first.key(), shown, first.index(), invalidKeys, budget);
       case Decision.Contradicted(Explanation reason) ->
           reason.invalid(name, "non-" + name, "Not " + name + ": ");
     };

@@ -1,12 +1,16 @@
 package dev.assay.checker.linear;
 
+import dev.assay.checker.arrays.IntStack;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.history.Operations;
 import dev.assay.checker.linear.Search.SearchResult;
 import dev.assay.checker.model.Effect;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.model.RegisterLike;
+import dev.assay.checker.verdict.Earliest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -59,31 +63,40 @@ record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
   }
 
   private List<OperationRecord> shortestPrefix(List<OperationRecord> operations) {
-    long[] ends =
-        operations.stream()
-            .filter(operation -> !operation.indeterminate())
-            .mapToLong(OperationRecord::returnIndex)
-            .sorted()
-            .toArray();
-    int possible = -1;
-    int impossible = ends.length - 1;
-    while (impossible - possible > 1) {
-      int middle = (possible + impossible) >>> 1;
-      if (impossible(prefix(operations, ends[middle]))) {
-        impossible = middle;
-      } else {
-        possible = middle;
-      }
-    }
-    return prefix(operations, ends[impossible]);
+    long end =
+        Earliest.<Long>search(
+            Earliest.index(operations),
+            index -> index,
+            cut -> impossible(prefix(model, operations, cut)) ? cut : null);
+    return List.copyOf(prefix(model, operations, end));
   }
 
-  /** The history as it stood right after the entry at index {@code end}. */
-  private static List<OperationRecord> prefix(List<OperationRecord> operations, long end) {
-    return operations.stream()
-        .filter(each -> each.invokeIndex() < end)
-        .map(each -> each.returnIndex() <= end ? each : new OperationRecord(each.invoke(), null))
-        .toList();
+  /**
+   * A view of the history as it stood right after the entry at index {@code end}. Open operations
+   * are indeterminate, except that one which goes on to fail has no effect.
+   */
+  static <S, C> List<OperationRecord> prefix(
+      Model<S, C> model, List<OperationRecord> operations, long end) {
+    IntStack kept = new IntStack();
+    BitSet open = new BitSet();
+    int place = 0;
+    for (OperationRecord each : operations) {
+      if (each.invokeIndex() > end) {
+        break;
+      }
+      C refusal = each.failed() && each.returnIndex() > end ? model.interpret(each) : null;
+      if (refusal == null || !model.readOnly(refusal)) {
+        open.set(kept.size(), each.returnIndex() > end && (!each.failed() || refusal != null));
+        kept.push(place);
+      }
+      place++;
+    }
+    return Operations.view(
+        kept.size(),
+        at -> {
+          OperationRecord each = operations.get(kept.at(at));
+          return open.get(at) ? new OperationRecord(each.invoke(), null) : each;
+        });
   }
 
   /** The operations that the search would not drop, in invocation order. */

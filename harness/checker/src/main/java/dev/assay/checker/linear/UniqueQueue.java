@@ -50,7 +50,7 @@ public final class UniqueQueue {
   private static final long NEVER = Long.MAX_VALUE;
 
   private final List<OperationRecord> operations;
-  private final BiConsumer<Anomaly, Supplier<Conflict>> conflicts;
+  private final Conflicts conflicts;
 
   /** The elements that were certainly enqueued. */
   private final List<Element> elements = new ArrayList<>();
@@ -94,6 +94,12 @@ public final class UniqueQueue {
           .distinct()
           .toList();
     }
+  }
+
+  /** Receives anomalies. */
+  public interface Conflicts {
+    /** {@code dequeue} is impossible; {@code conflict} is valid only during the call. */
+    void accept(Anomaly anomaly, OperationRecord dequeue, Supplier<Conflict> conflict);
   }
 
   /** An element with its enqueue and dequeue, where known. */
@@ -147,8 +153,7 @@ public final class UniqueQueue {
     }
   }
 
-  private UniqueQueue(
-      List<OperationRecord> operations, BiConsumer<Anomaly, Supplier<Conflict>> conflicts) {
+  private UniqueQueue(List<OperationRecord> operations, Conflicts conflicts) {
     this.operations = operations;
     this.conflicts = conflicts;
   }
@@ -162,8 +167,9 @@ public final class UniqueQueue {
     UniqueQueue queue =
         new UniqueQueue(
             history.operations(),
-            (_, conflict) -> {
-              if (found.isEmpty()) {
+            (_, dequeue, conflict) -> {
+              if (found.isEmpty()
+                  || dequeue.returnIndex() < found.getLast().dequeue.returnIndex()) {
                 found.add(conflict.get());
               }
             });
@@ -172,15 +178,15 @@ public final class UniqueQueue {
       return null;
     }
     queue.audit(queue.known(), model.fifo());
-    if (found.isEmpty() && !queue.strays.isEmpty()) {
+    if (!found.isEmpty()) {
+      return new Decision.Impossible(model, found.getLast().operations());
+    }
+    if (!queue.strays.isEmpty()) {
       queue.handOut(model.fifo() ? queue.known() : List.of());
       queue.audit(queue.elements, model.fifo());
     }
-    if (found.isEmpty()) {
-      return history.explained(model.fifo() ? queue.order() : queue.anyOrder(), 0);
-    }
-    return queue.strays.isEmpty()
-        ? new Decision.Impossible(model, found.getFirst().operations())
+    return found.isEmpty()
+        ? history.explained(model.fifo() ? queue.order() : queue.anyOrder(), 0)
         : null;
   }
 
@@ -189,12 +195,11 @@ public final class UniqueQueue {
    *
    * @param meaning interprets an operation; an indeterminate {@link Call.Dequeue} may have taken
    *     that element and no other
-   * @param conflicts receives each anomaly; its supplier is valid only during the call
    */
   public static void audit(
       List<OperationRecord> operations,
       Function<OperationRecord, @Nullable Call> meaning,
-      BiConsumer<Anomaly, Supplier<Conflict>> conflicts) {
+      Conflicts conflicts) {
     UniqueQueue queue = new UniqueQueue(operations, conflicts);
     queue.collect(meaning);
     queue.audit(queue.known(), true);
@@ -212,7 +217,7 @@ public final class UniqueQueue {
   private void fail(Anomaly anomaly, int dequeue, int others, Supplier<Stream<Element>> elements) {
     OperationRecord by = operations.get(dequeue);
     conflicts.accept(
-        anomaly, () -> new Conflict(elements.get().map(this::stay).toList(), by, others));
+        anomaly, by, () -> new Conflict(elements.get().map(this::stay).toList(), by, others));
   }
 
   private Stay stay(Element element) {
@@ -253,12 +258,17 @@ public final class UniqueQueue {
   private void take(Element element, int dequeue) {
     if (until(dequeue) == NEVER) {
       element.doubtful = true;
-    } else if (element.taken()) {
-      fail(Anomaly.DUPLICATED, dequeue, 0, () -> Stream.of(element));
-    } else {
+      return;
+    }
+    int again = dequeue;
+    if (until(dequeue) < element.takeUntil) {
+      again = element.take;
       element.take = dequeue;
       element.takeFrom = from(dequeue);
       element.takeUntil = until(dequeue);
+    }
+    if (again >= 0) {
+      fail(Anomaly.DUPLICATED, again, 0, () -> Stream.of(element));
     }
   }
 

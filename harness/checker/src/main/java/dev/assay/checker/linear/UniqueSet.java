@@ -99,7 +99,9 @@ final class UniqueSet {
     Set<Object> unseen = new HashSet<>(adds.keySet());
     for (Seen read : reads) {
       if (!read.elements().containsAll(before)) {
-        return apart(Objects.requireNonNull(last), read);
+        boolean later =
+            read.operation().returnIndex() > Objects.requireNonNull(last).operation().returnIndex();
+        return later ? apart(last, read) : apart(read, last);
       }
       List<OperationRecord> added = new ArrayList<>();
       for (Object element : read.elements()) {
@@ -129,7 +131,7 @@ final class UniqueSet {
   private Explanation phantom(Seen read, Object element) {
     return Explanation.of(
             "the element %s%s was read, but %s",
-            element, of, failed.contains(element) ? "its add had failed" : "no client added it")
+            element, of, failed.contains(element) ? "its add had failed" : "no client had added it")
         .then(
             "%s showed the element %s, which cannot have been in the set.",
             read.operation(), element)

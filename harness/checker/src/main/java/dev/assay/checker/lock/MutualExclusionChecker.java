@@ -117,7 +117,7 @@ public final class MutualExclusionChecker implements Checker {
       if (longest != null && longest.until() > hold.from()) {
         Hold first = longest;
         if (first.from() < hold.earliestEnd()) {
-          tally.violation(terms.twoHolders(), () -> twoHolders(key, first, hold));
+          tally.violation(terms.twoHolders(), hold.acquire(), () -> twoHolders(key, first, hold));
         }
       }
       if (hold.certain() && (longest == null || hold.until() > longest.until())) {

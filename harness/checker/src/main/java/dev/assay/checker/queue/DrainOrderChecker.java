@@ -6,14 +6,19 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -32,19 +37,31 @@ public record DrainOrderChecker(String name, Checker rest) implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    List<OperationRecord> operations = Operations.ofClients(history);
-    if (operations.stream().anyMatch(operation -> operation.f().equals(DRAIN))) {
-      for (List<OperationRecord> queue : Operations.byKey(operations).values()) {
-        Map<Object, OperationRecord> enqueues = enqueues(queue);
-        for (OperationRecord operation : queue) {
-          Guarantee broken = misordered(operation, enqueues);
-          if (broken != null) {
-            return List.of(broken);
-          }
-        }
-      }
+    Guarantee drain = misordered(Operations.ofClients(history));
+    if (drain == null) {
+      return rest.check(history, limits);
     }
-    return rest.check(history, limits);
+    long index = Earliest.index(drain);
+    long millis = Math.min(limits.timeoutMillis(), Earliest.SEARCH_MILLIS);
+    Guarantee earlier =
+        rest.check(
+                history.stream().takeWhile(entry -> entry.index() < index).toList(),
+                new Limits(millis, limits.memoryBytes(), limits.allKeys(), limits.explains()))
+            .getFirst();
+    return List.of(earlier.verdict() == Verdict.INVALID ? earlier : Earliest.dated(drain, index));
+  }
+
+  /** The earliest drain that returned elements out of order; null if there is none. */
+  private @Nullable Guarantee misordered(List<OperationRecord> operations) {
+    if (operations.stream().noneMatch(operation -> operation.f().equals(DRAIN))) {
+      return null;
+    }
+    List<Guarantee> found = new ArrayList<>();
+    for (List<OperationRecord> queue : Operations.byKey(operations).values()) {
+      Map<Object, OperationRecord> enqueues = enqueues(queue);
+      queue.forEach(each -> Optional.ofNullable(misordered(each, enqueues)).ifPresent(found::add));
+    }
+    return found.stream().min(Comparator.comparingLong(Earliest::index)).orElse(null);
   }
 
   /** The enqueue of each element that was enqueued only once. */

@@ -68,11 +68,7 @@ public final class QueueChecker implements Checker {
     for (Map.Entry<String, List<OperationRecord>> key : Operations.byKey(operations).entrySet()) {
       List<OperationRecord> own = Dequeues.of(key.getValue());
       QueueExplainer stories = new QueueExplainer(Words.of(key.getKey()), enqueues(own));
-      UniqueQueue.audit(
-          own,
-          QueueChecker::meaning,
-          (anomaly, conflict) ->
-              tally.violation(word(anomaly), () -> stories.explain(anomaly, conflict.get())));
+      audit(own, stories, tally);
       for (OperationRecord operation : own) {
         if (operation.ok()) {
           acknowledged += meaning(operation) instanceof Call.Enqueue ? 1 : 0;
@@ -86,6 +82,32 @@ public final class QueueChecker implements Checker {
         Map.of("acknowledged", acknowledged, "taken", taken),
         "%d elements were enqueued and %d dequeued, in FIFO order and without duplicates."
             .formatted(acknowledged, taken));
+  }
+
+  /** A loss dates from the first dequeue that passed over the element. */
+  private static void audit(List<OperationRecord> own, QueueExplainer stories, Tally tally) {
+    Map<Object, OperationRecord> passedOver = new HashMap<>();
+    UniqueQueue.audit(
+        own,
+        QueueChecker::meaning,
+        (anomaly, dequeue, conflict) -> {
+          boolean single = anomaly == Anomaly.OUT_OF_ORDER || anomaly == Anomaly.LOST;
+          Object element = single ? conflict.get().elements().getFirst().element() : Nil.NIL;
+          OperationRecord earlier = anomaly == Anomaly.LOST ? passedOver.get(element) : null;
+          if (anomaly == Anomaly.OUT_OF_ORDER) {
+            passedOver.put(element, dequeue);
+          }
+          OperationRecord first =
+              earlier != null && earlier.returnIndex() < dequeue.returnIndex() ? earlier : null;
+          tally.violation(
+              word(anomaly),
+              first == null ? dequeue : first,
+              () ->
+                  stories
+                      .explain(anomaly, conflict.get())
+                      .thenIf(first != null, "Before that, %s had passed over the element.", first)
+                      .showing(first));
+        });
   }
 
   private static String word(Anomaly anomaly) {

@@ -12,6 +12,7 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
 import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
@@ -149,7 +150,7 @@ public final class ReplicaChecker implements Checker {
         long from = before.by().invokeIndex();
         boolean excused = deletions.possible(before.path(), from, inspection.returnIndex());
         if (!excused) {
-          tally.violation(MISSING, () -> missing(before, inspection));
+          tally.violation(MISSING, inspection, () -> missing(before, inspection));
         }
         // Report once. An excuse that predates this inspection also covers all later ones.
         if (!excused || deletions.possible(before.path(), from, inspection.invokeIndex())) {
@@ -250,7 +251,9 @@ public final class ReplicaChecker implements Checker {
       for (Rule rule : Rule.ALL) {
         if (shown.fields().containsKey(rule.equal.getFirst())) {
           List<Long> positions = rule.positions.stream().map(shown::number).toList();
-          ShownNode before = first.putIfAbsent(new Identity(rule, shown.path(), positions), shown);
+          ShownNode before =
+              Earliest.keep(
+                  first, new Identity(rule, shown.path(), positions), shown, ShownNode::by);
           if (before != null) {
             repeats += rule.equals(Rule.CREATION) ? 1 : 0;
             compare(rule, before, shown);
@@ -267,7 +270,10 @@ public final class ReplicaChecker implements Checker {
     private void compare(Rule rule, ShownNode before, ShownNode shown) {
       for (String field : rule.equal) {
         if (!value(before, field).equals(value(shown, field))) {
-          tally.violation(DIVERGED, () -> diverged(rule, field, before, shown));
+          tally.violation(
+              DIVERGED,
+              Earliest.index(before.by(), shown.by()),
+              () -> diverged(rule, field, before, shown));
           return;
         }
       }

@@ -10,6 +10,7 @@ import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
@@ -60,12 +61,13 @@ public final class SessionOrderChecker implements Checker {
     }
 
     private Guarantee evaluate() {
-      tally.within(() -> {
-        operations.forEach(this::collect);
-        steps.stream().filter(Step::write).forEach(step -> ledger(step).wrote(step));
-        steps.stream().filter(Step::sighting).forEach(step -> ledger(step).saw(step, tally));
-        steps.forEach(this::follow);
-      });
+      tally.within(
+          () -> {
+            operations.forEach(this::collect);
+            steps.stream().filter(Step::write).forEach(step -> ledger(step).wrote(step));
+            steps.stream().filter(Step::sighting).forEach(step -> ledger(step).saw(step, tally));
+            steps.forEach(this::follow);
+          });
       tally.doubtIf(
           compared == 0,
           "There was no order to check: no session got answers to two requests on the same key.");
@@ -157,17 +159,23 @@ public final class SessionOrderChecker implements Checker {
 
     /** Records a sighting. Call only after all writes have been recorded. */
     void saw(Step sighting, Tally tally) {
-      Step sameVersion = versions.putIfAbsent(sighting.version(), sighting);
+      Step sameVersion = Earliest.keep(versions, sighting.version(), sighting, Step::operation);
       if (sameVersion != null && !sameVersion.value().equals(sighting.value())) {
-        tally.violation("diverged", () -> SessionFindings.diverged(sameVersion, sighting));
+        tally.violation(
+            "diverged",
+            sameVersion.indexWith(sighting),
+            () -> SessionFindings.diverged(sameVersion, sighting));
       }
-      Step sameValue = seen.putIfAbsent(sighting.value(), sighting);
+      Step sameValue = Earliest.keep(seen, sighting.value(), sighting, Step::operation);
       Writing writing = writings.get(sighting.value());
       if (sameValue != null
           && sameValue.version() != sighting.version()
           && (writing == null || !writing.several())) {
         Step write = writing == null ? null : writing.first();
-        tally.violation("repeated", () -> SessionFindings.repeated(sameValue, sighting, write));
+        tally.violation(
+            "repeated",
+            sameValue.indexWith(sighting),
+            () -> SessionFindings.repeated(sameValue, sighting, write));
       }
     }
 
@@ -176,11 +184,12 @@ public final class SessionOrderChecker implements Checker {
       Writing writing = writings.get(read.value());
       if (writing == null) {
         if (read.version() > 0) {
-          tally.violation("phantom", () -> SessionFindings.phantom(read, null));
+          tally.violation("phantom", read.operation(), () -> SessionFindings.phantom(read, null));
         }
       } else if (writing.failed()
           || writing.first().operation().invokeIndex() > read.operation().returnIndex()) {
-        tally.violation("phantom", () -> SessionFindings.phantom(read, writing.first()));
+        tally.violation(
+            "phantom", read.operation(), () -> SessionFindings.phantom(read, writing.first()));
       }
     }
 
@@ -224,13 +233,15 @@ public final class SessionOrderChecker implements Checker {
       Step older = newestRead;
       Known own = newestAcknowledged;
       if (own != null && read.version() < own.version()) {
-        tally.violation("lost-own-write", () -> SessionFindings.lostOwnWrite(own, read));
+        tally.violation(
+            "lost-own-write", read.operation(), () -> SessionFindings.lostOwnWrite(own, read));
       } else if (older != null && read.version() < older.version()) {
-        tally.violation("went-back", () -> SessionFindings.wentBack(older, read));
+        tally.violation("went-back", read.operation(), () -> SessionFindings.wentBack(older, read));
       }
       Step writer = read.sighting() ? key.writer(read) : null;
       if (writer != null && read.before(writer) && sameSession(read, writer)) {
-        tally.violation("reordered", () -> SessionFindings.readAhead(read, writer));
+        tally.violation(
+            "reordered", read.operation(), () -> SessionFindings.readAhead(read, writer));
       }
       if (older == null || read.version() > older.version()) {
         newestRead = read;
@@ -253,9 +264,15 @@ public final class SessionOrderChecker implements Checker {
       Known before = newestWrite;
       Step read = newestRead;
       if (before != null && known.version() < before.version()) {
-        tally.violation("reordered", () -> SessionFindings.reordered(before, known));
+        tally.violation(
+            "reordered",
+            before.sighting().indexWith(sighting),
+            () -> SessionFindings.reordered(before, known));
       } else if (read != null && known.version() < read.version()) {
-        tally.violation("went-back", () -> SessionFindings.tookEffectInThePast(read, known));
+        tally.violation(
+            "went-back",
+            read.indexWith(sighting),
+            () -> SessionFindings.tookEffectInThePast(read, known));
       }
       if (before == null || known.version() > before.version()) {
         newestWrite = known;
@@ -409,6 +426,11 @@ public final class SessionOrderChecker implements Checker {
     /** Whether this step ties a value to a version. */
     boolean sighting() {
       return ok() && version >= 0;
+    }
+
+    /** The {@linkplain Earliest index} of a conflict with the other. */
+    long indexWith(Step other) {
+      return Earliest.index(operation, other.operation);
     }
 
     /** Whether it was submitted before the other, if both are of one session. */

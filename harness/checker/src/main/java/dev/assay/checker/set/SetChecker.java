@@ -147,7 +147,7 @@ public final class SetChecker implements Checker {
       Set<Object> shown = new HashSet<>();
       for (Object value : listOf(read)) {
         if (!shown.add(value)) {
-          tally.violation("duplicated", () -> SetFindings.duplicated(key, value, read));
+          tally.violation("duplicated", read, () -> SetFindings.duplicated(key, value, read));
         }
         Element element = elements.get(value);
         long end = read.returnIndex();
@@ -157,9 +157,10 @@ public final class SetChecker implements Checker {
         }
         OperationRecord failed = element == null ? null : element.failedBefore(end);
         if (element == null || failed == null) {
-          tally.violation("phantom", () -> SetFindings.phantom(key, value, read));
+          tally.violation("phantom", read, () -> SetFindings.phantom(key, value, read));
         } else {
-          tally.violation("resurrected", () -> SetFindings.resurrected(key, value, failed, read));
+          tally.violation(
+              "resurrected", read, () -> SetFindings.resurrected(key, value, failed, read));
           element.seenIn(read);
         }
       }
@@ -185,22 +186,23 @@ public final class SetChecker implements Checker {
         Map<String, OperationRecord> lastFinal,
         Tally tally) {
       OperationRecord missed = element.missedIn;
+      if (missed == null) {
+        return;
+      }
       for (Map.Entry<String, OperationRecord> node : lastFinal.entrySet()) {
         boolean had = element.knownAt(node.getValue().invokeIndex());
         Set<Object> shown = finals.getOrDefault(node.getKey(), Set.of());
         if (had && !shown.contains(element.value)) {
-          tally.violation("lost", () -> SetFindings.lost(key, element, node.getValue()));
+          OperationRecord end = lastFinal.containsValue(missed) ? missed : node.getValue();
+          tally.violation("lost", missed, () -> SetFindings.lost(key, element, missed, end));
           return;
         }
       }
-      if (missed == null) {
-        return;
-      }
       OperationRecord last = element.lastWith;
       if (last != null && last.returnIndex() > missed.returnIndex()) {
-        tally.violation("stale", () -> SetFindings.stale(key, element, missed, last));
+        tally.violation("stale", missed, () -> SetFindings.stale(key, element, missed, last));
       } else {
-        tally.violation("lost", () -> SetFindings.lost(key, element, missed));
+        tally.violation("lost", missed, () -> SetFindings.lost(key, element, missed, missed));
       }
     }
   }

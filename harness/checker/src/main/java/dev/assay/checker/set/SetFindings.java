@@ -13,8 +13,10 @@ final class SetFindings {
 
   private SetFindings() {}
 
-  static Explanation lost(String key, Element element, OperationRecord read) {
+  /** {@code read} is the first to miss the element; {@code end} shows that it stayed missing. */
+  static Explanation lost(String key, Element element, OperationRecord read, OperationRecord end) {
     OperationRecord last = element.lastWith;
+    boolean again = !end.equals(read);
     boolean shown = last != null && last.returnIndex() < read.returnIndex();
     return added(
             key,
@@ -23,8 +25,12 @@ final class SetFindings {
             element.acknowledged() ? "acknowledged" : "seen",
             read)
         .thenIf(shown, "Then %s was the last to show the element.", last)
-        .then("However, %s did not show the element, so the element is lost.", read)
-        .known(last, "%s is still present", text(element.value))
+        .thenIf(again, "However, %s did not show the element.", read)
+        .then(
+            "%s %s did not show the element%s, so the element is lost.",
+            again ? "At the end," : "However,", end, again ? " either" : "")
+        .known(last, shown ? "%s is still present" : "%s is present here", text(element.value))
+        .known(again ? end : null, "%s is missing at the end", text(element.value))
         .broken(read, "%s is missing", text(element.value));
   }
 

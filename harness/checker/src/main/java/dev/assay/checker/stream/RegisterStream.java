@@ -304,7 +304,8 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
               operation, text(value), on)
           .then("%s saw the value %s.", operation, text(value))
           .then(
-              "However, by %s that value had been overwritten, or no client had tried to write it.",
+              "However, according to the earlier results, by %s that value had been overwritten, or"
+                  + " no client had tried to write it.",
               Words.begin(operation))
           .showing(operation)
           .violation(anomaly(operation));
@@ -359,6 +360,19 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
       OperationRecord last = other.last;
       OperationRecord own = stage.block.first;
       String value = text(stage.value);
+      if (first != null
+          && last != null
+          && own != null
+          && first.invokeIndex() < own.returnIndex()
+          && !last.equals(first)
+          && !own.equals(operation)) {
+        return Explanation.of("%s saw %s%s, which contradicts %s", operation, value, on, last)
+            .then("%s overlaps %s, so either value may be the later one.", own, first)
+            .then("Then %s showed another value than %s.", last, value)
+            .then("However, %s saw %s. Either of the two may be the wrong one.", operation, value)
+            .showing(first, last, own, operation)
+            .violation(anomaly(operation));
+      }
       Explanation explanation = contradicted(operation, stage);
       if (first != null) {
         explanation.then("Earlier, %s showed that the register held another value.", first);

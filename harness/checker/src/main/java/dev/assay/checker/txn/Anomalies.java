@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The anomalies found so far: all are counted, and the first of each kind is reported. */
+/** The anomalies found so far: all are counted, and one example of each kind is kept. */
 final class Anomalies {
   /** The most transactions in a counterexample that counts as short. */
   private static final int SHORT = 4;
@@ -60,15 +60,13 @@ final class Anomalies {
     broken = List.copyOf(certainlyBroken);
   }
 
-  /**
-   * The anomaly to report first among these kinds, which must occur: the most serious one with a
-   * short counterexample, or else the shortest.
-   */
-  Anomaly first(List<AnomalyKind> kinds) {
-    return kinds.stream()
+  /** The examples that violate a model: short ones by seriousness, then the others by length. */
+  List<Anomaly> against(Consistency consistency) {
+    return kinds().stream()
+        .filter(consistency::forbids)
         .map(this::of)
-        .min(Comparator.comparingInt(Anomalies::excess).thenComparing(Anomaly::kind))
-        .orElseThrow();
+        .sorted(Comparator.comparingInt(Anomalies::excess).thenComparing(Anomaly::kind))
+        .toList();
   }
 
   private static int excess(Anomaly anomaly) {

@@ -60,9 +60,11 @@ record CycleExplainer(TxnHistory history, boolean lists) {
   /** Names the transactions T1, T2 and so on, and lists their operations. */
   List<String> introduce(List<Integer> transactions) {
     return IntStream.range(0, transactions.size())
-        .mapToObj(at ->
-            "%s T%d be %s."
-                .formatted(at == 0 ? "Let" : "Then let", at + 1, describe(transactions.get(at))))
+        .mapToObj(
+            at ->
+                "%s T%d be %s."
+                    .formatted(
+                        at == 0 ? "Let" : "Then let", at + 1, describe(transactions.get(at))))
         .toList();
   }
 
@@ -109,10 +111,10 @@ record CycleExplainer(TxnHistory history, boolean lists) {
     return "%s %s"
         .formatted(
             history.process[txn] < 0 ? "" : " of process " + history.process[txn],
-            history.completed[txn] == TxnHistory.NEVER
+            history.whole.completed[txn] == TxnHistory.NEVER
                 ? "begun at line %d (outcome unknown)".formatted(history.invoked[txn] + 1)
                 : "from line %d to %d"
-                    .formatted(history.invoked[txn] + 1, history.completed[txn] + 1));
+                    .formatted(history.invoked[txn] + 1, history.whole.completed[txn] + 1));
   }
 
   private List<String> operations(int txn) {
@@ -129,10 +131,10 @@ record CycleExplainer(TxnHistory history, boolean lists) {
 
   private String describeOperation(int op) {
     String key = history.keyOf(op);
-    return switch (history.opKind[op]) {
+    return switch (history.whole.opKind[op]) {
       case TxnHistory.WRITE ->
           "%s %s to key %s".formatted(lists ? "append" : "write", history.written(op), key);
-      case TxnHistory.READ -> "read key %s as %s".formatted(key, history.readText(op, lists));
+      case TxnHistory.READ -> "read key %s as %s".formatted(key, history.whole.readText(op, lists));
       default -> "read key " + key;
     };
   }

@@ -13,6 +13,7 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.txn.TxnHistory.TxnHistoryBuilder;
 import dev.assay.checker.verdict.Checks;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -61,7 +62,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
   private Guarantee evaluate(List<Entry> entries, Limits limits) {
     List<OperationRecord> operations = transactions(entries);
     TxnHistory history = new TxnReader().read(operations);
-    return conclude(history, evaluate(history, limits), operations);
+    return conclude(history, operations, limits);
   }
 
   private static List<OperationRecord> transactions(List<Entry> entries) {
@@ -83,7 +84,8 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
 
   /** Returns "valid", the counts of the anomalies found, or "unknown: " and the reason. */
   public String verdict(TxnHistory history, Limits limits) {
-    Guarantee guarantee = conclude(history, evaluate(history, limits), List.of());
+    Limits brief = new Limits(limits.timeoutMillis(), limits.memoryBytes(), true, false);
+    Guarantee guarantee = conclude(history, List.of(), brief);
     return switch (guarantee.verdict()) {
       case VALID -> "valid";
       case INVALID -> String.valueOf(guarantee.details().get("anomalies"));
@@ -96,16 +98,14 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     return TxnAnalysis.of(history, lists, consistency, meter);
   }
 
-  private Guarantee conclude(
-      TxnHistory history, TxnAnalysis analysis, List<OperationRecord> operations) {
+  private Guarantee conclude(TxnHistory history, List<OperationRecord> operations, Limits limits) {
+    TxnAnalysis analysis = evaluate(history, limits);
     String name = consistency.word();
     if (history.size() == 0) {
       return Guarantee.unknown(name, "The history has no client transactions.");
     }
-    List<AnomalyKind> against =
-        analysis.anomalies().kinds().stream().filter(consistency::forbids).toList();
-    if (!against.isEmpty()) {
-      return invalid(history, analysis, against, operations);
+    if (analysis.anomalies().kinds().stream().anyMatch(consistency::forbids)) {
+      return earliest(history, analysis, operations, limits);
     }
     if (history.committed() == 0) {
       return Guarantee.unknown(name, "No transaction is known to be committed.");
@@ -138,9 +138,10 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     String all = history.size() + " transactions" + outcomes(history);
     return consistency
         .checkedFor()
-        .map(covered ->
-            "No anomaly was found in the %s, but for %s Assay looks only for %s."
-                .formatted(all, name, covered))
+        .map(
+            covered ->
+                "No anomaly was found in the %s, but for %s Assay looks only for %s."
+                    .formatted(all, name, covered))
         .orElse("The %s have no anomaly that %s prohibits.".formatted(all, name));
   }
 
@@ -162,12 +163,33 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     return counts.isEmpty() ? Map.of() : Map.of("anomalies", counts);
   }
 
+  private Guarantee earliest(
+      TxnHistory history, TxnAnalysis analysis, List<OperationRecord> operations, Limits limits) {
+    Anomalies all = analysis.anomalies();
+    AnomalyKind worst = all.against(consistency).getFirst().kind();
+    EarliestAnomaly search = new EarliestAnomaly(history, lists, consistency, limits);
+    EarliestAnomaly.Dated first = search.find(all);
+    AnomalyKind kind = first.anomaly().kind();
+    if (!all.kinds().contains(kind)) {
+      // Later reads may give a key another version order, so only the whole history rules out
+      // models.
+      all.addOneOfMany(first.anomaly(), all.broken());
+    }
+    Guarantee result = invalid(history, analysis, first.anomaly(), operations);
+    Map<String, Object> details = new TreeMap<>(result.details());
+    details.put(Earliest.INDEX, first.index());
+    if (worst != kind) {
+      details.put(Earliest.WORST, worst.word());
+    }
+    return result
+        .withDetails(details)
+        .followedBy(search.undecided() ? List.of(Earliest.DOUBT) : List.of());
+  }
+
   private Guarantee invalid(
-      TxnHistory history,
-      TxnAnalysis analysis,
-      List<AnomalyKind> against,
-      List<OperationRecord> operations) {
-    Anomaly first = analysis.anomalies().first(against);
+      TxnHistory history, TxnAnalysis analysis, Anomaly first, List<OperationRecord> operations) {
+    List<AnomalyKind> against =
+        analysis.anomalies().kinds().stream().filter(consistency::forbids).toList();
     List<Consistency> broken = analysis.anomalies().broken();
     List<String> notEven = words(Consistency.weakest(broken));
     String not = String.join(" or ", notEven);

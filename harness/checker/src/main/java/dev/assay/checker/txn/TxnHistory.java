@@ -60,7 +60,11 @@ public final class TxnHistory {
   /** The operation that wrote each element. */
   final int[] writerOp;
 
+  /** The history that this one is a prefix of, or this one itself. */
+  final TxnHistory whole;
+
   private TxnHistory(TxnHistoryBuilder built) {
+    this.whole = this;
     this.outcome = TxnHistoryBuilder.bytes(built.outcome);
     this.process = built.process.toArray();
     this.invoked = built.invoked.toArray();
@@ -87,6 +91,47 @@ public final class TxnHistory {
         }
       }
     }
+  }
+
+  private TxnHistory(TxnHistory whole) {
+    this.whole = whole;
+    this.outcome = whole.outcome.clone();
+    this.completed = whole.completed.clone();
+    this.opKind = whole.opKind.clone();
+    this.opLength = whole.opLength.clone();
+    this.opElement = whole.opElement.clone();
+    this.process = whole.process;
+    this.invoked = whole.invoked;
+    this.opStart = whole.opStart;
+    this.opKey = whole.opKey;
+    this.pool = whole.pool;
+    this.elementKey = whole.elementKey;
+    this.elementValue = whole.elementValue;
+    this.keys = whole.keys;
+    this.writer = whole.writer;
+    this.writerOp = whole.writerOp;
+  }
+
+  /**
+   * The prefix up to a position: later commits become indeterminate. They stay, because models
+   * without real time allow a read of a write that began later.
+   */
+  TxnHistory upTo(long end) {
+    TxnHistory prefix = new TxnHistory(this);
+    for (int txn = 0; txn < size(); txn++) {
+      if (outcome[txn] == OK && completed[txn] > end) {
+        prefix.outcome[txn] = INFO;
+        prefix.completed[txn] = NEVER;
+        for (int op = opStart[txn]; op < opStart[txn + 1]; op++) {
+          if (opKind[op] == READ) {
+            prefix.opKind[op] = UNREAD;
+            prefix.opElement[op] = NONE;
+            prefix.opLength[op] = 0;
+          }
+        }
+      }
+    }
+    return prefix;
   }
 
   /** The number of transactions. */

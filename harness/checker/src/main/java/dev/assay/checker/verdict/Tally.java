@@ -33,8 +33,12 @@ public final class Tally {
   }
 
   public Tally(String guarantee, String... anomalies) {
+    this(guarantee, new Findings(guarantee, List.of(anomalies)));
+  }
+
+  private Tally(String guarantee, Findings findings) {
     this.guarantee = guarantee;
-    this.findings = new Findings(guarantee, List.of(anomalies));
+    this.findings = findings;
   }
 
   /**
@@ -76,18 +80,54 @@ public final class Tally {
     return findings.conclude(all, doubt, valid);
   }
 
-  public void violation(String anomaly, Supplier<Explanation> story) {
-    findings.note(anomaly, () -> story.get().finding());
+  /** Reports a violation with its {@linkplain Earliest index}. */
+  public void violation(String anomaly, long index, Supplier<Explanation> story) {
+    findings.note(anomaly, index, () -> story.get().finding());
+  }
+
+  /** Reports a violation that the result of this operation completes. */
+  public void violation(String anomaly, OperationRecord impossible, Supplier<Explanation> story) {
+    violation(anomaly, Earliest.index(impossible), story);
+  }
+
+  /** A check that reports some violation if there is one, but not necessarily the earliest. */
+  public interface PrefixCheck {
+    /** Checks the results up to the index {@code end}. */
+    void check(long end, Tally into);
+  }
+
+  /** Runs a check on the whole history and, if it fails, on prefixes for an earlier violation. */
+  public void narrowing(PrefixCheck check) {
+    Findings all = upTo(Long.MAX_VALUE, check);
+    Findings.Example found = all.earliest();
+    if (found == null) {
+      return;
+    }
+    Findings.Example known = findings.earliest();
+    findings.addAll(all);
+    findings.keep(
+        Earliest.search(
+            known != null && known.index() < found.index() ? known : found,
+            Findings.Example::index,
+            end -> upTo(end, check).earliest()));
+  }
+
+  private Findings upTo(long end, PrefixCheck check) {
+    Findings found = findings.fresh();
+    check.check(end, new Tally(guarantee, found));
+    return found;
   }
 
   /** Reports each repeated number; {@code explain} gets the earlier one first. */
   public void requireUnique(
       List<Numbered> numbers, String anomaly, BiFunction<Numbered, Numbered, Explanation> explain) {
     Map<Long, Numbered> first = new HashMap<>();
-    for (Numbered later : numbers) {
-      Numbered before = first.putIfAbsent(later.number(), later);
-      if (before != null) {
-        violation(anomaly, () -> explain.apply(before, later));
+    for (Numbered next : numbers) {
+      Numbered other = Earliest.keep(first, next.number(), next, Numbered::operation);
+      if (other != null) {
+        boolean last = next.operation().returnIndex() > other.operation().returnIndex();
+        Numbered later = last ? next : other;
+        violation(anomaly, later.operation(), () -> explain.apply(last ? other : next, later));
       }
     }
   }
@@ -99,7 +139,7 @@ public final class Tally {
         numbers,
         (before, later) -> {
           if (later.number() < before.number()) {
-            violation(anomaly, () -> explain.apply(before, later));
+            violation(anomaly, later.operation(), () -> explain.apply(before, later));
           }
         });
   }

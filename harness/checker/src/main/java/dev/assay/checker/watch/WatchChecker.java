@@ -218,7 +218,7 @@ public final class WatchChecker implements Checker {
         }
       }
       if (!asked && !excused(event, session, kinds, key)) {
-        tally.violation("twice", () -> WatchFindings.twice(session, event, before));
+        tally.violation("twice", event.index(), () -> WatchFindings.twice(session, event, before));
       }
     }
 
@@ -281,10 +281,14 @@ public final class WatchChecker implements Checker {
       Registration earlier = armed;
       if (before != null) {
         if (!doubtful && registration.stillShows(before.registration(), mortal)) {
-          tally.violation("before-data", () -> WatchFindings.beforeData(before, registration));
+          tally.violation(
+              "before-data",
+              registration.operation(),
+              () -> WatchFindings.beforeData(before, registration));
         }
       } else if (earlier != null && !earlier.late() && registration.newerThan(earlier, mortal)) {
-        tally.violation("missed", () -> WatchFindings.missed(earlier, registration));
+        tally.violation(
+            "missed", registration.operation(), () -> WatchFindings.missed(earlier, registration));
       }
       lastNotification = null;
       armed = registration;
@@ -373,7 +377,9 @@ public final class WatchChecker implements Checker {
           if (ofThisConnection(missing.registration)) {
             due.remove(missing.change.returnIndex());
             tally.violation(
-                "ordered", () -> WatchFindings.ordered(missing, event, registration, next));
+                "ordered",
+                event.index(),
+                () -> WatchFindings.ordered(missing, event, registration, next));
           }
         }
       }
@@ -386,7 +392,8 @@ public final class WatchChecker implements Checker {
         for (Due missing : overdue(shown)) {
           if (!missing.registration.late()) {
             due.remove(missing.change.returnIndex());
-            tally.violation("missed", () -> WatchFindings.missed(missing, operation, shown));
+            tally.violation(
+                "missed", operation, () -> WatchFindings.missed(missing, operation, shown));
           }
         }
       }

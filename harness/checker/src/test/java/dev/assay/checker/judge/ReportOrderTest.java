@@ -6,6 +6,7 @@ import dev.assay.checker.Limits;
 import dev.assay.checker.exercise.RunHistory;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.Collections;
 import java.util.List;
@@ -43,6 +44,18 @@ class ReportOrderTest {
     Judgement judgement = Judge.judge(HISTORY, List.of((_, _) -> all), Limits.DEFAULT);
     assertThat(judgement.reason()).isEqualTo("short failed.");
     assertThat(judgement.guarantees()).isEqualTo(all);
+  }
+
+  @Test
+  void theEarliestViolationOfSafetyLeadsHoweverLongItIs() {
+    List<Guarantee> all =
+        List.of(
+            Earliest.dated(violated("progress", 2), 1),
+            Earliest.dated(violated("late", 2), 90),
+            Earliest.dated(violated("early", 21), 40));
+    assertThat(ReportOrder.of(all))
+        .extracting(Guarantee::name)
+        .containsExactly("early", "late", "progress");
   }
 
   @Test

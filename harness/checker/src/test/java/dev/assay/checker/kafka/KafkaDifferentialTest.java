@@ -9,6 +9,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.kafka.SlowLog.Item;
 import dev.assay.checker.kafka.SlowLog.Op;
 import dev.assay.checker.play.Histories;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
@@ -57,6 +58,7 @@ class KafkaDifferentialTest {
   private static Set<String> errors(Guarantee result) {
     Set<String> errors = new TreeSet<>(result.details().keySet());
     errors.removeAll(Set.of("allowed", "polled", errors.contains("G1c") ? "G1c-realtime" : ""));
+    errors.removeAll(Set.of(Earliest.INDEX, Earliest.WORST));
     return errors;
   }
 

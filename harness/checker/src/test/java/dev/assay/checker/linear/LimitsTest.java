@@ -10,6 +10,7 @@ import dev.assay.checker.linear.Search.SearchResult;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.model.RegisterModel;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.List;
@@ -110,6 +111,7 @@ class LimitsTest {
     Guarantee first =
         checker.check(history.build(), new Limits(600_000, 4 << 20, false)).getFirst();
     assertThat(first.reason()).contains("key y");
+    assertThat(first.story()).contains(Earliest.DOUBT);
     assertThat(first.details()).containsEntry("keysInvalid", 1L).containsEntry("keysUnchecked", 2L);
     Guarantee all = checker.check(history.build(), new Limits(600_000, 4 << 20, true)).getFirst();
     assertThat(all.details()).containsEntry("keysInvalid", 2L).containsEntry("keysUnchecked", 1L);

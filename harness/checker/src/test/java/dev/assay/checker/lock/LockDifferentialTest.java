@@ -8,6 +8,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.play.Histories;
 import dev.assay.checker.play.RandomPlay;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
@@ -154,7 +155,7 @@ class LockDifferentialTest {
       SlowLock slow = new SlowLock(changed);
       Guarantee exclusion = judge(new MutualExclusionChecker(), changed);
       String told = slow.oneHolder() ? slow.tokensGrow() ? "" : "token-order" : "two-holders";
-      assertThat(exclusion.anomaly()).as("seed %d: %s", seed, changed).isEqualTo(told);
+      assertThat(Earliest.worstAnomaly(exclusion)).as("seed %d: %s", seed, changed).isEqualTo(told);
       assertThat(exclusion.verdict() == Verdict.INVALID).isEqualTo(!told.isEmpty());
       Guarantee fenced = judge(new FencingChecker(), changed);
       assertThat(fenced.verdict() == Verdict.INVALID)

@@ -157,8 +157,12 @@ class QueueCheckerTest {
                 + " enqueue was acknowledged.",
             "No dequeue returned the element.",
             "However, the dequeue by process 3 on n3, from 6.0 ms to 7.0 ms, which began"
-                + " after the acknowledgement, found the queue empty.");
-    assertThat(guarantee.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 6L, 7L);
+                + " after the acknowledgement, found the queue empty.",
+            "Before that, the dequeue by process 3 on n3, from 4.0 ms to 5.0 ms, had passed over"
+                + " the element.");
+    assertThat(guarantee.evidence())
+        .extracting(Entry::index)
+        .containsExactly(0L, 1L, 4L, 5L, 6L, 7L);
   }
 
   @Test

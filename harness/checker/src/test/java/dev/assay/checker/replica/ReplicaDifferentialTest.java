@@ -8,6 +8,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.play.Histories;
 import dev.assay.checker.play.RandomPlay;
 import dev.assay.checker.play.Recording;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
@@ -156,7 +157,7 @@ class ReplicaDifferentialTest {
       List<Entry> history = changed(history(seed, seed % 3 > 0, 30), new Random(seed));
       Guarantee guarantee = judge(history);
       String expected = new SlowReplicas(history).anomaly();
-      assertThat(guarantee.anomaly())
+      assertThat(Earliest.worstAnomaly(guarantee))
           .as("seed %d: %s%s", seed, guarantee.story(), Recording.text(history))
           .isEqualTo(expected);
       assertThat(guarantee.verdict() == Verdict.INVALID).isEqualTo(!expected.isEmpty());

@@ -125,10 +125,10 @@ class SequenceCheckerTest {
   }
 
   @Test
-  void theWorstAnomalyIsReportedAndAllAreCounted() {
+  void theEarliestAnomalyIsReportedAndAllAreCounted() {
     Guarantee guarantee =
         expect(
-            "duplicated",
+            "out-of-order",
             """
             1 - invoke next -
             1 - ok next - 9
@@ -139,7 +139,9 @@ class SequenceCheckerTest {
             1 - invoke next -
             1 - ok next - 9
             """);
-    assertThat(guarantee.reason()).endsWith("(and 1 more like it).");
+    assertThat(guarantee.story().getLast())
+        .startsWith("Later, also duplicated")
+        .endsWith("(and 1 more like it).");
     assertThat(guarantee.details())
         .containsEntry("duplicated", 2L)
         .containsEntry("out-of-order", 1L);

@@ -7,6 +7,7 @@ import static dev.assay.checker.txn.Txns.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Limits;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -61,9 +62,12 @@ class TxnExplanationTest {
   }
 
   @Test
-  void theMoreSeriousAnomalyLeadsUnlessItsCounterexampleIsLong() {
-    assertThat(check(withReadCycle(lostUpdate(), 4)).anomaly()).isEqualTo("G1c");
-    assertThat(check(withReadCycle(lostUpdate(), 5)).anomaly()).isEqualTo("lost-update");
+  void theEarliestAnomalyLeadsAndTheMostSeriousShortOneIsNamed() {
+    Guarantee both = check(withReadCycle(lostUpdate(), 4));
+    assertThat(both.anomaly()).isEqualTo("lost-update");
+    assertThat(Earliest.worstAnomaly(both)).isEqualTo("G1c");
+    assertThat(Earliest.worstAnomaly(check(withReadCycle(lostUpdate(), 5))))
+        .isEqualTo("lost-update");
   }
 
   private static Txns withReadCycle(Txns txns, int length) {

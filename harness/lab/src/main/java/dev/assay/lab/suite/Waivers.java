@@ -1,6 +1,7 @@
 package dev.assay.lab.suite;
 
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TextFile;
@@ -129,7 +130,8 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
   List<Waiver> covering(RunSpec spec, Judgement judgement) {
     List<Waiver> covering = new ArrayList<>();
     for (Guarantee violation : RunFindings.violations(judgement)) {
-      var waiver = find(spec.workload(), spec.system(), violation.name(), violation.anomaly());
+      String worst = Earliest.worstAnomaly(violation);
+      var waiver = find(spec.workload(), spec.system(), violation.name(), worst);
       if (waiver.isEmpty()) {
         return List.of();
       }

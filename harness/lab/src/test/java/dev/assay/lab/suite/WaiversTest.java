@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.TextFile;
 import dev.assay.lab.PlannedRun;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +89,16 @@ final class WaiversTest {
     assertThat(status(waivers, "set", "linearizable", "stale")).isEqualTo(Status.INVALID);
     assertThat(status(waivers, "register", "durable", "stale")).isEqualTo(Status.INVALID);
     assertThat(status(waivers, "register", "linearizable", "lost")).isEqualTo(Status.INVALID);
+  }
+
+  @Test
+  void aWaiverForTheEarliestAnomalyDoesNotCoverAWorseOne() {
+    Waivers waivers = parsed("register | * | durable | stale | 2027-03-31 | known");
+    var both = Requests.broken("durable", "stale").withDetails(Map.of(Earliest.WORST, "lost"));
+    assertThat(
+            Requests.ended(RUN, Requests.judged(Verdict.INVALID, List.of(), both), waivers)
+                .status())
+        .isEqualTo(Status.INVALID);
   }
 
   @Test

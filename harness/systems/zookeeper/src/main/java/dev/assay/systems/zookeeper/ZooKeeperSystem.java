@@ -1,5 +1,6 @@
 package dev.assay.systems.zookeeper;
 
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest.Command;
@@ -137,7 +138,7 @@ public final class ZooKeeperSystem
           + " stale.";
     }
     if (violation.of("ephemerals")
-        && violation.guarantee().anomaly().equals("survives")
+        && Earliest.worstAnomaly(violation.guarantee()).equals("survives")
         && violation.leaderChanged()
         && violation.after("pause", "pause-leader")) {
       return "A leader that wakes up from a pause may report a session as expired before it learns"
