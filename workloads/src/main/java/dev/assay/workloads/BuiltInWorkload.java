@@ -15,8 +15,10 @@ import dev.assay.core.spi.Operation;
 import dev.assay.core.system.Clients;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,11 +32,15 @@ public abstract class BuiltInWorkload
   static final int ANY_VERSION = -1;
 
   private final String name;
-  private final List<String> operations;
+  private List<String> operations;
   private @Nullable NodePaths ringPaths;
   String description = "";
   Calls calls = Calls.NONE;
   List<String> needs = List.of();
+
+  /** The operations among {@link #needs} that the workload does without if a client lacks them. */
+  List<String> optional = List.of();
+
   List<FaultKind> suiteFaults = List.of();
 
   /** Whether it checks a weaker guarantee on another workload's operations. */
@@ -137,10 +143,34 @@ public abstract class BuiltInWorkload
 
   /** A copy for a ring; its znodes are below {@code key} if they must share an owner. */
   public BuiltInWorkload onRing(String key) {
+    BuiltInWorkload copy = copy();
+    copy.ringPaths = independentKeys ? NodePaths.beside(key) : NodePaths.below(key);
+    return copy;
+  }
+
+  /**
+   * This workload without the optional operations that a client does not declare. A client with a
+   * tree declares none, and performs all.
+   */
+  public BuiltInWorkload forClient(Supplier<Set<String>> declared) {
+    Set<String> known = optional.isEmpty() ? Set.of() : declared.get();
+    if (known.containsAll(optional) || !lacking(known).isEmpty()) {
+      return this;
+    }
+    BuiltInWorkload copy = copy();
+    copy.operations =
+        operations.stream().filter(f -> known.contains(f) || !optional.contains(f)).toList();
+    return copy;
+  }
+
+  /** The operations that a client must also declare to run this workload. */
+  List<String> lacking(Set<String> declared) {
+    return needs.stream().filter(f -> !declared.contains(f) && !optional.contains(f)).toList();
+  }
+
+  private BuiltInWorkload copy() {
     try {
-      BuiltInWorkload copy = (BuiltInWorkload) clone();
-      copy.ringPaths = independentKeys ? NodePaths.beside(key) : NodePaths.below(key);
-      return copy;
+      return (BuiltInWorkload) clone();
     } catch (CloneNotSupportedException impossible) {
       throw new AssertionError(impossible);
     }

@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Other failures (not connected, ...) have other errors and imply nothing about the value.
  *
  * <p>Reads follow a {@code sync}, except in {@link Local}. There, operations are only sequentially
- * consistent, and there is no compare-and-set.
+ * consistent, and there is no compare-and-set. A client that does not declare {@code cas} gets
+ * writes instead.
  */
 public class RegisterWorkload extends BuiltInWorkload {
   /** The error of a compare-and-set that found another value. */
@@ -51,6 +52,7 @@ public class RegisterWorkload extends BuiltInWorkload {
 
   public RegisterWorkload() {
     this("register", true, "read", "write", "cas");
+    optional = List.of("cas");
     description = "Read, write and compare-and-set registers; checks linearizability (the default)";
   }
 
@@ -75,10 +77,11 @@ public class RegisterWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
+    boolean cas = operations().contains("cas");
     return KEYS.generator(
         seed,
         ACTIVE_KEYS,
-        (own, _) -> new RegisterGenerator(new Dice(own), linearizable, 0, RegisterGenerator.NONE));
+        (own, _) -> new RegisterGenerator(new Dice(own), cas, 0, RegisterGenerator.NONE));
   }
 
   @Override

@@ -92,7 +92,10 @@ public final class Workloads {
       Collection<? extends Workload> workloads, Set<String> operations) {
     Map<String, String> unsupported = new TreeMap<>();
     for (Workload each : workloads) {
-      List<String> missing = each.needs().stream().filter(f -> !operations.contains(f)).toList();
+      List<String> missing =
+          each instanceof BuiltInWorkload known
+              ? known.lacking(operations)
+              : each.needs().stream().filter(f -> !operations.contains(f)).toList();
       if (each instanceof BuiltInWorkload ours && ours.calls == Calls.NONE) {
         unsupported.put(each.name(), "the workload needs a ZooKeeper-style tree of znodes");
       } else if (!missing.isEmpty()) {

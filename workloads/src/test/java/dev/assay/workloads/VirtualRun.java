@@ -60,6 +60,11 @@ final class VirtualRun {
   }
 
   void run(String name, double rate, long seed, Client.Factory clients) {
+    run(Workloads.named(name), rate, seed, clients);
+  }
+
+  void run(BuiltInWorkload workload, double rate, long seed, Client.Factory clients) {
+    String name = workload.name();
     RunSpec spec =
         new RunSpec("fake", "sim", 3, name, List.of(), 10, rate, MAIN_MILLIS, seed, "", Map.of());
     RunParts parts =
@@ -69,7 +74,7 @@ final class VirtualRun {
             driver,
             new QuietCluster(driver),
             new NoNemesis(),
-            Workloads.named(name),
+            workload,
             clients,
             history::add);
     CompletableFuture<RunCompletion> end =

@@ -8,6 +8,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +88,21 @@ class WholeRunTest {
     other.service.loseEvery = 300;
     other.run("register", 5);
     assertThat(other.text()).isEqualTo(first);
+  }
+
+  @Test
+  void aClientWithoutCompareAndSetIsStillCheckedForLinearizability() {
+    Set<String> declared = Set.of("read", "write");
+    assertThat(Workloads.unsupported(Workloads.builtIn(), declared)).doesNotContainKey("register");
+    BuiltInWorkload plain = Workloads.named("register").forClient(() -> declared);
+    run.run(plain, 200, 1, (_, node) -> plain.client(service.open(node), "run"));
+    assertThat(history).noneMatch(entry -> entry.f().equals("cas"));
+    Judgement judgement = run.judge("register");
+    assertThat(judgement.verdict()).isEqualTo(Verdict.VALID);
+    assertThat(judgement.reason()).contains("linearizable");
+    assertThat(judgement.guarantees())
+        .anyMatch(each -> each.reason().contains("Compare-and-set was not tested"));
+    assertThat(Workloads.named("register").forClient(Set::of).operations()).contains("cas");
   }
 
   @Test
@@ -177,10 +193,12 @@ class WholeRunTest {
     List<String> written =
         history.stream()
             .filter(entry -> entry.type() == EntryType.INVOKE && entry.value() != null)
-            .map(entry -> {
-              Object value = entry.value() instanceof List<?> pair ? pair.getLast() : entry.value();
-              return entry.key() + " " + value;
-            })
+            .map(
+                entry -> {
+                  Object value =
+                      entry.value() instanceof List<?> pair ? pair.getLast() : entry.value();
+                  return entry.key() + " " + value;
+                })
             .toList();
     assertThat(written).hasSizeGreaterThan(1_000).doesNotHaveDuplicates();
   }

@@ -42,9 +42,11 @@ final class ClientSelfTest {
       throws InterruptedException {
     try {
       client.awaitReady(millis);
-      if (client.knowsRegisters()) {
+      if (client.declares("read", "write")) {
         var _ = client.read(key);
         client.write(key, 1);
+      }
+      if (client.declares("read", "write", "cas")) {
         var _ = client.cas(key, 1, 2);
       }
     } catch (IOException _) {

@@ -131,8 +131,8 @@ public final class ProgramClient implements OwnClient, OperationClient {
     return Greeting.of(words).operations();
   }
 
-  boolean knowsRegisters() {
-    return greeting.operations().containsAll(WorkloadCalls.REGISTERS);
+  boolean declares(String... operations) {
+    return greeting.operations().containsAll(List.of(operations));
   }
 
   static ProcessBuilder builder(String address, List<String> words) {

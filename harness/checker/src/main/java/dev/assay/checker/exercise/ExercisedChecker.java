@@ -49,7 +49,7 @@ public final class ExercisedChecker implements Checker {
     List<FaultTally> faults = FaultTally.of(history);
     List<String> askedFor = FaultTally.kindsAskedFor(history);
     List<RecordedFault> recorded = RecordedFault.all(history);
-    List<String> notes = new ArrayList<>();
+    List<String> notes = new ArrayList<>(untested(Events.run(history)));
     Map<String, String> leftOut = LeftOutFaults.of(recorded);
     for (FaultTally fault : faults) {
       if (leftOut.containsKey(fault.kind())) {
@@ -68,6 +68,14 @@ public final class ExercisedChecker implements Checker {
     Guarantee result =
         complete ? valid(history, faults, notes) : unknown(gaps, missed).followedBy(notes);
     return List.of(LeftOutFaults.addedTo(result, leftOut));
+  }
+
+  /** A sentence about an optional operation that the workload did without. */
+  private static List<String> untested(Map<?, ?> run) {
+    return "register".equals(run.get("workload"))
+            && Events.texts(run, "kinds").equals(List.of("read", "write"))
+        ? List.of("Compare-and-set was not tested: the client does not declare cas.")
+        : List.of();
   }
 
   /** A crash may precede every operation, so only what follows it counts. */

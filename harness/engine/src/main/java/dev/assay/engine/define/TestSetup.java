@@ -20,6 +20,7 @@ import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.Schedule;
 import dev.assay.plugin.ProtocolSystem;
 import dev.assay.plugin.description.DescribedSystem;
+import dev.assay.workloads.BuiltInWorkload;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,8 +102,14 @@ public record TestSetup(
     Workload workload =
         Sharding.of(system)
             .map(shards -> shards.workload(spec))
-            .orElseGet(() -> workloads.named(spec.workload()));
+            .orElseGet(() -> forClients(workloads.named(spec.workload())));
     return new TestDefinition(spec, system, hosting, workload, faults, rerun);
+  }
+
+  private Workload forClients(Workload workload) {
+    return workload instanceof BuiltInWorkload ours
+        ? ours.forClient(system.clients()::operations)
+        : workload;
   }
 
   /** The faults that the hosting can inject into the system. */
