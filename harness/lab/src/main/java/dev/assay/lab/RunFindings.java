@@ -12,11 +12,7 @@ import java.util.Set;
 /** A run's result from its history alone; each class is {@code guarantee: worst anomaly}. */
 public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, String reason) {
   public static RunFindings of(RunSpec spec, Judgement judgement) {
-    var classes =
-        violations(judgement).stream()
-            .map(each -> each.name() + ": " + Earliest.worstAnomaly(each))
-            .sorted()
-            .distinct();
+    var classes = violations(judgement).stream().map(RunFindings::worstClassOf).sorted().distinct();
     return new RunFindings(spec, judgement.verdict(), classes.toList(), judgement.reason());
   }
 
@@ -26,6 +22,11 @@ public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, S
 
   public static String classOf(Guarantee guarantee) {
     return guarantee.name() + ": " + guarantee.anomaly();
+  }
+
+  /** The class of a guarantee's most severe anomaly, which a waiver must name. */
+  public static String worstClassOf(Guarantee guarantee) {
+    return guarantee.name() + ": " + Earliest.worstAnomaly(guarantee);
   }
 
   public boolean invalid() {

@@ -157,9 +157,9 @@ final class Observer {
     String exit = exited().map(logs::get).map(NodeLog::cause).orElse("");
     String workload = run.spec().workload();
     Predicate<Guarantee> waived =
-        each -> waivers.find(workload, RunFindings.classOf(each), !exit.isEmpty()).isPresent();
+        each -> waivers.find(workload, RunFindings.worstClassOf(each), !exit.isEmpty()).isPresent();
     Headline headline = Headline.of(broken, exit, waived);
-    List<String> classes = broken.stream().map(RunFindings::classOf).toList();
+    List<String> classes = broken.stream().map(RunFindings::worstClassOf).toList();
     return new Outcome(
             job,
             Status.INVALID,
