@@ -121,7 +121,7 @@ class KafkaCheckerTest {
         .isEqualTo("A poll of message \"c\" of key \"1\" at offset 5 skips offset 2.");
     assertThat(result.story().get(2)).contains("which holds message \"b\"");
     assertThat(result.story().getLast()).isEqualTo("Anomalies: poll-skip (1).");
-    assertThat(result.evidence()).extracting(Entry::index).containsExactly(2L, 3L, 6L, 7L, 8L, 9L);
+    assertThat(result.evidence()).extracting(Entry::index).containsExactly(0L, 1L, 2L, 3L, 6L, 7L);
   }
 
   @ParameterizedTest
