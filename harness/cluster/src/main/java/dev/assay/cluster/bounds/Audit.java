@@ -53,7 +53,7 @@ record Audit(long machineBytes, LongSupplier availableBytes) {
     }
     if (found.isEmpty() && total(counts) > most) {
       String what =
-          "had the largest share when the nodes and client programs together exceeded %s (%d times the bound)"
+          "had the largest share when all programs together exceeded %s (%d times the bound)"
               .formatted(Excess.amount(Resource.PROCESSES, most), TOGETHER);
       found.add(new Excess(largest(counts), Resource.PROCESSES, what));
     }

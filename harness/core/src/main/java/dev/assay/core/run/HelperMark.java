@@ -1,5 +1,6 @@
 package dev.assay.core.run;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -16,7 +17,10 @@ public record HelperMark(long program, String address) {
 
   /** Identifies this JVM. Its pid alone is not unique across PID namespaces. */
   private static final String HARNESS =
-      ProcessHandle.current().pid() + "-" + System.nanoTime() + " ";
+      ProcessHandle.current().pid()
+          + "-"
+          + ProcessHandle.current().info().startInstant().map(Instant::toEpochMilli).orElse(0L)
+          + " ";
 
   private static final AtomicLong PROGRAMS = new AtomicLong();
 

@@ -176,7 +176,6 @@ record VerdictSection(PageModel picture) {
       case "atomic" -> "either all changes of a transaction are visible, or none";
       case "replicas-agree" -> "all nodes hold the same data after the same transaction";
       case "survives" -> "no node exits unless a fault causes it";
-      case "bounded" -> "no node or client program exceeds its bounds on resources";
       case "recovers" -> "the system serves again soon after all faults are healed";
       case "progress" -> "a healthy majority keeps serving";
       case "exercised" ->
