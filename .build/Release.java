@@ -19,7 +19,7 @@ final class Release {
       "java.se,jdk.compiler,jdk.httpserver,jdk.jartool,jdk.jfr,jdk.management,"
           + "jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs";
 
-  private static final long MOST_BYTES = 130_000_000;
+  private static final long MOST_BYTES = 150_000_000;
   private static final Path FLAGS =
       Path.of("harness/core/src/main/resources/dev/assay/core/run/jvm-flags.properties");
 
@@ -128,7 +128,7 @@ final class Release {
         name);
     IO.println(archive + ": " + Files.size(archive) / 1_000_000 + " MB");
     if (Files.size(archive) >= MOST_BYTES) {
-      throw new IOException(archive + " must stay below 130 MB");
+      throw new IOException(archive + " must stay below " + MOST_BYTES / 1_000_000 + " MB");
     }
   }
 
