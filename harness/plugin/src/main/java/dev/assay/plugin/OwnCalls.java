@@ -2,10 +2,10 @@ package dev.assay.plugin;
 
 import dev.assay.checker.history.Events;
 import dev.assay.core.run.ErrorText;
-import dev.assay.core.runner.OpenClients;
 import dev.assay.core.runner.Steerable;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
+import dev.assay.core.stall.OpenClients;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.history.Nil;
-import dev.assay.core.runner.OpenClients;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
+import dev.assay.core.stall.OpenClients;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

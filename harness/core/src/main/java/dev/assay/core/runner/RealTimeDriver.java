@@ -13,7 +13,7 @@ public final class RealTimeDriver implements Driver, AutoCloseable {
   private static final long CLOSE_MILLIS = 5_000;
 
   /** The {@link #currentTask} of a driver that waits for one. */
-  static final long IDLE = -1;
+  public static final long IDLE = -1;
 
   private final DelayQueue<Task> tasks = new DelayQueue<>();
   private final AtomicLong sequence = new AtomicLong();
@@ -70,7 +70,7 @@ public final class RealTimeDriver implements Driver, AutoCloseable {
   }
 
   /** A number that identifies the running task, or {@link #IDLE}. */
-  long currentTask() {
+  public long currentTask() {
     return currentTask;
   }
 

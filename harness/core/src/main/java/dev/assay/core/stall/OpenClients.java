@@ -1,4 +1,4 @@
-package dev.assay.core.runner;
+package dev.assay.core.stall;
 
 import dev.assay.core.spi.Client;
 import java.time.Duration;

@@ -1,5 +1,6 @@
-package dev.assay.core.runner;
+package dev.assay.core.stall;
 
+import dev.assay.core.runner.RealTimeDriver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

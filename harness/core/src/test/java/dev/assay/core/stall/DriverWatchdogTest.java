@@ -1,9 +1,10 @@
-package dev.assay.core.runner;
+package dev.assay.core.stall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.core.runner.DriverWatchdog.Sample;
-import dev.assay.core.runner.DriverWatchdog.StuckTime;
+import dev.assay.core.runner.RealTimeDriver;
+import dev.assay.core.stall.DriverWatchdog.Sample;
+import dev.assay.core.stall.DriverWatchdog.StuckTime;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
