@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -116,7 +117,7 @@ public final class PlannedNemesis implements Nemesis {
       List<PlannedFault> plan,
       @Nullable ClientLines lines,
       Set<String> optional) {
-    this.optional = Set.copyOf(optional);
+    this.optional = new TreeSet<>(optional);
     this.cluster = cluster;
     this.driver = driver;
     this.groups = NodeGroups.of(cluster);
