@@ -2,6 +2,7 @@ package dev.assay.checker.txn;
 
 import static dev.assay.checker.txn.Txns.append;
 import static dev.assay.checker.txn.Txns.read;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Limits;
@@ -9,6 +10,7 @@ import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.play.Histories;
 import dev.assay.checker.play.Recording;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A cycle is told by the fewest transactions that break the model. */
+/** A counterexample has the fewest transactions that break the model. */
 class ShortestCycleTest {
   private static final long SEED = 20_261_219;
   private static final Pattern CYCLE = Pattern.compile("(\\d+) transactions form a cycle");
@@ -110,8 +112,12 @@ class ShortestCycleTest {
           && graph.title().startsWith(guarantee.anomaly())) {
         Description about =
             new TextDescription("seed %d: %s%n%s", seed, Recording.text(history), guarantee);
-        assertThat(shortest(guarantee)).as(about).isBetween(lists ? fewest : 0, fewest);
-        assertThat(graph.nodes()).as(about).hasSizeLessThanOrEqualTo(Math.max(4, fewest));
+        // The earliest cycle is shown, even if a later one is shorter.
+        int end = ((Number) requireNonNull(guarantee.details().get(Earliest.INDEX))).intValue();
+        int early = CyclesByTrial.fewest(history.subList(0, end + 1), lists, model);
+        int most = early < Integer.MAX_VALUE ? Math.max(early, fewest) : fewest;
+        assertThat(shortest(guarantee)).as(about).isBetween(lists ? fewest : 0, most);
+        assertThat(graph.nodes()).as(about).hasSizeLessThanOrEqualTo(Math.max(4, most));
         compared++;
       }
     }
