@@ -204,17 +204,16 @@ public final class PlannedNemesis implements Nemesis {
         trigger.moment(),
         nanos,
         node ->
-            driver.post(
-                () -> {
-                  if (node.isEmpty()) {
-                    queue(begun.kind).release(begun.fault.id());
-                    String why = "the trigger '" + trigger.moment() + "' did not occur within ";
-                    begun.answer(notApplied(begun.fault, "begin", why + nanos / 1_000_000 + " ms"));
-                  } else {
-                    String hit = trigger.hitsMomentNode() ? node : "";
-                    driver.at(driver.now() + trigger.delayNanos(), () -> inject(begun, hit));
-                  }
-                }));
+            driver.post(() -> {
+              if (node.isEmpty()) {
+                queue(begun.kind).release(begun.fault.id());
+                String why = "the trigger '" + trigger.moment() + "' did not occur within ";
+                begun.answer(notApplied(begun.fault, "begin", why + nanos / 1_000_000 + " ms"));
+              } else {
+                String hit = trigger.hitsMomentNode() ? node : "";
+                driver.at(driver.now() + trigger.delayNanos(), () -> inject(begun, hit));
+              }
+            }));
   }
 
   private void inject(Active begun, String special) {
@@ -313,14 +312,13 @@ public final class PlannedNemesis implements Nemesis {
     cluster.heal(
         action.on(back),
         healed ->
-            driver.post(
-                () -> {
-                  if (begun.kind.has(Trait.BRIEF)) {
-                    begun.restarted = healed;
-                  }
-                  Evidence both = Evidence.all(List.of(evidence, healed), "; then: ");
-                  begun.answer(report(begun.fault, "begin", action, both));
-                }));
+            driver.post(() -> {
+              if (begun.kind.has(Trait.BRIEF)) {
+                begun.restarted = healed;
+              }
+              Evidence both = Evidence.all(List.of(evidence, healed), "; then: ");
+              begun.answer(report(begun.fault, "begin", action, both));
+            }));
   }
 
   private void rolled(Active begun, FaultAction action, Evidence evidence) {
@@ -377,14 +375,12 @@ public final class PlannedNemesis implements Nemesis {
       cluster.heal(
           action,
           evidence ->
-              driver.post(
-                  () -> {
-                    queue(ended.kind).release(fault.id());
-                    Flapping flapped = ended.flapping;
-                    Evidence all =
-                        flapped == null ? evidence : evidence.with("flaps", flapped.turns);
-                    done.accept(report(fault, "end", action, all));
-                  }));
+              driver.post(() -> {
+                queue(ended.kind).release(fault.id());
+                Flapping flapped = ended.flapping;
+                Evidence all = flapped == null ? evidence : evidence.with("flaps", flapped.turns);
+                done.accept(report(fault, "end", action, all));
+              }));
     }
   }
 

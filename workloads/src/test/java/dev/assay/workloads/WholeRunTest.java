@@ -193,12 +193,10 @@ class WholeRunTest {
     List<String> written =
         history.stream()
             .filter(entry -> entry.type() == EntryType.INVOKE && entry.value() != null)
-            .map(
-                entry -> {
-                  Object value =
-                      entry.value() instanceof List<?> pair ? pair.getLast() : entry.value();
-                  return entry.key() + " " + value;
-                })
+            .map(entry -> {
+              Object value = entry.value() instanceof List<?> pair ? pair.getLast() : entry.value();
+              return entry.key() + " " + value;
+            })
             .toList();
     assertThat(written).hasSizeGreaterThan(1_000).doesNotHaveDuplicates();
   }

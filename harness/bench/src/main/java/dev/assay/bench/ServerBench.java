@@ -174,33 +174,27 @@ public record ServerBench(
   private void warm(int rounds, Map<String, Map<String, String>> who, Figure.Listener to)
       throws IOException {
     var _ =
-        inFolder(
-            ownFolder ->
-                inFolder(
-                    peerFolder -> {
-                      try (DirectBench own = direct(OWN, who, ownFolder);
-                          DirectBench other = direct(peer, who, peerFolder)) {
-                        SequencedMap<String, Rates> rates = new LinkedHashMap<>();
-                        rates.put(OWN, own.started());
-                        rates.put(peer, other.started());
-                        for (var each : rates.entrySet()) {
-                          to.report(
-                              "%-10s warming up for %d s", each.getKey(), WARM_UP * millis / 1000);
-                          each.getValue().warmUp(WARM_UP * millis);
-                        }
-                        Turn library =
-                            name -> requireNonNull(rates.get(name)).withLibrary("warm.", millis);
-                        Turn light =
-                            name ->
-                                requireNonNull(rates.get(name))
-                                    .withLightLoad("warm.light.", millis);
-                        for (Turn turn : List.of(library, light)) {
-                          compare(inTurn(rounds, rates, turn, to), OWN, peer, "server.")
-                              .forEach(to::figure);
-                        }
-                        return rates;
-                      }
-                    }));
+        inFolder(ownFolder ->
+            inFolder(peerFolder -> {
+              try (DirectBench own = direct(OWN, who, ownFolder);
+                  DirectBench other = direct(peer, who, peerFolder)) {
+                SequencedMap<String, Rates> rates = new LinkedHashMap<>();
+                rates.put(OWN, own.started());
+                rates.put(peer, other.started());
+                for (var each : rates.entrySet()) {
+                  to.report("%-10s warming up for %d s", each.getKey(), WARM_UP * millis / 1000);
+                  each.getValue().warmUp(WARM_UP * millis);
+                }
+                Turn library = name -> requireNonNull(rates.get(name)).withLibrary("warm.", millis);
+                Turn light =
+                    name -> requireNonNull(rates.get(name)).withLightLoad("warm.light.", millis);
+                for (Turn turn : List.of(library, light)) {
+                  compare(inTurn(rounds, rates, turn, to), OWN, peer, "server.")
+                      .forEach(to::figure);
+                }
+                return rates;
+              }
+            }));
   }
 
   private DirectBench direct(String name, Map<String, Map<String, String>> who, Path folder)
@@ -212,24 +206,23 @@ public record ServerBench(
   private List<Reading> round(String part, String name, Map<String, String> settings)
       throws IOException {
     SystemDefinition system = system(name, settings);
-    return inFolder(
-        run -> {
-          if (part.equals(PROXY)) {
-            return throughProxy(system, settings, run);
-          }
-          if (name.equals(FLOOR)) {
-            return floor(system, run);
-          }
-          try (DirectBench bench =
-              new DirectBench(system, part.equals(LARGE) ? 1 : nodes, run, settings)) {
-            return switch (part) {
-              case DIRECT -> bench.ensemble(millis);
-              case LIGHT -> bench.started().withLightLoad("light.", millis);
-              case FLOOR -> bench.started().withLibrary("floor.", millis);
-              default -> bench.largeTree(znodes);
-            };
-          }
-        });
+    return inFolder(run -> {
+      if (part.equals(PROXY)) {
+        return throughProxy(system, settings, run);
+      }
+      if (name.equals(FLOOR)) {
+        return floor(system, run);
+      }
+      try (DirectBench bench =
+          new DirectBench(system, part.equals(LARGE) ? 1 : nodes, run, settings)) {
+        return switch (part) {
+          case DIRECT -> bench.ensemble(millis);
+          case LIGHT -> bench.started().withLightLoad("light.", millis);
+          case FLOOR -> bench.started().withLibrary("floor.", millis);
+          default -> bench.largeTree(znodes);
+        };
+      }
+    });
   }
 
   private List<Reading> floor(SystemDefinition system, Path run)

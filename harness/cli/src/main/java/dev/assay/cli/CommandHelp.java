@@ -121,16 +121,15 @@ final class CommandHelp implements IModelTransformer {
         .append(section("Arguments", table(arguments)));
     List<OptionSpec> rest = new ArrayList<>(command.options());
     groups(command)
-        .forEach(
-            (heading, names) -> {
-              if (command.subcommands().isEmpty()) {
-                List<OptionSpec> group = names.stream().map(command::findOption).toList();
-                rest.removeAll(group);
-                text.append(section(heading, table(group)));
-              } else {
-                text.append(section(heading, commands(command, names)));
-              }
-            });
+        .forEach((heading, names) -> {
+          if (command.subcommands().isEmpty()) {
+            List<OptionSpec> group = names.stream().map(command::findOption).toList();
+            rest.removeAll(group);
+            text.append(section(heading, table(group)));
+          } else {
+            text.append(section(heading, commands(command, names)));
+          }
+        });
     List<String> rejected = rejected(command).stream().map("--"::concat).toList();
     rest.removeIf(each -> rejected.contains(each.longestName()));
     rest.sort(

@@ -34,14 +34,13 @@ class BenchIT {
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out().lines())
         .hasSize(18)
-        .allSatisfy(
-            line ->
-                assertThat(line)
-                    .contains(
-                        line.contains("server.paxos.")
-                            ? "\"peer\":\"reference\""
-                            : "\"peer\":\"zookeeper\"",
-                        "\"ratio\":"))
+        .allSatisfy(line ->
+            assertThat(line)
+                .contains(
+                    line.contains("server.paxos.")
+                        ? "\"peer\":\"reference\""
+                        : "\"peer\":\"zookeeper\"",
+                    "\"ratio\":"))
         .anySatisfy(line -> assertThat(line).contains("\"name\":\"server.sync-reads.p99\""));
     AssayProcess wrong = AssayProcess.run(folder, "bench", "server", "--peer", "none");
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.USAGE);

@@ -137,9 +137,8 @@ final class TidyTest {
     Set<String> described =
         sources.stream()
             .filter(source -> source.file().endsWith("package-info.java"))
-            .filter(
-                source ->
-                    source.annotations().stream().anyMatch(one -> one.name().equals("NullMarked")))
+            .filter(source ->
+                source.annotations().stream().anyMatch(one -> one.name().equals("NullMarked")))
             .map(JavaSource::packageName)
             .collect(Collectors.toSet());
     Set<String> packages = new TreeSet<>();

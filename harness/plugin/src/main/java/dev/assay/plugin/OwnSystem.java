@@ -279,15 +279,14 @@ public final class OwnSystem implements SystemUnderTest {
         server.operations().contains(OperationClient.SET_UP)
             ? new OwnCalls.SetUp(scope, workload)
             : null;
-    return Optional.of(
-        (process, node) -> {
-          String at = address.apply(node);
-          return new OwnCalls(
-              () -> notReady(server, at),
-              () -> server.open(at),
-              WorkloadCalls.of(workload, scope, process),
-              setUp);
-        });
+    return Optional.of((process, node) -> {
+      String at = address.apply(node);
+      return new OwnCalls(
+          () -> notReady(server, at),
+          () -> server.open(at),
+          WorkloadCalls.of(workload, scope, process),
+          setUp);
+    });
   }
 
   @Override

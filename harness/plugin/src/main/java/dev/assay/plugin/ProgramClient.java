@@ -257,17 +257,12 @@ public final class ProgramClient implements OwnClient, OperationClient {
     var _ =
         blocked
             .completeOnTimeout(true, waitMillis, TimeUnit.MILLISECONDS)
-            .thenAccept(
-                expired -> {
-                  if (expired) {
-                    Thread.startVirtualThread(
-                        () ->
-                            fail(
-                                "the client program did not read its input for "
-                                    + waitMillis
-                                    + " ms"));
-                  }
-                });
+            .thenAccept(expired -> {
+              if (expired) {
+                Thread.startVirtualThread(() ->
+                    fail("the client program did not read its input for " + waitMillis + " ms"));
+              }
+            });
     try {
       line.writeTo(process.getOutputStream());
       process.getOutputStream().flush();

@@ -132,14 +132,12 @@ final class ReconfigIT {
   private static void awaitRewrittenFile(ChangingEnsemble servers, int node) {
     await()
         .atMost(ChangingEnsemble.LIMIT)
-        .untilAsserted(
-            () ->
-                assertThat(servers.file(node))
-                    .content()
-                    .contains(
-                        "# kept",
-                        "zoo.cfg.dynamic." + config(servers, node).replaceAll("(?s).*=", ""))
-                    .doesNotContain("server."));
+        .untilAsserted(() ->
+            assertThat(servers.file(node))
+                .content()
+                .contains(
+                    "# kept", "zoo.cfg.dynamic." + config(servers, node).replaceAll("(?s).*=", ""))
+                .doesNotContain("server."));
   }
 
   @Test
@@ -162,9 +160,8 @@ final class ReconfigIT {
       await().atMost(ChangingEnsemble.LIMIT).until(() -> servers.mode(3).equals("observer"));
 
       long version = Long.parseLong(config(servers, 1).replaceAll("(?s).*=", ""), 16);
-      assertThatThrownBy(
-              () ->
-                  servers.call(1, false, client -> client.reconfigure("", "3", "", -1, new Stat())))
+      assertThatThrownBy(() ->
+              servers.call(1, false, client -> client.reconfigure("", "3", "", -1, new Stat())))
           .isInstanceOf(KeeperException.NoAuthException.class);
       assertThatThrownBy(
               () -> servers.call(1, false, client -> client.reconfigure("", "3", "", 1, null)))
@@ -252,10 +249,9 @@ final class ReconfigIT {
       List<String> expected = addresses.toList();
       await()
           .atMost(ChangingEnsemble.LIMIT)
-          .untilAsserted(
-              () ->
-                  assertThat(curator.getZookeeperClient().getCurrentConnectionString().split(","))
-                      .containsExactlyInAnyOrderElementsOf(expected));
+          .untilAsserted(() ->
+              assertThat(curator.getZookeeperClient().getCurrentConnectionString().split(","))
+                  .containsExactlyInAnyOrderElementsOf(expected));
     }
 
     @Override

@@ -147,10 +147,9 @@ public final class AccessChecker implements Checker {
       Collection<Entry> during = client.during(operation);
       Optional<Entry> notification =
           during.stream()
-              .filter(
-                  event ->
-                      key.equals(event.key())
-                          && Objects.equals(CHANGES.get(f), Events.fields(event).get("change")))
+              .filter(event ->
+                  key.equals(event.key())
+                      && Objects.equals(CHANGES.get(f), Events.fields(event).get("change")))
               .findFirst();
       notification.ifPresent(client.explained::add);
       OperationRecord listen = client.listen;
@@ -169,28 +168,26 @@ public final class AccessChecker implements Checker {
 
     /** Reports notifications that should not have been delivered. */
     private void unexplained() {
-      clients.forEach(
-          (process, client) -> {
-            for (Entry event : client.events.values()) {
-              String key = Objects.requireNonNullElse(event.key(), "");
-              if (!event.f().equals("watch") || !key.contains("/")) {
-                continue;
-              }
-              if (!owner(key).equals("p" + process)) {
-                tally.violation(
-                    OVERHEARD,
-                    event.index(),
-                    () -> notified(event, "which only user %s may watch".formatted(owner(key))));
-              } else if (!client.explained.contains(event)) {
-                tally.violation(
-                    TWICE,
-                    event.index(),
-                    () ->
-                        notified(
-                            event, "but that change never happened or had already been reported"));
-              }
-            }
-          });
+      clients.forEach((process, client) -> {
+        for (Entry event : client.events.values()) {
+          String key = Objects.requireNonNullElse(event.key(), "");
+          if (!event.f().equals("watch") || !key.contains("/")) {
+            continue;
+          }
+          if (!owner(key).equals("p" + process)) {
+            tally.violation(
+                OVERHEARD,
+                event.index(),
+                () -> notified(event, "which only user %s may watch".formatted(owner(key))));
+          } else if (!client.explained.contains(event)) {
+            tally.violation(
+                TWICE,
+                event.index(),
+                () ->
+                    notified(event, "but that change never happened or had already been reported"));
+          }
+        }
+      });
     }
 
     private static Explanation notified(Entry event, String flaw) {

@@ -71,13 +71,12 @@ public final class AppendChecker implements Checker {
     List<OperationRecord> operations = Operations.ofClients(history);
     for (Map.Entry<String, List<OperationRecord>> key : Operations.byKey(operations).entrySet()) {
       Appended list = Appended.of(key.getKey(), key.getValue());
-      tally.narrowing(
-          (end, into) -> {
-            Appended prefix = list.upTo(end);
-            if (new ReadAudit(prefix, into).audit()) {
-              new OrderAudit(prefix, list, into).audit();
-            }
-          });
+      tally.narrowing((end, into) -> {
+        Appended prefix = list.upTo(end);
+        if (new ReadAudit(prefix, into).audit()) {
+          new OrderAudit(prefix, list, into).audit();
+        }
+      });
       acknowledged += list.acknowledged().size();
       reads += list.reads().size();
     }

@@ -128,12 +128,11 @@ public record BankChecker(OptionalLong total, boolean negativeBalances) implemen
         return;
       }
       Map<String, Long> amounts = shown.amounts();
-      amounts.forEach(
-          (account, amount) -> {
-            if (amount < 0 && !negativeBalances) {
-              tally.violation(NEGATIVE, read, () -> overdrawn(bank, read, account, amount));
-            }
-          });
+      amounts.forEach((account, amount) -> {
+        if (amount < 0 && !negativeBalances) {
+          tally.violation(NEGATIVE, read, () -> overdrawn(bank, read, account, amount));
+        }
+      });
       if (terms != null) {
         reads++;
         compared |= total.isPresent() || terms.since().id() != read.id();

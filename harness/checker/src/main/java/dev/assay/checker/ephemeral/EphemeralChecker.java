@@ -96,14 +96,13 @@ public final class EphemeralChecker implements Checker {
 
     private Guarantee evaluate() {
       boolean decided =
-          tally.within(
-              () -> {
-                List<OperationRecord> operations = Operations.ofClients(history);
-                history.forEach(lives::line);
-                operations.forEach(this::collect);
-                watchExpiries(operations);
-                lookThroughLists();
-              });
+          tally.within(() -> {
+            List<OperationRecord> operations = Operations.ofClients(history);
+            history.forEach(lives::line);
+            operations.forEach(this::collect);
+            watchExpiries(operations);
+            lookThroughLists();
+          });
       if (decided && !tally.violated() && !lists.isEmpty()) {
         gone = nodes.values().stream().filter(this::lookedForAfterItsEnd).count();
       }

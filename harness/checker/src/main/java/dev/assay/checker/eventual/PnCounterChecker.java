@@ -79,15 +79,14 @@ public final class PnCounterChecker implements Checker {
     adds.stream()
         .map(OperationRecord::lastEntry)
         .max(Comparator.comparingLong(Entry::index))
-        .ifPresent(
-            end ->
-                checkReads(
-                    of,
-                    adds,
-                    end,
-                    marked.isEmpty() ? last.values() : marked,
-                    tally,
-                    sums(adds, meter)));
+        .ifPresent(end ->
+            checkReads(
+                of,
+                adds,
+                end,
+                marked.isEmpty() ? last.values() : marked,
+                tally,
+                sums(adds, meter)));
   }
 
   private static boolean isMarked(OperationRecord operation) {
@@ -125,10 +124,9 @@ public final class PnCounterChecker implements Checker {
             .toList();
     List<OperationRecord> paused =
         late.stream()
-            .filter(
-                read ->
-                    isMarked(read)
-                        || (end.time() >= 0 && read.invoke().time() - end.time() >= PAUSE_NANOS))
+            .filter(read ->
+                isMarked(read)
+                    || (end.time() >= 0 && read.invoke().time() - end.time() >= PAUSE_NANOS))
             .toList();
     tally.doubtIf(late.isEmpty(), "No final read%s succeeded after the last add.".formatted(of));
     for (OperationRecord read : paused.isEmpty() ? late : paused) {

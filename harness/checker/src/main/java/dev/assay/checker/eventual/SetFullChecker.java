@@ -238,15 +238,14 @@ public record SetFullChecker(boolean ofRun, boolean failOnStale) implements Chec
         mark(read);
         long begin = begin(read);
         long end = read.returnIndex();
-        open.removeIf(
-            element -> {
-              if (end < element.firstAdd) {
-                // This read does not count. Earlier ones matter only if one of them returned it.
-                return element.lastPresent == null || begin(element.lastPresent) > begin;
-              }
-              element.lastAbsent = element.scan == scan ? null : read;
-              return element.scan != scan;
-            });
+        open.removeIf(element -> {
+          if (end < element.firstAdd) {
+            // This read does not count. Earlier ones matter only if one of them returned it.
+            return element.lastPresent == null || begin(element.lastPresent) > begin;
+          }
+          element.lastAbsent = element.scan == scan ? null : read;
+          return element.scan != scan;
+        });
       }
     }
 

@@ -168,13 +168,12 @@ public final class ExercisedChecker implements Checker {
             .toList();
     return !cuts.isEmpty()
         && cuts.stream()
-            .allMatch(
-                cut -> {
-                  Map.Entry<Long, String> leader = leaders.floorEntry(cut.begunNanos());
-                  return leader != null
-                      && !cut.is(FaultKind::hitsLeader)
-                      && !cut.nodes.contains(leader.getValue());
-                });
+            .allMatch(cut -> {
+              Map.Entry<Long, String> leader = leaders.floorEntry(cut.begunNanos());
+              return leader != null
+                  && !cut.is(FaultKind::hitsLeader)
+                  && !cut.nodes.contains(leader.getValue());
+            });
   }
 
   /** A bypass spoils the whole run; idle links do so only if a fault kind stayed unproven. */
@@ -218,16 +217,15 @@ public final class ExercisedChecker implements Checker {
     Events.texts(Events.run(history), "kinds").stream()
         .filter(kind -> !kinds.containsKey(kind))
         .forEach(kind -> gaps.add("no client invoked the operation %s".formatted(kind)));
-    kinds.forEach(
-        (kind, counts) -> {
-          if (counts[1] == 0) {
-            gaps.add(
-                counts[0] == 1
-                    ? "the only %s operation before the final phase did not succeed".formatted(kind)
-                    : "none of the %d %s operations succeeded before the final phase"
-                        .formatted(counts[0], kind));
-          }
-        });
+    kinds.forEach((kind, counts) -> {
+      if (counts[1] == 0) {
+        gaps.add(
+            counts[0] == 1
+                ? "the only %s operation before the final phase did not succeed".formatted(kind)
+                : "none of the %d %s operations succeeded before the final phase"
+                    .formatted(counts[0], kind));
+      }
+    });
     return gaps;
   }
 }

@@ -84,11 +84,10 @@ public final class ReportOrder {
       boolean newSteps =
           lines.stream()
               .anyMatch(line -> StretchSteps.includes(line) && !circumstances.contains(line));
-      lines.removeIf(
-          line ->
-              Circumstance.isSentence(line)
-                  && !circumstances.add(line)
-                  && !(newSteps && StretchSteps.isHeading(line)));
+      lines.removeIf(line ->
+          Circumstance.isSentence(line)
+              && !circumstances.add(line)
+              && !(newSteps && StretchSteps.isHeading(line)));
       all.add(
           new Guarantee(
               each.name(),

@@ -427,11 +427,10 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
     /** Whether an operation that could follow {@code change} produces the value. */
     private boolean producedAfter(NamedOperation<C> change, S wanted) {
       return shrunk.stream()
-          .anyMatch(
-              each ->
-                  !each.name().equals(change.name())
-                      && wanted.equals(produced(each.call()))
-                      && !each.before(change));
+          .anyMatch(each ->
+              !each.name().equals(change.name())
+                  && wanted.equals(produced(each.call()))
+                  && !each.before(change));
     }
 
     /**

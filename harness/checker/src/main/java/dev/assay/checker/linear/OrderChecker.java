@@ -158,9 +158,8 @@ public final class OrderChecker<S, C> implements Checker {
           parts
               .operations()
               .reversed()
-              .forEach(
-                  (part, own) ->
-                      left.addFirst(Turn.first(own, () -> new KeyHistory(prefix + part, own))));
+              .forEach((part, own) ->
+                  left.addFirst(Turn.first(own, () -> new KeyHistory(prefix + part, own))));
         }
         case Decision.Paused _ ->
             left.add(new Turn(turn.key(), turn.begin(), turn.growth() * GROWTH));

@@ -61,13 +61,12 @@ public final class SessionOrderChecker implements Checker {
     }
 
     private Guarantee evaluate() {
-      tally.within(
-          () -> {
-            operations.forEach(this::collect);
-            steps.stream().filter(Step::write).forEach(step -> ledger(step).wrote(step));
-            steps.stream().filter(Step::sighting).forEach(step -> ledger(step).saw(step, tally));
-            steps.forEach(this::follow);
-          });
+      tally.within(() -> {
+        operations.forEach(this::collect);
+        steps.stream().filter(Step::write).forEach(step -> ledger(step).wrote(step));
+        steps.stream().filter(Step::sighting).forEach(step -> ledger(step).saw(step, tally));
+        steps.forEach(this::follow);
+      });
       tally.doubtIf(
           compared == 0,
           "There was no order to check: no session got answers to two requests on the same key.");

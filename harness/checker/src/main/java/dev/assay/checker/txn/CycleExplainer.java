@@ -60,11 +60,9 @@ record CycleExplainer(TxnHistory history, boolean lists) {
   /** Names the transactions T1, T2 and so on, and lists their operations. */
   List<String> introduce(List<Integer> transactions) {
     return IntStream.range(0, transactions.size())
-        .mapToObj(
-            at ->
-                "%s T%d be %s."
-                    .formatted(
-                        at == 0 ? "Let" : "Then let", at + 1, describe(transactions.get(at))))
+        .mapToObj(at ->
+            "%s T%d be %s."
+                .formatted(at == 0 ? "Let" : "Then let", at + 1, describe(transactions.get(at))))
         .toList();
   }
 

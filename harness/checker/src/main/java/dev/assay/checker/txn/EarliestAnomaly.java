@@ -57,9 +57,8 @@ final class EarliestAnomaly {
 
   private static long index(Anomaly anomaly, TxnHistory prefix) {
     return anomaly.transactions().stream()
-        .mapToLong(
-            txn ->
-                prefix.outcome[txn] == TxnHistory.OK ? prefix.completed[txn] : prefix.invoked[txn])
+        .mapToLong(txn ->
+            prefix.outcome[txn] == TxnHistory.OK ? prefix.completed[txn] : prefix.invoked[txn])
         .max()
         .orElseThrow();
   }

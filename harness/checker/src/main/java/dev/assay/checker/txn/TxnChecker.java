@@ -138,10 +138,9 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
     String all = history.size() + " transactions" + outcomes(history);
     return consistency
         .checkedFor()
-        .map(
-            covered ->
-                "No anomaly was found in the %s, but for %s Assay looks only for %s."
-                    .formatted(all, name, covered))
+        .map(covered ->
+            "No anomaly was found in the %s, but for %s Assay looks only for %s."
+                .formatted(all, name, covered))
         .orElse("The %s have no anomaly that %s prohibits.".formatted(all, name));
   }
 

@@ -61,16 +61,15 @@ public final class MergeCommand extends Subcommand.WithJson {
     merged.cases().stream()
         .filter(group -> !MergedParts.passed(group.lead()))
         .limit(MOST_PRINTED)
-        .forEach(
-            group -> {
-              Part.Case one = group.lead();
-              String line = one.status().word() + " " + one.name() + ": " + one.reason();
-              text().println(TerminalText.line(line));
-              text().println("  again: " + TerminalText.line(one.again()));
-              group.related().stream()
-                  .limit(MOST_PRINTED)
-                  .forEach(each -> text().println("  " + TerminalText.line(each.sentence())));
-            });
+        .forEach(group -> {
+          Part.Case one = group.lead();
+          String line = one.status().word() + " " + one.name() + ": " + one.reason();
+          text().println(TerminalText.line(line));
+          text().println("  again: " + TerminalText.line(one.again()));
+          group.related().stream()
+              .limit(MOST_PRINTED)
+              .forEach(each -> text().println("  " + TerminalText.line(each.sentence())));
+        });
     text().println(merged.verdict() + ": " + TerminalText.line(merged.reason()));
     text().println("report: " + page);
   }

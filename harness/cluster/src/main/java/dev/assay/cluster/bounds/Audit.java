@@ -99,10 +99,9 @@ record Audit(long machineBytes, LongSupplier availableBytes) {
   /** Whether the kernel has refused the node a process, or killed one for its memory. */
   Optional<Excess> ceiling(WatchedNode node) {
     return node.ceiling()
-        .flatMap(
-            ceiling ->
-                overIf(ceiling.refusedProcess(), Tenant.of(node), Resource.PROCESSES)
-                    .or(() -> overIf(ceiling.killedForMemory(), Tenant.of(node), Resource.MEMORY)));
+        .flatMap(ceiling ->
+            overIf(ceiling.refusedProcess(), Tenant.of(node), Resource.PROCESSES)
+                .or(() -> overIf(ceiling.killedForMemory(), Tenant.of(node), Resource.MEMORY)));
   }
 
   Optional<Excess> log(WatchedNode node) {

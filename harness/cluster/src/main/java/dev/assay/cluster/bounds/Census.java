@@ -57,10 +57,8 @@ final class Census {
     for (long pid : pids) {
       if (strangers.getOrDefault(pid, 0) < LOOKS) {
         ProcessTable.find(pid)
-            .ifPresent(
-                process ->
-                    identify(process, servers)
-                        .ifPresentOrElse(found::add, () -> others.add(process)));
+            .ifPresent(process ->
+                identify(process, servers).ifPresentOrElse(found::add, () -> others.add(process)));
       }
     }
     members = withRelatives(found, others);
@@ -103,10 +101,8 @@ final class Census {
     sessions.remove(process.pid());
     return Optional.ofNullable(servers.get(process.pid()))
         .map(node -> new Member(process, Tenant.of(node), true))
-        .or(
-            () ->
-                Optional.ofNullable(sessions.get(process.session()))
-                    .map(it -> it.passedTo(process)))
+        .or(() ->
+            Optional.ofNullable(sessions.get(process.session())).map(it -> it.passedTo(process)))
         .or(() -> process.dead() ? Optional.empty() : marked(process));
   }
 

@@ -127,10 +127,8 @@ final class ClockFaults implements FaultFamily, AutoCloseable {
         action.id(), ticker.scheduleAtFixedRate(step, 0, STEP_MILLIS, TimeUnit.MILLISECONDS));
     var _ =
         Deadline.in(LIMIT)
-            .poll(
-                () ->
-                    action.nodes().stream()
-                        .allMatch(n -> Math.abs(clock(n).of(action.id())) > PLAIN));
+            .poll(() ->
+                action.nodes().stream().allMatch(n -> Math.abs(clock(n).of(action.id())) > PLAIN));
     Evidence seen = shifted(action);
     return new Evidence(
         seen.proven(),

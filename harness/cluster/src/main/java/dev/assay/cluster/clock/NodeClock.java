@@ -31,11 +31,10 @@ final class NodeClock {
     static Optional<Setting> in(CharSequence text) {
       return TEXT.matcher(text)
           .results()
-          .map(
-              found ->
-                  new Setting(
-                      Double.parseDouble(found.group(1)) * MILLIS_PER_SECOND,
-                      Long.parseLong(found.group(2))))
+          .map(found ->
+              new Setting(
+                  Double.parseDouble(found.group(1)) * MILLIS_PER_SECOND,
+                  Long.parseLong(found.group(2))))
           .max(Comparator.comparingLong(Setting::version));
     }
 

@@ -182,11 +182,10 @@ final class DamageFaults implements FaultFamily {
       List<String> named = action.texts("named");
       Place place =
           places.reversed().stream()
-              .filter(
-                  each ->
-                      then == null
-                          ? named.contains(CallLog.pattern(each.name().replaceFirst(".*/", "")))
-                          : each.name().equals(then.file()))
+              .filter(each ->
+                  then == null
+                      ? named.contains(CallLog.pattern(each.name().replaceFirst(".*/", "")))
+                      : each.name().equals(then.file()))
               .findFirst()
               .orElse(drawn);
       long millionths = action.figure("millionths", 0);

@@ -220,10 +220,9 @@ public final class NodeDisks implements AutoCloseable {
       boolean restarts = !Boolean.FALSE.equals(action.parameters().get("restart"));
       List<String> told =
           action.nodes().stream()
-              .filter(
-                  node ->
-                      (restarts && disk(node).troubles().refusals() > counts.getOrDefault(node, 0L))
-                          || processes.node(node).running().isEmpty())
+              .filter(node ->
+                  (restarts && disk(node).troubles().refusals() > counts.getOrDefault(node, 0L))
+                      || processes.node(node).running().isEmpty())
               .toList();
       // Allow starts first: another fault may kill the new process and must start the next.
       action.nodes().forEach(name -> processes.allow(name, action.id()));
@@ -396,10 +395,9 @@ public final class NodeDisks implements AutoCloseable {
       long millis = action.figure(PlanStep.WAIT_MILLIS, PATIENCE.toMillis());
       boolean hit =
           Deadline.in(Duration.ofMillis(millis))
-              .poll(
-                  () ->
-                      action.nodes().stream()
-                          .noneMatch(name -> disk(name).troubles().pends(action.id())));
+              .poll(() ->
+                  action.nodes().stream()
+                      .noneMatch(name -> disk(name).troubles().pends(action.id())));
       String where = String.join(", ", action.nodes());
       return new Evidence(
           hit && !action.nodes().isEmpty(),

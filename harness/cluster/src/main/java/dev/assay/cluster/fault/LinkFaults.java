@@ -267,11 +267,10 @@ public final class LinkFaults implements FaultFamily {
   private static long established(List<LinkProxy.Ends> ends) throws IOException {
     Set<SocketTable.Pair> table = SocketTable.established();
     return ends.stream()
-        .flatMap(
-            e ->
-                Stream.of(
-                    new SocketTable.Pair(e.targetPort(), e.proxyPort()),
-                    new SocketTable.Pair(e.proxyPort(), e.targetPort())))
+        .flatMap(e ->
+            Stream.of(
+                new SocketTable.Pair(e.targetPort(), e.proxyPort()),
+                new SocketTable.Pair(e.proxyPort(), e.targetPort())))
         .filter(table::contains)
         .count();
   }

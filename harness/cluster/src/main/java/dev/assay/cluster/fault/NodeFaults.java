@@ -487,12 +487,11 @@ public final class NodeFaults implements FaultFamily {
       Life life = entry.getValue();
       AtomicReference<ProcessControl.Held> last = new AtomicReference<>();
       boolean so =
-          deadline.poll(
-              () -> {
-                ProcessControl.Held now = control.look(life);
-                last.set(now);
-                return now.held() == (stopped ? now.threads() : 0);
-              });
+          deadline.poll(() -> {
+            ProcessControl.Held now = control.look(life);
+            last.set(now);
+            return now.held() == (stopped ? now.threads() : 0);
+          });
       ProcessControl.Held held = Objects.requireNonNull(last.get());
       proven &= so && (held.threads() > 0 || !stopped);
       String name = entry.getKey().name();

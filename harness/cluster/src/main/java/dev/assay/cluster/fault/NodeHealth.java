@@ -125,23 +125,22 @@ public final class NodeHealth {
     AtomicReference<Started> found = new AtomicReference<>(Started.NOT);
     var _ =
         Deadline.in(Duration.ofMillis(server.claims().recoveryMillis()))
-            .poll(
-                () -> {
-                  if (stalled.test(node.name())) {
-                    found.set(Started.STALLED);
-                    return true;
-                  }
-                  boolean answers = life.running() && status(node).reachable();
-                  boolean alone = !answers && !server.probe().answersAlone() && !majority.holds();
-                  if (!life.running()) {
-                    return true;
-                  }
-                  if (answers) {
-                    life.served();
-                  }
-                  found.set(answers ? Started.ANSWERS : alone ? Started.ALONE : Started.NOT);
-                  return answers || alone;
-                });
+            .poll(() -> {
+              if (stalled.test(node.name())) {
+                found.set(Started.STALLED);
+                return true;
+              }
+              boolean answers = life.running() && status(node).reachable();
+              boolean alone = !answers && !server.probe().answersAlone() && !majority.holds();
+              if (!life.running()) {
+                return true;
+              }
+              if (answers) {
+                life.served();
+              }
+              found.set(answers ? Started.ANSWERS : alone ? Started.ALONE : Started.NOT);
+              return answers || alone;
+            });
     return found.get();
   }
 

@@ -108,11 +108,9 @@ public final class ProxyBypass {
     harmless.addAll(seen.portsOfHarmless(closed));
     return seen.sidePorts().stream()
         .filter(listener -> !harmless.contains(listener.local().getPort()))
-        .filter(
-            listener ->
-                closed.stream()
-                    .anyMatch(
-                        end -> listener.receives(end.local()) || listener.receives(end.remote())))
+        .filter(listener ->
+            closed.stream()
+                .anyMatch(end -> listener.receives(end.local()) || listener.receives(end.remote())))
         .toList();
   }
 
@@ -123,12 +121,11 @@ public final class ProxyBypass {
     Thread.ofPlatform()
         .daemon()
         .name("status-queries")
-        .start(
-            () -> {
-              while (asking.get()) {
-                askStatus.accept(node);
-              }
-            });
+        .start(() -> {
+          while (asking.get()) {
+            askStatus.accept(node);
+          }
+        });
     try {
       sample(
           seen,

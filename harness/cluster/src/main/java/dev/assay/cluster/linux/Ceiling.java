@@ -154,16 +154,15 @@ public final class Ceiling implements AutoCloseable {
     offered.addAll(members());
     long own = ProcessHandle.current().pid();
     for (long pid : pids.stream().filter(offered::add).toList()) {
-      folders.forEach(
-          (hierarchy, folder) -> {
-            try {
-              if (Cgroup.folder(pid, hierarchy).equals(Cgroup.folder(own, hierarchy))) {
-                Files.writeString(folder.resolve(PROCESSES), Long.toString(pid));
-              }
-            } catch (IOException e) {
-              LOG.debug("cannot move process {} to {}: {}", pid, folder, e.toString());
-            }
-          });
+      folders.forEach((hierarchy, folder) -> {
+        try {
+          if (Cgroup.folder(pid, hierarchy).equals(Cgroup.folder(own, hierarchy))) {
+            Files.writeString(folder.resolve(PROCESSES), Long.toString(pid));
+          }
+        } catch (IOException e) {
+          LOG.debug("cannot move process {} to {}: {}", pid, folder, e.toString());
+        }
+      });
     }
   }
 
@@ -209,13 +208,12 @@ public final class Ceiling implements AutoCloseable {
 
   /** Removes the empty cgroups of the harnesses that have exited. Call it outside any sandbox. */
   public static void removeAbandoned() {
-    removeIf(
-        name -> {
-          Matcher harness = NAME.matcher(name);
-          return harness.matches()
-              && !ProcessTable.lives(
-                  Long.parseLong(harness.group(1)), Long.parseLong(harness.group(2)));
-        });
+    removeIf(name -> {
+      Matcher harness = NAME.matcher(name);
+      return harness.matches()
+          && !ProcessTable.lives(
+              Long.parseLong(harness.group(1)), Long.parseLong(harness.group(2)));
+    });
   }
 
   /** Removes the empty cgroups of a run. */

@@ -83,12 +83,11 @@ public final class Program {
     // Reading blocks while the program runs, so the limit must not wait for it.
     var exit = process.onExit().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
     var _ =
-        exit.exceptionally(
-            _ -> {
-              // A child, such as a plugin of docker, would keep the output open.
-              ProcessTree.kill(process);
-              return process;
-            });
+        exit.exceptionally(_ -> {
+          // A child, such as a plugin of docker, would keep the output open.
+          ProcessTree.kill(process);
+          return process;
+        });
     process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

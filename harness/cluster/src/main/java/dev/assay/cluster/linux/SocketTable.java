@@ -166,10 +166,8 @@ public final class SocketTable {
     return inodes.isEmpty()
         ? List.of()
         : among.stream()
-            .filter(
-                process ->
-                    OpenSocket.of(process.pid()).stream()
-                        .anyMatch(own -> inodes.contains(own.inode())))
+            .filter(process ->
+                OpenSocket.of(process.pid()).stream().anyMatch(own -> inodes.contains(own.inode())))
             .toList();
   }
 }

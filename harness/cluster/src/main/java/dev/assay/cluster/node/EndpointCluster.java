@@ -143,9 +143,8 @@ public final class EndpointCluster extends RealCluster {
     Map<Endpoint, CompletableFuture<String>> looks = new LinkedHashMap<>();
     // Daemon threads, since looking up a name has no time limit.
     Executor threads = Thread.ofPlatform().daemon().name("endpoint-check")::start;
-    endpoints.forEach(
-        each ->
-            looks.put(each, CompletableFuture.supplyAsync(() -> connect(each, false), threads)));
+    endpoints.forEach(each ->
+        looks.put(each, CompletableFuture.supplyAsync(() -> connect(each, false), threads)));
     for (Map.Entry<Endpoint, CompletableFuture<String>> look : looks.entrySet()) {
       String wrong;
       try {
@@ -179,9 +178,8 @@ public final class EndpointCluster extends RealCluster {
   @Override
   protected List<WatchedNode> watched() {
     return nodes().stream()
-        .map(
-            node ->
-                new WatchedNode(node, Bounds.of(system), Set.of(address(node)), Optional.empty()))
+        .map(node ->
+            new WatchedNode(node, Bounds.of(system), Set.of(address(node)), Optional.empty()))
         .toList();
   }
 

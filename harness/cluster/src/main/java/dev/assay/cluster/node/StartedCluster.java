@@ -106,10 +106,8 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   @Override
   protected final List<WatchedNode> watched() {
     return nodes.values().stream()
-        .map(
-            node ->
-                new WatchedNode(
-                    node.name(), Bounds.of(node.server()), addresses(node), local(node)))
+        .map(node ->
+            new WatchedNode(node.name(), Bounds.of(node.server()), addresses(node), local(node)))
         .toList();
   }
 

@@ -37,14 +37,13 @@ final class NodeTraffic {
   synchronized void observe() {
     network
         .lives()
-        .forEach(
-            (node, pid) -> {
-              try {
-                observe(node, pid, probed.add(pid) && gates.isEmpty());
-              } catch (IOException _) {
-                // The node was killed meanwhile; its peers still show their side.
-              }
-            });
+        .forEach((node, pid) -> {
+          try {
+            observe(node, pid, probed.add(pid) && gates.isEmpty());
+          } catch (IOException _) {
+            // The node was killed meanwhile; its peers still show their side.
+          }
+        });
   }
 
   private void observe(String node, long pid, boolean untouched) throws IOException {
@@ -87,12 +86,11 @@ final class NodeTraffic {
   }
 
   Evidence requireUsed(Evidence probes, List<Link> cut) {
-    gates.forEach(
-        (link, gate) -> {
-          if (gate.used()) {
-            used.add(link);
-          }
-        });
+    gates.forEach((link, gate) -> {
+      if (gate.used()) {
+        used.add(link);
+      }
+    });
     return LinkUse.requireUsed(probes, cut, used, used::contains);
   }
 }

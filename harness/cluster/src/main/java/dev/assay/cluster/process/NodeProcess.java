@@ -239,11 +239,10 @@ final class NodeProcess implements FaultyNode {
     long pid = started.started().pid();
     boolean own =
         Deadline.in(LAUNCH_LIMIT)
-            .poll(
-                () ->
-                    !started.started().isAlive()
-                        || (ProcessTable.find(pid).filter(p -> p.session() == pid).isPresent()
-                            && isServer(ProcessTable.command(pid))));
+            .poll(() ->
+                !started.started().isAlive()
+                    || (ProcessTable.find(pid).filter(p -> p.session() == pid).isPresent()
+                        && isServer(ProcessTable.command(pid))));
     Optional<ProcessState> state = ProcessTable.find(pid);
     if (state.isPresent()) {
       processes.add(pid, state.get().startTicks());

@@ -145,12 +145,9 @@ public final class Reaper {
   private static boolean removeCgroups(String mark, List<String> done)
       throws IOException, InterruptedException {
     Map<Path, Boolean> groups = Cgroup.removeAll(NodeCgroups.prefix(mark));
-    groups.forEach(
-        (group, gone) ->
-            done.add(
-                group
-                    + ", a cgroup of a dead run, "
-                    + (gone ? "was removed" : "cannot be removed")));
+    groups.forEach((group, gone) ->
+        done.add(
+            group + ", a cgroup of a dead run, " + (gone ? "was removed" : "cannot be removed")));
     return !groups.containsValue(false);
   }
 

@@ -104,11 +104,10 @@ final class Agent implements AgentCalls {
     lacking.putAll(Loader.lacking());
     local
         .lacking()
-        .forEach(
-            (kind, why) -> {
-              boolean denied = why.startsWith("it needs root") || why.endsWith("not allowed");
-              lacking.put(kind, denied && !root.isEmpty() ? root : why);
-            });
+        .forEach((kind, why) -> {
+          boolean denied = why.startsWith("it needs root") || why.endsWith("not allowed");
+          lacking.put(kind, denied && !root.isEmpty() ? root : why);
+        });
     Set<String> addresses =
         NetworkInterface.networkInterfaces()
             .flatMap(NetworkInterface::inetAddresses)

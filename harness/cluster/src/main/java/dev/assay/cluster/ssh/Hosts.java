@@ -40,9 +40,8 @@ public final class Hosts {
       each.facts
           .capabilities()
           .lacking()
-          .forEach(
-              (kind, why) ->
-                  lacking.putIfAbsent(kind, "on host " + each.host().name() + " " + why));
+          .forEach((kind, why) ->
+              lacking.putIfAbsent(kind, "on host " + each.host().name() + " " + why));
     }
     lacking.put(ActionKind.MEMBERSHIP, "it is not supported with --hosts");
     return connected.getFirst().facts.capabilities().without(lacking);

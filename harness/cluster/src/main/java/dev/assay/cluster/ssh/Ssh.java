@@ -111,12 +111,11 @@ final class Ssh implements AutoCloseable {
     CompletableFuture<Boolean> late = new CompletableFuture<>();
     var _ =
         late.completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS)
-            .thenAccept(
-                expired -> {
-                  if (expired) {
-                    close();
-                  }
-                });
+            .thenAccept(expired -> {
+              if (expired) {
+                close();
+              }
+            });
     return late;
   }
 

@@ -152,12 +152,11 @@ final class ObservedServerIT {
     try {
       String script = "until " + SERVER + " " + port + " plain; do sleep 0.1; done";
       Process manager = new ProcessBuilder("sh", "-c", script).start();
-      opened.add(
-          () -> {
-            List<ProcessHandle> servers = manager.children().toList();
-            manager.destroyForcibly();
-            servers.forEach(ProcessHandle::destroyForcibly);
-          });
+      opened.add(() -> {
+        List<ProcessHandle> servers = manager.children().toList();
+        manager.destroyForcibly();
+        servers.forEach(ProcessHandle::destroyForcibly);
+      });
       return 300;
     } catch (IOException e) {
       throw new AssertionError(e);

@@ -60,11 +60,8 @@ public final class ProcessTree {
     for (String name : Objects.requireNonNullElse(PROC.list(), new String[0])) {
       if (Character.isDigit(name.charAt(0))) {
         parent(name)
-            .ifPresent(
-                parent ->
-                    children
-                        .computeIfAbsent(parent, _ -> new ArrayList<>())
-                        .add(Long.valueOf(name)));
+            .ifPresent(parent ->
+                children.computeIfAbsent(parent, _ -> new ArrayList<>()).add(Long.valueOf(name)));
       }
     }
     return children;

@@ -44,12 +44,11 @@ public final class Secrets {
 
   /** Masks the settings with secret keys, and remembers their values. */
   public static Map<String, String> hide(Map<String, String> settings, Predicate<String> secret) {
-    settings.forEach(
-        (key, value) -> {
-          if (secret.test(key) && !value.isEmpty() && !value.equals(MASK)) {
-            VALUES.put(key, value);
-          }
-        });
+    settings.forEach((key, value) -> {
+      if (secret.test(key) && !value.isEmpty() && !value.equals(MASK)) {
+        VALUES.put(key, value);
+      }
+    });
     return shown(settings);
   }
 
@@ -81,12 +80,11 @@ public final class Secrets {
   /** The environment variables from which another process can reveal these settings. */
   public static Map<String, String> environment(Map<String, String> settings) {
     Map<String, String> variables = new TreeMap<>();
-    settings.forEach(
-        (key, value) -> {
-          if (value.equals(MASK)) {
-            variables.put(variable(key), value(key));
-          }
-        });
+    settings.forEach((key, value) -> {
+      if (value.equals(MASK)) {
+        variables.put(variable(key), value(key));
+      }
+    });
     return variables;
   }
 

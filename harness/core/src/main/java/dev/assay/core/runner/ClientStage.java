@@ -202,27 +202,25 @@ final class ClientStage {
   }
 
   private void complete(OpenOperation open, Outcome outcome) {
-    turns.soon(
-        () -> {
-          if (!over) {
-            scheduler.completed(turns.now(), open.op(), outcome);
-            pump();
-          }
-        });
+    turns.soon(() -> {
+      if (!over) {
+        scheduler.completed(turns.now(), open.op(), outcome);
+        pump();
+      }
+    });
   }
 
   /** Records a notice under the process that the client was opened for, unless it is closed. */
   @SuppressWarnings("ReferenceEquality") // This very client, not one like it.
   private void noticed(OpenOperation first, Client client, Client.Notice notice) {
     String session = client.session();
-    turns.soon(
-        () -> {
-          if (!over && clients[first.slot()] == client) {
-            Entry event = journal.noticed(first.process(), first.node(), session, notice);
-            scheduler.noticed(turns.now(), event);
-            pump();
-          }
-        });
+    turns.soon(() -> {
+      if (!over && clients[first.slot()] == client) {
+        Entry event = journal.noticed(first.process(), first.node(), session, notice);
+        scheduler.noticed(turns.now(), event);
+        pump();
+      }
+    });
   }
 
   private String session(int slot) {

@@ -131,11 +131,10 @@ public final class CrashRecovery implements Execution {
     turns.after(
         problem.isEmpty() ? Math.min(QUORUM_NANOS, settings.recoveryNanos()) : 0, this::startAll);
     Runnable served =
-        step(
-            () -> {
-              journal.event(Events.QUORUM_SERVED, Map.of());
-              startAll();
-            });
+        step(() -> {
+          journal.event(Events.QUORUM_SERVED, Map.of());
+          startAll();
+        });
     // The other nodes could bring back what these have lost.
     Runnable read =
         parts.workload().operations().contains("read")
@@ -149,13 +148,12 @@ public final class CrashRecovery implements Execution {
   private Runnable step(Runnable step) {
     long stage = healedNanos;
     return () ->
-        turns.soon(
-            () -> {
-              if (stage == healedNanos) {
-                step.run();
-                clients.start();
-              }
-            });
+        turns.soon(() -> {
+          if (stage == healedNanos) {
+            step.run();
+            clients.start();
+          }
+        });
   }
 
   private void startAll() {
@@ -185,18 +183,17 @@ public final class CrashRecovery implements Execution {
 
   private Consumer<String> whenAllServe(Runnable then) {
     return problem ->
-        turns.soon(
-            () -> {
-              if (problem.isEmpty()) {
-                watch.limitTo(nodes);
-                watch.awaitHealth(step(then));
-              } else if (started < nodes.size()) {
-                end("interrupted", new RunCompletion.NotStarted(problem));
-              } else if (nodes.stream().allMatch(parts.cluster()::runs)) {
-                // Otherwise the event of an exit follows.
-                giveUp(Map.of("the cluster", problem));
-              }
-            });
+        turns.soon(() -> {
+          if (problem.isEmpty()) {
+            watch.limitTo(nodes);
+            watch.awaitHealth(step(then));
+          } else if (started < nodes.size()) {
+            end("interrupted", new RunCompletion.NotStarted(problem));
+          } else if (nodes.stream().allMatch(parts.cluster()::runs)) {
+            // Otherwise the event of an exit follows.
+            giveUp(Map.of("the cluster", problem));
+          }
+        });
   }
 
   private void setUp() {
@@ -206,12 +203,11 @@ public final class CrashRecovery implements Execution {
         stage(
             Generators.phases(once, Generators.eachNode(once)),
             new Journal(parts.driver(), _ -> {}),
-            step(
-                () -> {
-                  clients = recorded;
-                  journal.event(Events.PHASE, "main");
-                  write();
-                }));
+            step(() -> {
+              clients = recorded;
+              journal.event(Events.PHASE, "main");
+              write();
+            }));
   }
 
   private void write() {
@@ -225,11 +221,10 @@ public final class CrashRecovery implements Execution {
     turns.after(settings.finalNanos(), () -> giveUp(watch.troubles(clients)));
     steps.read(
         nodes,
-        step(
-            () -> {
-              journal.event(Events.SERVING, Map.of("millis", millis));
-              end(Events.END, new RunCompletion.Completed());
-            }));
+        step(() -> {
+          journal.event(Events.SERVING, Map.of("millis", millis));
+          end(Events.END, new RunCompletion.Completed());
+        }));
   }
 
   private void giveUp(Map<String, String> troubles) {

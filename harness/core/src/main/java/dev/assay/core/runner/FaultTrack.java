@@ -150,9 +150,8 @@ final class FaultTrack {
         && turns.now() >= resumeNanos
         && gate.isOpen(isIdle())
         && ahead(fault)
-            .allMatch(
-                each ->
-                    turns.now() - each.invokedNanos < each.fault.durationNanos() + OVERDUE_NANOS);
+            .allMatch(each ->
+                turns.now() - each.invokedNanos < each.fault.durationNanos() + OVERDUE_NANOS);
   }
 
   /** The faults that must end before the nemesis injects this one. */

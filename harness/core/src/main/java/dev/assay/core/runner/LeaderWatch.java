@@ -233,9 +233,8 @@ final class LeaderWatch {
       nodes.stream()
           .filter(node -> reach.reachesQuorum(node.name))
           .max(
-              Comparator.comparingLong(
-                  node ->
-                      node.name.equals(answeredBy) ? Long.MAX_VALUE : sent(node) - node.sentBefore))
+              Comparator.comparingLong(node ->
+                  node.name.equals(answeredBy) ? Long.MAX_VALUE : sent(node) - node.sentBefore))
           .ifPresent(this::elect);
     }
   }

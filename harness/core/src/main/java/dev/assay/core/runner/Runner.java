@@ -369,15 +369,14 @@ public final class Runner implements Execution {
     long probingSince = turns.now();
     firstProcess = firstFinalProcess();
     journal.event("healed", recovery.healedValue());
-    watch.awaitHealth(
-        () -> {
-          clients =
-              unrecorded(
-                  probes(),
-                  probeErrors::add,
-                  () -> recovered(recovery.tookNanos(turns.now() - probingSince)));
-          clients.start();
-        });
+    watch.awaitHealth(() -> {
+      clients =
+          unrecorded(
+              probes(),
+              probeErrors::add,
+              () -> recovered(recovery.tookNanos(turns.now() - probingSince)));
+      clients.start();
+    });
     turns.after(Math.min(recovery.leftNanos(), mostWaitNanos), this::giveUpRecovery);
     giveUpIfDead();
   }

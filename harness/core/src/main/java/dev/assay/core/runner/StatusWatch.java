@@ -143,12 +143,11 @@ final class StatusWatch {
     Map<String, String> errors = unhealthy();
     Map<String, String> troubles = new TreeMap<>();
     (errors.isEmpty() && clients != null ? clients.unserved() : errors)
-        .forEach(
-            (node, error) -> {
-              String log = cluster.logEnd(node);
-              troubles.put(
-                  node, "%.400s%s".formatted(error, log.isEmpty() ? "" : "; its log ends: " + log));
-            });
+        .forEach((node, error) -> {
+          String log = cluster.logEnd(node);
+          troubles.put(
+              node, "%.400s%s".formatted(error, log.isEmpty() ? "" : "; its log ends: " + log));
+        });
     return troubles;
   }
 

@@ -70,22 +70,19 @@ public final class ClientSecurity {
    */
   public static Map<String, String> checked(Map<String, String> options) {
     Map<String, String> checked = new TreeMap<>();
-    options.forEach(
-        (key, value) -> {
-          refuse(
-              key.equals("password") || key.equals("token"),
-              key + " would store the secret in the run's files: give password-file=FILE instead");
-          Arguments.refuse(
-              !KEYS.contains(key),
-              KnownNames.unknown("key of --connect", key, KEYS)
-                  + " (give the options of a SQL or Kafka client with --set)");
-          refuse(value.isBlank(), key + " is empty");
-          refuse(
-              key.equals(TLS) && !value.equals("true"),
-              "tls accepts only true: omit it for no TLS");
-          boolean file = !key.equals(TLS) && !key.equals(USER);
-          checked.put(key, file ? Path.of(value).toAbsolutePath().toString() : value);
-        });
+    options.forEach((key, value) -> {
+      refuse(
+          key.equals("password") || key.equals("token"),
+          key + " would store the secret in the run's files: give password-file=FILE instead");
+      Arguments.refuse(
+          !KEYS.contains(key),
+          KnownNames.unknown("key of --connect", key, KEYS)
+              + " (give the options of a SQL or Kafka client with --set)");
+      refuse(value.isBlank(), key + " is empty");
+      refuse(key.equals(TLS) && !value.equals("true"), "tls accepts only true: omit it for no TLS");
+      boolean file = !key.equals(TLS) && !key.equals(USER);
+      checked.put(key, file ? Path.of(value).toAbsolutePath().toString() : value);
+    });
     refuse(options.containsKey(CERT) != options.containsKey(KEY), "needs both cert and key");
     refuse(options.containsKey(USER) && !options.containsKey(PASSWORD), "user needs " + PASSWORD);
     return checked;

@@ -86,11 +86,10 @@ public final class Explorer {
     this.findings = new Findings(this.waivers);
     this.frontier = new Frontier(target, shard);
     this.chooser = new TrialChooser(frontier, findings);
-    files.readJournal(
-        outcome -> {
-          start(outcome.job());
-          var _ = record(outcome);
-        });
+    files.readJournal(outcome -> {
+      start(outcome.job());
+      var _ = record(outcome);
+    });
   }
 
   /**

@@ -43,10 +43,9 @@ final class FaultFamilies {
   /** A fault that blocks a disk call only aims the next fault. */
   private static Set<String> of(List<Step> faults) {
     return faults.stream()
-        .filter(
-            step ->
-                !step.kind().equals(FaultKind.DISK_SLOW.word())
-                    || !step.parameters().containsKey(PlanStep.AT))
+        .filter(step ->
+            !step.kind().equals(FaultKind.DISK_SLOW.word())
+                || !step.parameters().containsKey(PlanStep.AT))
         .map(step -> of(step.kind()))
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -232,10 +232,8 @@ final class Findings {
   /** The number of groups in which a finding that is not waived passes a test. */
   long count(Predicate<Finding> test) {
     return groups.stream()
-        .filter(
-            group ->
-                group.members().stream()
-                    .anyMatch(each -> each.waivers.isEmpty() && test.test(each)))
+        .filter(group ->
+            group.members().stream().anyMatch(each -> each.waivers.isEmpty() && test.test(each)))
         .count();
   }
 
@@ -254,10 +252,9 @@ final class Findings {
     Stream<Job> smaller =
         idle.stream()
             .filter(each -> each.confirmed)
-            .flatMap(
-                each ->
-                    each.smaller().stream()
-                        .map(script -> new Job(Purpose.SHRINK, script, List.of(), each.number)));
+            .flatMap(each ->
+                each.smaller().stream()
+                    .map(script -> new Job(Purpose.SHRINK, script, List.of(), each.number)));
     return Stream.concat(replays, smaller).findFirst();
   }
 

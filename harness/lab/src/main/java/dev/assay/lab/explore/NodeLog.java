@@ -58,13 +58,12 @@ record NodeLog(List<String> lines) {
   /** The first lines that arrived between two times of the history. */
   static NodeLog between(TimedLog log, long from, long to) {
     List<String> lines = new ArrayList<>();
-    log.scan(
-        line -> {
-          boolean timed = line.timing() != LogExcerpt.Timing.NONE;
-          if (timed && line.nanos() > from && line.nanos() <= to && lines.size() < MOST_LINES) {
-            lines.add(line.text());
-          }
-        });
+    log.scan(line -> {
+      boolean timed = line.timing() != LogExcerpt.Timing.NONE;
+      if (timed && line.nanos() > from && line.nanos() <= to && lines.size() < MOST_LINES) {
+        lines.add(line.text());
+      }
+    });
     return new NodeLog(lines);
   }
 

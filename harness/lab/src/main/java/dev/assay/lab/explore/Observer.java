@@ -192,14 +192,11 @@ final class Observer {
   private Optional<String> exited() {
     List<Entry> starts = Events.of(history, Events.STARTED).toList();
     return Events.of(history, Events.DIED)
-        .filter(
-            death ->
-                !Boolean.TRUE.equals(Events.fields(death).get("provoked"))
-                    || starts.stream()
-                        .noneMatch(
-                            start ->
-                                start.actor().equals(death.actor())
-                                    && start.index() > death.index()))
+        .filter(death ->
+            !Boolean.TRUE.equals(Events.fields(death).get("provoked"))
+                || starts.stream()
+                    .noneMatch(start ->
+                        start.actor().equals(death.actor()) && start.index() > death.index()))
         .map(death -> death.actor().toString())
         .findFirst();
   }
@@ -364,13 +361,9 @@ final class Observer {
     boolean changes = !phase.name().equals(Scenarios.NORMAL) && (subject || role.equals("leader"));
     if (!target.watchesDisks() && changes) {
       untimed(phase, node, role, subject)
-          .forEach(
-              event ->
-                  points.add(
-                      place(
-                          end.at(event, "", phase.name(), false, UNTIMED_MILLIS),
-                          node,
-                          phase.to())));
+          .forEach(event ->
+              points.add(
+                  place(end.at(event, "", phase.name(), false, UNTIMED_MILLIS), node, phase.to())));
     }
     Set<String> keys = new HashSet<>();
     return points.stream().filter(each -> keys.add(each.point().key())).limit(MOST_POINTS).toList();
@@ -424,10 +417,9 @@ final class Observer {
   private List<String> subjects(Phase phase) {
     Step cause = script.steps().get(phase.step());
     return script.faults().stream()
-        .filter(
-            fault ->
-                fault.fault() == cause.fault()
-                    && (!cause.begins() || !fault.kind().equals(Scenarios.KILL)))
+        .filter(fault ->
+            fault.fault() == cause.fault()
+                && (!cause.begins() || !fault.kind().equals(Scenarios.KILL)))
         .flatMap(fault -> fault.roles().stream())
         .toList();
   }

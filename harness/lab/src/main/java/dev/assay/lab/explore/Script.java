@@ -65,9 +65,8 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
   Script workingAtLeast(long millis) {
     return withSteps(
         steps.stream()
-            .map(
-                step ->
-                    step.works() && step.millis() < millis ? work(millis).steps.getLast() : step)
+            .map(step ->
+                step.works() && step.millis() < millis ? work(millis).steps.getLast() : step)
             .toList());
   }
 

@@ -152,12 +152,9 @@ final class StateFrontier {
     IntStream.range(0, 1 << nodes.size())
         .filter(set -> Integer.bitCount(set) == cut.first().size())
         .limit(MOST_ORDERS)
-        .forEach(
-            set ->
-                orders.add(
-                    nodes.stream()
-                        .filter(node -> ((set >> nodes.indexOf(node)) & 1) == 1)
-                        .toList()));
+        .forEach(set ->
+            orders.add(
+                nodes.stream().filter(node -> ((set >> nodes.indexOf(node)) & 1) == 1).toList()));
     orders.add(nodes);
     return orders;
   }

@@ -75,11 +75,8 @@ final class TrialChooser {
         findings
             .nextQuick(brief)
             .or(() -> due ? findings.next().filter(budget::admits) : Optional.empty())
-            .orElseGet(
-                () ->
-                    enough
-                        ? null
-                        : fitted(search(lanes, open, behind, now, random), budget, random));
+            .orElseGet(() ->
+                enough ? null : fitted(search(lanes, open, behind, now, random), budget, random));
     return job != null && job.alone() && !running.isEmpty()
         ? fitted(whileDraining(random), budget, random)
         : job;

@@ -16,21 +16,18 @@ record WaiverCheck(Waivers waivers, String system) {
     String[] parts = violation.split(": ", 2);
     return waivers
         .find(workload, system, parts[0], parts.length > 1 ? parts[1] : "")
-        .or(
-            () ->
-                exited && Judge.LIVENESS.contains(parts[0])
-                    ? find(workload, Headline.NODE_EXITS, false)
-                    : Optional.empty());
+        .or(() ->
+            exited && Judge.LIVENESS.contains(parts[0])
+                ? find(workload, Headline.NODE_EXITS, false)
+                : Optional.empty());
   }
 
   /** The waivers for the violations of these trials; empty if any violation is not covered. */
   List<Waiver> covering(Collection<Violations> trials) {
     List<Optional<Waiver>> found =
         trials.stream()
-            .flatMap(
-                trial ->
-                    trial.classes().stream()
-                        .map(each -> find(trial.workload(), each, trial.exited())))
+            .flatMap(trial ->
+                trial.classes().stream().map(each -> find(trial.workload(), each, trial.exited())))
             .toList();
     return found.contains(Optional.<Waiver>empty())
         ? List.of()

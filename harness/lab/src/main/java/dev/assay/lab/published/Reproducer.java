@@ -106,11 +106,10 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
 
   private static List<String> kinds(RunResult run) {
     return CrashState.in(run.files().folder())
-        .map(
-            state ->
-                Events.crashes(state.history()).stream()
-                    .map(crash -> "" + Events.fields(crash).get("kind"))
-                    .toList())
+        .map(state ->
+            Events.crashes(state.history()).stream()
+                .map(crash -> "" + Events.fields(crash).get("kind"))
+                .toList())
         .orElseGet(run.judgement()::kindsProven);
   }
 

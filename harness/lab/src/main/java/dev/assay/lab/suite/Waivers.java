@@ -119,10 +119,9 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
   /** A sentence for each expired waiver, which was read from {@code file}. */
   public List<String> expiredNotes(@Nullable Path file) {
     return expired.stream()
-        .map(
-            each ->
-                "%s, line %d: this waiver (%s) expired on %s and no longer applies; its reason: %s"
-                    .formatted(file, each.line(), each.subject(), each.until(), each.reason()))
+        .map(each ->
+            "%s, line %d: this waiver (%s) expired on %s and no longer applies; its reason: %s"
+                .formatted(file, each.line(), each.subject(), each.until(), each.reason()))
         .toList();
   }
 

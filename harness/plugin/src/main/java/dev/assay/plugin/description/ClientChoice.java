@@ -73,14 +73,13 @@ final class ClientChoice {
     Map<String, String> values = new TreeMap<>();
     options.forEach((key, value) -> values.put(key, value.fill(global)));
     passwordFile(global).ifPresent(file -> values.put(ProtocolSystem.PASSWORD_FILE, file));
-    values.forEach(
-        (key, value) ->
-            client
-                .get("options")
-                .get(key)
-                .require(
-                    !value.equals(Secrets.MASK),
-                    "the secret was removed from this copy: use the original description"));
+    values.forEach((key, value) ->
+        client
+            .get("options")
+            .get(key)
+            .require(
+                !value.equals(Secrets.MASK),
+                "the secret was removed from this copy: use the original description"));
     follows.ifPresent(word -> values.put(ProtocolSystem.FOLLOWS, word));
     try {
       return provider.define(values);

@@ -144,11 +144,10 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
           .or(() -> Optional.ofNullable(protocol).map(own -> own.claims().transactions()))
           .flatMap(Consistency::of)
           .filter(model -> !model.keepsTotals())
-          .ifPresent(
-              model ->
-                  unsupported.putIfAbsent(
-                      "bank",
-                      "claims.transactions is " + model.word() + ", which lets the total change"));
+          .ifPresent(model ->
+              unsupported.putIfAbsent(
+                  "bank",
+                  "claims.transactions is " + model.word() + ", which lets the total change"));
     }
     return unsupported;
   }

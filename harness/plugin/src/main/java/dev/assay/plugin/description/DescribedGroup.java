@@ -44,11 +44,9 @@ final class DescribedGroup {
   static List<String> names(YamlValue groups, String main) {
     Map<String, YamlValue> entries = groups.map(NAME, NAME_FORM, entry -> entry);
     groups.require(entries.size() <= MOST_GROUPS, "at most " + MOST_GROUPS + " groups are allowed");
-    entries.forEach(
-        (name, entry) ->
-            entry.require(
-                !RESERVED.contains(name) && !name.equals(main),
-                "this name is taken: choose another"));
+    entries.forEach((name, entry) ->
+        entry.require(
+            !RESERVED.contains(name) && !name.equals(main), "this name is taken: choose another"));
     return entries.isEmpty()
         ? List.of()
         : Stream.concat(entries.keySet().stream(), Stream.of(main)).toList();
@@ -113,10 +111,8 @@ final class DescribedGroup {
     try {
       SystemProvider provider =
           description
-              .<SystemProvider>map(
-                  file ->
-                      new DescribedSystem(
-                          file, file.protocol().map(builtIns).orElse(null), builtIns))
+              .<SystemProvider>map(file ->
+                  new DescribedSystem(file, file.protocol().map(builtIns).orElse(null), builtIns))
               .orElseGet(() -> builtIns.apply(system.orElseThrow().fill(global)));
       ServerDefinition server = provider.define(own).server();
       Bounds all = server.ability(Bounds.class).orElse(bounds).overriddenBy(bounds);

@@ -78,9 +78,8 @@ final class DescribedLauncher implements Launcher, Abilities.Containers {
   public String missing(Map<String, String> given) {
     return description.programs.stream()
         .filter(program -> find(program).isEmpty())
-        .map(
-            program ->
-                description.name + " needs the program " + program + ", which is not on the PATH")
+        .map(program ->
+            description.name + " needs the program " + program + ", which is not on the PATH")
         .findFirst()
         .orElse("");
   }

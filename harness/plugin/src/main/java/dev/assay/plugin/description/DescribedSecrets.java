@@ -40,29 +40,26 @@ public final class DescribedSecrets {
     this.groups = description.groups;
     this.description = description;
     entries(top.get("client").get("options"))
-        .forEach(
-            (name, value) -> {
-              if (Secrets.isName(name)) {
-                add(value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (Secrets.isName(name)) {
+            add(value);
+          }
+        });
     for (DescribedGroup group : groups) {
       entries(top.get("groups").get(group.name).get("set"))
-          .forEach(
-              (key, value) -> {
-                if (includes(group.name + "." + key)) {
-                  add(value);
-                }
-              });
+          .forEach((key, value) -> {
+            if (includes(group.name + "." + key)) {
+              add(value);
+            }
+          });
     }
     entries(top.get("settings"))
-        .forEach(
-            (key, value) -> {
-              if (keys.contains(key) || (Secrets.isName(key) && !value.isList())) {
-                keys.add(key);
-                written.addAll(value.isList() ? value.list(each -> each) : List.of(value));
-              }
-            });
+        .forEach((key, value) -> {
+          if (keys.contains(key) || (Secrets.isName(key) && !value.isList())) {
+            keys.add(key);
+            written.addAll(value.isList() ? value.list(each -> each) : List.of(value));
+          }
+        });
   }
 
   private static Map<String, YamlValue> entries(YamlValue mapping) {
@@ -94,12 +91,11 @@ public final class DescribedSecrets {
   /** Masks the secrets in a text that was made from these values of the placeholders. */
   String maskedOutput(String text, Map<String, String> placeholders) {
     Map<String, String> settings = new TreeMap<>();
-    placeholders.forEach(
-        (name, value) -> {
-          if (name.startsWith(SET)) {
-            settings.put(name.substring(SET.length()), value);
-          }
-        });
+    placeholders.forEach((name, value) -> {
+      if (name.startsWith(SET)) {
+        settings.put(name.substring(SET.length()), value);
+      }
+    });
     return Secrets.masked(text, values(settings));
   }
 

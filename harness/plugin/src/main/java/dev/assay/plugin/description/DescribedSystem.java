@@ -35,13 +35,12 @@ public record DescribedSystem(
 
   @Override
   public SystemDefinition define(Map<String, String> settings) {
-    settings.forEach(
-        (key, value) -> {
-          if (description.groups.stream().noneMatch(group -> group.takes(key))) {
-            description.placeholders.check(
-                key.replaceFirst("^older\\.", ""), value, description.secrets().includes(key));
-          }
-        });
+    settings.forEach((key, value) -> {
+      if (description.groups.stream().noneMatch(group -> group.takes(key))) {
+        description.placeholders.check(
+            key.replaceFirst("^older\\.", ""), value, description.secrets().includes(key));
+      }
+    });
     Map<String, String> global = description.placeholders.global(settings);
     SystemDefinition builtIn =
         protocol == null ? null : description.client.define(protocol, global);

@@ -158,11 +158,10 @@ final class NodeProbes implements StatusProbe {
   private void keep(NodePlan node, ProgramClient client) {
     Idle again = new Idle(client, MonotonicClock.nanos());
     idle.put(node.name(), again);
-    WHEN_IDLE.execute(
-        () -> {
-          if (idle.remove(node.name(), again)) {
-            client.close();
-          }
-        });
+    WHEN_IDLE.execute(() -> {
+      if (idle.remove(node.name(), again)) {
+        client.close();
+      }
+    });
   }
 }

@@ -94,9 +94,8 @@ final class Placeholders {
   /** The values that do not depend on a node. */
   Map<String, String> global(Map<String, String> given) {
     Map<String, String> values = new TreeMap<>(Map.of("here", here.toString()));
-    settings.forEach(
-        (key, setting) ->
-            values.put("set." + key, given.getOrDefault(key, setting.values.getFirst())));
+    settings.forEach((key, setting) ->
+        values.put("set." + key, given.getOrDefault(key, setting.values.getFirst())));
     return values;
   }
 
@@ -149,11 +148,10 @@ final class Placeholders {
     }
     List<Map<String, String>> members = new ArrayList<>();
     new TreeMap<>(plan.groups().getOrDefault(group, Map.of("n1", "127.0.0.1:0")))
-        .forEach(
-            (name, address) -> {
-              String[] parts = address.split(":", 2);
-              members.add(node(plan, name, members.size() + 1, parts[0], parts[1]));
-            });
+        .forEach((name, address) -> {
+          String[] parts = address.split(":", 2);
+          members.add(node(plan, name, members.size() + 1, parts[0], parts[1]));
+        });
     return members;
   }
 

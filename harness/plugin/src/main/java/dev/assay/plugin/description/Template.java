@@ -55,11 +55,10 @@ record Template(String text) {
   String fill(Map<String, String> values) {
     return PLACEHOLDER
         .matcher(text)
-        .replaceAll(
-            found ->
-                found.group(1) == null
-                    ? "{{"
-                    : Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
+        .replaceAll(found ->
+            found.group(1) == null
+                ? "{{"
+                : Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)))));
   }
 
   /** The environment variable that holds a placeholder's value. */

@@ -117,14 +117,13 @@ public final class YamlFile {
         .map(value -> Objects.requireNonNull(value.node()))
         .distinct()
         .sorted(Comparator.comparingInt(node -> -node.getStartMark().getIndex()))
-        .forEach(
-            node -> {
-              int start = original.offsetByCodePoints(0, node.getStartMark().getIndex());
-              int end = original.offsetByCodePoints(0, node.getEndMark().getIndex());
-              int length = original.substring(start, end).stripTrailing().length();
-              String anchor = node.getAnchor() == null ? "" : "&" + node.getAnchor() + " ";
-              text.replace(start, start + length, anchor + word);
-            });
+        .forEach(node -> {
+          int start = original.offsetByCodePoints(0, node.getStartMark().getIndex());
+          int end = original.offsetByCodePoints(0, node.getEndMark().getIndex());
+          int length = original.substring(start, end).stripTrailing().length();
+          String anchor = node.getAnchor() == null ? "" : "&" + node.getAnchor() + " ";
+          text.replace(start, start + length, anchor + word);
+        });
     return text.toString();
   }
 

@@ -71,9 +71,8 @@ final class DescribedGroupTest {
         .containsExactly(
             tuple("z", "etcd", 3, true), tuple("y", "b", 5, false), tuple("x", "x", 1, false));
     assertThat(groups)
-        .map(
-            group ->
-                group.server().ability(Abilities.User.class).map(Abilities.User::name).orElse(""))
+        .map(group ->
+            group.server().ability(Abilities.User.class).map(Abilities.User::name).orElse(""))
         .containsExactly("", "other", "999");
     assertThat(groups.getLast().server().probe().reportsLeader()).isFalse();
   }

@@ -170,13 +170,12 @@ final class DescribedSystemTest {
   void aFailedInitNamesNodeStatusAndOutput() throws IOException {
     SystemDefinition system = system(PLAIN + "hooks: {init: 'echo no quorum >&2; exit 3'}");
     assertThatIOException()
-        .isThrownBy(
-            () ->
-                system
-                    .server()
-                    .ability(Abilities.Bootstrap.class)
-                    .orElseThrow()
-                    .initialize(List.of(node(1)), () -> false))
+        .isThrownBy(() ->
+            system
+                .server()
+                .ability(Abilities.Bootstrap.class)
+                .orElseThrow()
+                .initialize(List.of(node(1)), () -> false))
         .withMessageStartingWith("n1: hook init exited with 3: no quorum");
   }
 
@@ -184,13 +183,12 @@ final class DescribedSystemTest {
   void aHookIsKilledAtItsTimeout() throws IOException {
     SystemDefinition system = system(PLAIN + "hooks: {init: {run: yes again, timeout: 300ms}}");
     assertThatIOException()
-        .isThrownBy(
-            () ->
-                system
-                    .server()
-                    .ability(Abilities.Bootstrap.class)
-                    .orElseThrow()
-                    .initialize(List.of(node(1)), () -> true))
+        .isThrownBy(() ->
+            system
+                .server()
+                .ability(Abilities.Bootstrap.class)
+                .orElseThrow()
+                .initialize(List.of(node(1)), () -> true))
         .withMessageStartingWith("n1: hook init timed out and was killed");
   }
 

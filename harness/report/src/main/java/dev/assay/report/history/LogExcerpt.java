@@ -80,11 +80,9 @@ public record LogExcerpt(String file, List<Line> lines) {
       log.scan(line -> templates.add(line.text(), isNear(line, window) ? 1 : FAR_WEIGHT));
     }
     return logs.stream()
-        .map(
-            log ->
-                new LogExcerpt(
-                    folder.relativize(log.file()).toString(),
-                    chosen(log, from, to, window, templates)))
+        .map(log ->
+            new LogExcerpt(
+                folder.relativize(log.file()).toString(), chosen(log, from, to, window, templates)))
         .filter(excerpt -> !excerpt.lines().isEmpty())
         .toList();
   }
@@ -113,18 +111,17 @@ public record LogExcerpt(String file, List<Line> lines) {
     Nearest end = new Nearest(to);
     Rarest near = new Rarest(templates, new TreeMap<>());
     Rarest untimed = new Rarest(templates, new TreeMap<>());
-    log.scan(
-        line -> {
-          begin.offer(line);
-          end.offer(line);
-          if (isNear(line, window)) {
-            near.offer(line, Math.min(Math.abs(line.nanos() - from), Math.abs(line.nanos() - to)));
-          } else if (line.nanos() == UNTIMED) {
-            untimed.offer(line, -line.number());
-          } else {
-            untimed.best.clear();
-          }
-        });
+    log.scan(line -> {
+      begin.offer(line);
+      end.offer(line);
+      if (isNear(line, window)) {
+        near.offer(line, Math.min(Math.abs(line.nanos() - from), Math.abs(line.nanos() - to)));
+      } else if (line.nanos() == UNTIMED) {
+        untimed.offer(line, -line.number());
+      } else {
+        untimed.best.clear();
+      }
+    });
     TreeMap<Integer, Line> kept = new TreeMap<>();
     Rarest rarest = near.best.isEmpty() ? untimed : near;
     rarest.best.values().forEach(rare -> kept.put(rare.line().number(), rare.line()));

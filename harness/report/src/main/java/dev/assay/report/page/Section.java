@@ -439,14 +439,11 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.leaf("caption", "Latency over the whole run, by operation type");
       html.headings("", "ok", "p50", "p95", "p99", "max");
       Map<String, Quantiles> byKind = picture.bins().byKind();
-      byKind.forEach(
-          (kind, quantiles) -> {
-            html.open("tr")
-                .leaf("th", kind, "scope", "row")
-                .number(Wording.count(quantiles.count()));
-            quantiles(html, quantiles);
-            html.close();
-          });
+      byKind.forEach((kind, quantiles) -> {
+        html.open("tr").leaf("th", kind, "scope", "row").number(Wording.count(quantiles.count()));
+        quantiles(html, quantiles);
+        html.close();
+      });
       html.close(3);
     }
 
@@ -532,10 +529,8 @@ public record Section(String id, String title, Consumer<Html> content) {
       List<Entry> others =
           picture.input().history().stream()
               .filter(line -> from <= line.time() && line.time() <= end)
-              .filter(
-                  line ->
-                      line.actor() instanceof Actor.Node
-                          || picture.flagged().contains(line.index()))
+              .filter(line ->
+                  line.actor() instanceof Actor.Node || picture.flagged().contains(line.index()))
               .toList();
       List<String> nodes = picture.nodes().stream().map(NodeStory::name).toList();
       html.leaf("h3", "Around " + near + ": " + Wording.at(from) + " to " + Wording.at(end));

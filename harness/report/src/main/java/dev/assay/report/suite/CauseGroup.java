@@ -22,9 +22,8 @@ public record CauseGroup<T>(List<T> members, Function<T, Symptom> symptom) {
     for (T finding : findings.stream().sorted(Comparator.comparing(status)).toList()) {
       Symptom own = symptom.apply(finding);
       groups.stream()
-          .filter(
-              group ->
-                  group.stream().map(symptom).allMatch(each -> own.commonCause(each).isPresent()))
+          .filter(group ->
+              group.stream().map(symptom).allMatch(each -> own.commonCause(each).isPresent()))
           .findFirst()
           .ifPresentOrElse(
               group -> group.add(finding), () -> groups.add(new ArrayList<>(List.of(finding))));

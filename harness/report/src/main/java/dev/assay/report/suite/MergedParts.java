@@ -40,23 +40,22 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
     List<Part.Case> cases = new ArrayList<>();
     List<Finding> findings = new ArrayList<>();
     Map<Integer, Part> found = new TreeMap<>();
-    parts.forEach(
-        (folder, part) -> {
-          found.put(part.index(), part);
-          for (Part.Case one : part.cases()) {
-            Symptom symptom = part.symptoms().get(one.name());
-            if (symptom == null) {
-              cases.add(seenFrom(folder, one, one.name()));
-            } else {
-              // Each part numbers its findings from 1.
-              String name = one.name() + ", in part " + part.index();
-              findings.add(new Finding(seenFrom(folder, one, name), symptom));
-            }
-          }
-          if (part.exitCode() > 0 && part.cases().stream().allMatch(MergedParts::passed)) {
-            cases.add(lacking(part.index(), "The part exited with code " + part.exitCode() + "."));
-          }
-        });
+    parts.forEach((folder, part) -> {
+      found.put(part.index(), part);
+      for (Part.Case one : part.cases()) {
+        Symptom symptom = part.symptoms().get(one.name());
+        if (symptom == null) {
+          cases.add(seenFrom(folder, one, one.name()));
+        } else {
+          // Each part numbers its findings from 1.
+          String name = one.name() + ", in part " + part.index();
+          findings.add(new Finding(seenFrom(folder, one, name), symptom));
+        }
+      }
+      if (part.exitCode() > 0 && part.cases().stream().allMatch(MergedParts::passed)) {
+        cases.add(lacking(part.index(), "The part exited with code " + part.exitCode() + "."));
+      }
+    });
     for (int index : missing()) {
       Part part = found.get(index);
       String why =
@@ -74,13 +73,12 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
 
   private static Stream<GroupedCase> grouped(List<Finding> findings) {
     return CauseGroup.of(findings, each -> each.one().status(), Finding::symptom).stream()
-        .map(
-            group ->
-                new GroupedCase(
-                    group.lead().one(),
-                    group.others().stream()
-                        .map(each -> new GroupedCase.Member(group.why(each), each.one()))
-                        .toList()));
+        .map(group ->
+            new GroupedCase(
+                group.lead().one(),
+                group.others().stream()
+                    .map(each -> new GroupedCase.Member(group.why(each), each.one()))
+                    .toList()));
   }
 
   /** Whether the case leaves the verdict valid. */
@@ -108,11 +106,10 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts) {
     return Verdict.merge(
         cases().stream()
             .map(GroupedCase::lead)
-            .map(
-                one ->
-                    passed(one)
-                        ? Verdict.VALID
-                        : one.status() == Status.INVALID ? Verdict.INVALID : Verdict.UNKNOWN)
+            .map(one ->
+                passed(one)
+                    ? Verdict.VALID
+                    : one.status() == Status.INVALID ? Verdict.INVALID : Verdict.UNKNOWN)
             .toList());
   }
 

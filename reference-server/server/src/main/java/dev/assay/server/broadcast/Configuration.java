@@ -142,13 +142,12 @@ public record Configuration(long version, long token, SortedMap<Integer, String>
   /** The members in the format of {@code /zookeeper/config}; empty if there are none. */
   public String text() {
     StringBuilder text = new StringBuilder();
-    servers.forEach(
-        (id, line) -> {
-          String[] parts = line.split(";", -1);
-          String client = parts.length > 1 ? parts[1] : "";
-          String host = client.isEmpty() ? "" : client.contains(":") ? ";" : ";0.0.0.0:";
-          text.append("server." + id + "=" + parts[0] + host + client + "\n");
-        });
+    servers.forEach((id, line) -> {
+      String[] parts = line.split(";", -1);
+      String client = parts.length > 1 ? parts[1] : "";
+      String host = client.isEmpty() ? "" : client.contains(":") ? ";" : ";0.0.0.0:";
+      text.append("server." + id + "=" + parts[0] + host + client + "\n");
+    });
     return version == 0 && servers.isEmpty() ? "" : text + "version=" + Long.toHexString(version);
   }
 

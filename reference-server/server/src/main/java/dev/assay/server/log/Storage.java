@@ -238,23 +238,21 @@ public class Storage {
   /** Adopts a leader's snapshot as this node's own, keeping the log entries after it. */
   @SuppressWarnings("ReferenceEquality") // This very one: it may have been given up.
   public void adopt(SnapshotWriter whole, Consumer<Iterator<byte[]>> done) {
-    wal.whenDurable(
-        () -> {
-          if (installation == whole) {
-            // This node's own snapshot is older, and may be about to get the same name.
-            if (writer != null) {
-              env.snapshotDisk().delete(SnapshotFile.name(writer.zxid()));
-              writer = null;
-            }
-            whole.finish(
-                () -> {
-                  installation = null;
-                  written(whole);
-                  env.trace("snapshot-installed", whole.zxid());
-                  done.accept(chunks(SnapshotFile.name(whole.zxid())));
-                });
-          }
+    wal.whenDurable(() -> {
+      if (installation == whole) {
+        // This node's own snapshot is older, and may be about to get the same name.
+        if (writer != null) {
+          env.snapshotDisk().delete(SnapshotFile.name(writer.zxid()));
+          writer = null;
+        }
+        whole.finish(() -> {
+          installation = null;
+          written(whole);
+          env.trace("snapshot-installed", whole.zxid());
+          done.accept(chunks(SnapshotFile.name(whole.zxid())));
         });
+      }
+    });
   }
 
   /**

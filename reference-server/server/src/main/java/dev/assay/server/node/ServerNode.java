@@ -94,11 +94,10 @@ public final class ServerNode implements Node {
     broadcast.start();
     if (recordsTerms && machine.position() == 0) {
       // Older logs do not record commits, but a client's request follows that of its session.
-      broadcast.open(
-          (entry, _) ->
-              olderCommit |=
-                  EnvelopeCodec.level(entry) < StateMachine.LINEAGE_LEVEL
-                      && EnvelopeCodec.client(entry) != 0);
+      broadcast.open((entry, _) ->
+          olderCommit |=
+              EnvelopeCodec.level(entry) < StateMachine.LINEAGE_LEVEL
+                  && EnvelopeCodec.client(entry) != 0);
     }
   }
 

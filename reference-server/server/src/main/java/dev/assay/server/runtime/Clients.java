@@ -99,11 +99,10 @@ final class Clients {
     var _ =
         channel
             .closeFuture()
-            .addListener(
-                _ -> {
-                  open.remove(channel);
-                  hosts.computeIfPresent(host, (_, count) -> count == 1 ? null : count - 1);
-                });
+            .addListener(_ -> {
+              open.remove(channel);
+              hosts.computeIfPresent(host, (_, count) -> count == 1 ? null : count - 1);
+            });
     boolean full = open.size() > limits.clientConnections();
     boolean onlyWords = full || ofHost > limits.connectionsPerHost();
     if (onlyWords) {
@@ -165,12 +164,11 @@ final class Clients {
     }
 
     private void post(Event event) {
-      loop.post(
-          () -> {
-            if (known.containsKey(id)) {
-              events.accept(event);
-            }
-          });
+      loop.post(() -> {
+        if (known.containsKey(id)) {
+          events.accept(event);
+        }
+      });
     }
 
     /** The number of open client connections. */
@@ -193,12 +191,11 @@ final class Clients {
     }
 
     void closed() {
-      loop.post(
-          () -> {
-            if (known.remove(id) != null) {
-              events.accept(new Event.ClientGone(id));
-            }
-          });
+      loop.post(() -> {
+        if (known.remove(id) != null) {
+          events.accept(new Event.ClientGone(id));
+        }
+      });
     }
   }
 }

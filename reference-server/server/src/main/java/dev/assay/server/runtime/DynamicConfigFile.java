@@ -58,19 +58,17 @@ final class DynamicConfigFile implements AutoCloseable {
     config
         .file()
         .filter(_ -> !config.keepsPeerAddresses())
-        .ifPresent(
-            file ->
-                writer.execute(
-                    () -> {
-                      try {
-                        write(file.toRealPath(), version, servers);
-                      } catch (IOException e) {
-                        LOG.warn(
-                            "cannot update the members in {}, so only the data has them: {}",
-                            file,
-                            e.toString());
-                      }
-                    }));
+        .ifPresent(file ->
+            writer.execute(() -> {
+              try {
+                write(file.toRealPath(), version, servers);
+              } catch (IOException e) {
+                LOG.warn(
+                    "cannot update the members in {}, so only the data has them: {}",
+                    file,
+                    e.toString());
+              }
+            }));
   }
 
   private void write(Path file, long version, SortedMap<Integer, String> servers)
@@ -97,12 +95,9 @@ final class DynamicConfigFile implements AutoCloseable {
     dynamic
         .toString()
         .chars()
-        .forEach(
-            c ->
-                kept.append(
-                    c == '\\' || c < ' ' || c > '~'
-                        ? "\\u%04x".formatted(c)
-                        : Character.toString(c)));
+        .forEach(c ->
+            kept.append(
+                c == '\\' || c < ' ' || c > '~' ? "\\u%04x".formatted(c) : Character.toString(c)));
     replace(file, kept.append('\n').toString().getBytes(StandardCharsets.ISO_8859_1), file);
   }
 

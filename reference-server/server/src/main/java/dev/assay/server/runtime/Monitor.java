@@ -190,17 +190,15 @@ record Monitor(
       case DUMP -> sessions(seen.state().sessions().values());
       case WCHS, WCHC, WCHP -> watches(word, ask(node::watched));
       case CRST ->
-          ask(
-              () -> {
-                clients.views().forEach(client -> client.own.reset());
-                return "Connection stats reset.\n";
-              });
+          ask(() -> {
+            clients.views().forEach(client -> client.own.reset());
+            return "Connection stats reset.\n";
+          });
       case SRST ->
-          ask(
-              () -> {
-                clients.traffic.reset();
-                return "Server stats reset.\n";
-              });
+          ask(() -> {
+            clients.traffic.reset();
+            return "Server stats reset.\n";
+          });
       case RUOK, ENVI, GTMK, STMK -> throw new IllegalArgumentException("needs no node: " + word);
     };
   }
@@ -289,16 +287,15 @@ record Monitor(
 
   private static String watches(FourLetterWord word, SortedMap<Long, SortedSet<String>> watched) {
     Map<String, Set<String>> byFirst = new TreeMap<>();
-    watched.forEach(
-        (session, paths) -> {
-          for (String path : paths) {
-            String watcher = "0x" + Long.toHexString(session);
-            boolean byPath = word != FourLetterWord.WCHC;
-            byFirst
-                .computeIfAbsent(byPath ? path : watcher, _ -> new TreeSet<>())
-                .add(byPath ? watcher : path);
-          }
-        });
+    watched.forEach((session, paths) -> {
+      for (String path : paths) {
+        String watcher = "0x" + Long.toHexString(session);
+        boolean byPath = word != FourLetterWord.WCHC;
+        byFirst
+            .computeIfAbsent(byPath ? path : watcher, _ -> new TreeSet<>())
+            .add(byPath ? watcher : path);
+      }
+    });
     if (word == FourLetterWord.WCHS) {
       return "%d connections watching %d paths%nTotal watches:%d%n"
           .formatted(

@@ -198,12 +198,11 @@ public final class ServerProcess implements AutoCloseable {
   /** Waits for a mode and an epoch; empty on timeout. */
   public Optional<Status> await(Predicate<Status> wanted, Duration deadline) {
     CompletableFuture<Optional<Status>> answer = new CompletableFuture<>();
-    loop.post(
-        () -> {
-          waiting.add(
-              now -> answer.isDone() || (wanted.test(now) && answer.complete(Optional.of(now))));
-          answer(node.status());
-        });
+    loop.post(() -> {
+      waiting.add(
+          now -> answer.isDone() || (wanted.test(now) && answer.complete(Optional.of(now))));
+      answer(node.status());
+    });
     return answer
         .completeOnTimeout(Optional.empty(), deadline.toMillis(), TimeUnit.MILLISECONDS)
         .join();

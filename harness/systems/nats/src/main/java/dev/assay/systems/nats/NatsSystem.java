@@ -106,10 +106,8 @@ public final class NatsSystem extends InstalledSystem {
         List.of(),
         List.of(),
         names.stream()
-            .filter(
-                name ->
-                    name.matches(
-                        ".*/streams/[^/]+/msgs/\\d+\\.blk|.*/snapshots/snap\\.\\d+\\.\\d+"))
+            .filter(name ->
+                name.matches(".*/streams/[^/]+/msgs/\\d+\\.blk|.*/snapshots/snap\\.\\d+\\.\\d+"))
             .sorted()
             .toList());
   }
@@ -171,9 +169,8 @@ public final class NatsSystem extends InstalledSystem {
     StringBuilder text = new StringBuilder(serverLines(plan.name(), host, plan.clientPort()));
     List<String> routes = new ArrayList<>();
     plan.peers()
-        .forEach(
-            (node, ports) ->
-                routes.add("\"nats://" + plan.hosts().get(node) + ":" + ports.get(ROUTE) + "\""));
+        .forEach((node, ports) ->
+            routes.add("\"nats://" + plan.hosts().get(node) + ":" + ports.get(ROUTE) + "\""));
     if (!routes.isEmpty()) {
       text.append(
           clusterLines(
@@ -185,10 +182,9 @@ public final class NatsSystem extends InstalledSystem {
         .own(
             plan.settings(),
             Set.of("server_name", "listen", "port", "cluster", "jetstream", "jetstream.store_dir"))
-        .forEach(
-            (key, value) ->
-                (key.startsWith(JETSTREAM) ? jetstream : text)
-                    .append(key.replace(JETSTREAM, "") + ": " + value + "\n"));
+        .forEach((key, value) ->
+            (key.startsWith(JETSTREAM) ? jetstream : text)
+                .append(key.replace(JETSTREAM, "") + ": " + value + "\n"));
     Files.writeString(plan.folder().resolve("nats.conf"), text.append(jetstream).append("}\n"));
     return List.of(program.word(plan.settings()), "-c", "nats.conf");
   }

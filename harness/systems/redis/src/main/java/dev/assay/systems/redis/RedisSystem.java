@@ -180,11 +180,10 @@ public final class RedisSystem extends InstalledSystem {
         .filter(node -> !node.equals(first(plan)))
         .forEach(node -> text.append("sentinel known-replica assay " + server(plan, node) + "\n"));
     plan.peers()
-        .forEach(
-            (node, ports) ->
-                text.append(
-                    "sentinel known-sentinel assay %s %s %s\n"
-                        .formatted(plan.hosts().get(node), ports.get(SENTINEL), id(plan, node))));
+        .forEach((node, ports) ->
+            text.append(
+                "sentinel known-sentinel assay %s %s %s\n"
+                    .formatted(plan.hosts().get(node), ports.get(SENTINEL), id(plan, node))));
     return text.toString();
   }
 

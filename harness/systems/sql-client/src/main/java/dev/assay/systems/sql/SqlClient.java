@@ -164,14 +164,13 @@ final class SqlClient implements OperationClient {
   /** Closes a connection in the background, since that may block. */
   static void discard(@Nullable Connection connection) {
     if (connection != null) {
-      Thread.startVirtualThread(
-          () -> {
-            try {
-              connection.close();
-            } catch (SQLException _) {
-              // It is broken already, and the server rolls its transaction back.
-            }
-          });
+      Thread.startVirtualThread(() -> {
+        try {
+          connection.close();
+        } catch (SQLException _) {
+          // It is broken already, and the server rolls its transaction back.
+        }
+      });
     }
   }
 

@@ -128,11 +128,10 @@ public abstract class SqlSystem extends ProtocolSystem implements Dialect {
     if (idle.putIfAbsent(address, again) != null) {
       SqlClient.discard(connection);
     }
-    WHEN_IDLE.execute(
-        () -> {
-          if (idle.remove(address, again)) {
-            SqlClient.discard(connection);
-          }
-        });
+    WHEN_IDLE.execute(() -> {
+      if (idle.remove(address, again)) {
+        SqlClient.discard(connection);
+      }
+    });
   }
 }
