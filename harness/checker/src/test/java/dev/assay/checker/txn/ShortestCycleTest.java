@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
 import dev.assay.checker.play.Histories;
 import dev.assay.checker.play.Recording;
 import dev.assay.checker.verdict.Earliest;
@@ -113,8 +114,7 @@ class ShortestCycleTest {
         Description about =
             new TextDescription("seed %d: %s%n%s", seed, Recording.text(history), guarantee);
         // The earliest cycle is shown, even if a later one is shorter.
-        int end = ((Number) requireNonNull(guarantee.details().get(Earliest.INDEX))).intValue();
-        int early = CyclesByTrial.fewest(history.subList(0, end + 1), lists, model);
+        int early = CyclesByTrial.fewest(knownAtTheViolation(history, guarantee), lists, model);
         int most = early < Integer.MAX_VALUE ? Math.max(early, fewest) : fewest;
         assertThat(shortest(guarantee)).as(about).isBetween(lists ? fewest : 0, most);
         assertThat(graph.nodes()).as(about).hasSizeLessThanOrEqualTo(Math.max(4, most));
@@ -122,6 +122,14 @@ class ShortestCycleTest {
       }
     }
     assertThat(compared).isGreaterThan(HISTORIES / 100);
+  }
+
+  /** The history in which the commits after the earliest violation have an unknown outcome. */
+  private static List<Entry> knownAtTheViolation(List<Entry> history, Guarantee guarantee) {
+    long end = ((Number) requireNonNull(guarantee.details().get(Earliest.INDEX))).longValue();
+    return history.stream()
+        .map(it -> it.index() > end && it.type() == EntryType.OK ? it.withType(EntryType.INFO) : it)
+        .toList();
   }
 
   /** A more serious cycle may lead while it is short; the shortest then gets a line. */
