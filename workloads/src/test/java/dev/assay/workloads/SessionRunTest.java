@@ -6,6 +6,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Verdict;
 import java.util.List;
 import java.util.Map;
@@ -104,7 +105,7 @@ class SessionRunTest {
     run.run("watch", RATE, 1);
     Judgement judgement = run.judge("watch");
     assertThat(judgement.verdict()).isEqualTo(Verdict.INVALID);
-    assertThat(judgement.guarantees().getFirst().anomaly()).isEqualTo("missed");
+    assertThat(Earliest.worstAnomaly(judgement.guarantees().getFirst())).isEqualTo("missed");
   }
 
   @Test
@@ -174,7 +175,8 @@ class SessionRunTest {
   void missedEventsAndStaleReadsAreFoundInConfiguration() {
     run.service.missEvery = 20;
     run.run("config", RATE, 1);
-    assertThat(run.judge("config").guarantees().getFirst().anomaly()).isEqualTo("missed");
+    assertThat(Earliest.worstAnomaly(run.judge("config").guarantees().getFirst()))
+        .isEqualTo("missed");
     VirtualRun other = new VirtualRun();
     other.service.staleNanos = 200_000_000;
     other.run("config", RATE, 1);

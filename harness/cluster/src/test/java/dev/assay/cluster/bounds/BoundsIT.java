@@ -22,6 +22,7 @@ import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,9 +55,15 @@ final class BoundsIT {
   @TempDir private Path folder;
   private final List<NodeEvent> events = new CopyOnWriteArrayList<>();
 
+  private String python = "";
+
   @BeforeEach
-  void needsPython() {
+  void needsPython() throws IOException {
     assumeTrue(Program.isThere("python3"), "needs python3");
+    // A wrapper on the PATH, such as pyenv's, would start processes that count against the bounds.
+    Process lookup =
+        new ProcessBuilder("python3", "-c", "import sys; print(sys.executable)").start();
+    python = new String(lookup.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
   }
 
   @AfterEach
@@ -83,7 +90,7 @@ final class BoundsIT {
         new FakeSystem() {
           @Override
           public Command command(NodePlan plan) {
-            return new Command(List.of("python3", SCRIPT, way), Map.of());
+            return new Command(List.of(python, SCRIPT, way), Map.of());
           }
         };
     ServerDefinition server = FakeSystem.server(hostile).with(Bounds.class, Bounds.parse(bounds));
@@ -207,7 +214,7 @@ final class BoundsIT {
   }
 
   private Process helper(HelperMark mark, String way) throws IOException {
-    return mark.on(new ProcessBuilder("python3", SCRIPT, way)).directory(folder.toFile()).start();
+    return mark.on(new ProcessBuilder(python, SCRIPT, way)).directory(folder.toFile()).start();
   }
 
   @ParameterizedTest
