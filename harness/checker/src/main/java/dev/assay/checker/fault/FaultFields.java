@@ -1,0 +1,36 @@
+package dev.assay.checker.fault;
+
+/**
+ * The fields of the nemesis' history entries. Each fault has two operations, one per {@link
+ * #PHASE}. Invocations hold the fault's {@link Parameters}, and completions hold the outcome.
+ */
+public final class FaultFields {
+  /** The id of the planned fault. */
+  public static final String FAULT = "fault";
+
+  /** {@link #BEGIN} or {@link #END}. */
+  public static final String PHASE = "phase";
+
+  /** The phase that injects the fault. */
+  public static final String BEGIN = "begin";
+
+  /** The phase that heals the fault. */
+  public static final String END = "end";
+
+  /** False if the cluster changed nothing. */
+  public static final String APPLIED = "applied";
+
+  /** Whether a probe showed the fault to be in effect or, at its end, to be over. */
+  public static final String PROVEN = "proven";
+
+  /** The probe's observation, or the reason why the fault was not applied. */
+  public static final String PROOF = "proof";
+
+  /** The names of the affected nodes. */
+  public static final String NODES = "nodes";
+
+  /** The affected links, as [from, to] pairs. */
+  public static final String LINKS = "links";
+
+  private FaultFields() {}
+}
