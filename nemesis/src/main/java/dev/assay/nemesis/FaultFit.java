@@ -72,8 +72,8 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     if (paced && !limitGiven) {
       limit = Math.max(limit, ample);
     }
-    long room = limit - Schedule.reservedMillis(spec.faults());
-    if (paced && room >= Math.max(1, named) * Schedule.leastTurnMillis(policy)) {
+    long room = limit - RandomPlan.reservedMillis(spec.faults());
+    if (paced && room >= Math.max(1, named) * RandomPlan.leastTurnMillis(policy)) {
       int turns = Math.clamp(room / meanTurn(policy), 1, spec.faults().size());
       List<String> kinds = Shortlist.of(words, spec.faults(), turns, spec.seed());
       return spec.withFaultPolicy(policy).withTimeLimitMillis(limit).withFaults(kinds);
@@ -178,12 +178,12 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
   /** A time limit with room for each named kind, and for at least a few faults. */
   private static long ample(FaultPolicy policy, RunSpec spec, int named) {
     return wholeSeconds(Math.max(LEAST_TURNS, named) * meanTurn(policy))
-        + Schedule.reservedMillis(spec.faults());
+        + RandomPlan.reservedMillis(spec.faults());
   }
 
   private static long meanTurn(FaultPolicy policy) {
     long most = policy.duration().mostMillis() + policy.interval().mostMillis();
-    return Math.ceilDiv(Schedule.leastTurnMillis(policy) + most, 2);
+    return Math.ceilDiv(RandomPlan.leastTurnMillis(policy) + most, 2);
   }
 
   private static long wholeSeconds(long millis) {

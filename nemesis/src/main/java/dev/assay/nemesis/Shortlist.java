@@ -29,7 +29,7 @@ public final class Shortlist {
    */
   public static List<String> of(
       List<String> words, List<String> possible, Duration timeLimit, long seed) {
-    return of(words, possible, Schedule.turns(timeLimit), seed);
+    return of(words, possible, RandomPlan.turns(timeLimit), seed);
   }
 
   /** The same for a run that has time for {@code turns} kinds. */

@@ -1,6 +1,6 @@
 /**
  * Fault planning and injection. {@link dev.assay.nemesis.FaultKinds} expands command-line names to
- * kinds, {@link dev.assay.nemesis.Schedule} draws a plan from the seed, and {@link
+ * kinds, {@link dev.assay.nemesis.RandomPlan} draws a plan from the seed, and {@link
  * dev.assay.nemesis.PlannedNemesis} resolves each fault's targets when it is due and calls the
  * cluster.
  *

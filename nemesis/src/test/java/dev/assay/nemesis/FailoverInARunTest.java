@@ -197,7 +197,7 @@ class FailoverInARunTest {
             .toList();
     List<String> kinds = Shortlist.of(words, possible, limit, seed);
     List<PlannedFault> plan =
-        Schedule.draw(
+        RandomPlan.draw(
             kinds,
             NodeGroups.of(NODES),
             limit,

@@ -46,7 +46,7 @@ class FaultFitTest {
 
   static List<PlannedFault> plan(RunSpec spec) {
     Duration limit = Duration.ofMillis(spec.timeLimitMillis());
-    return Schedule.draw(
+    return RandomPlan.draw(
         spec.faults(),
         NodeGroups.of(spec.nodeNames()),
         limit,

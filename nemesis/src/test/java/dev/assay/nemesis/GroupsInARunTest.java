@@ -138,7 +138,7 @@ class GroupsInARunTest {
     List<String> kinds = FaultKinds.expand(words(faults), 3, GroupFaultsTest.MEANS);
     Duration limit = Duration.ofSeconds(30);
     return run(
-        Schedule.draw(kinds, GROUPS, limit, new Seed(1), List.of(), true, FaultPolicy.DEFAULT),
+        RandomPlan.draw(kinds, GROUPS, limit, new Seed(1), List.of(), true, FaultPolicy.DEFAULT),
         MinorityFaults.of(kinds, GROUPS.main(), limit));
   }
 

@@ -97,7 +97,7 @@ class PlanInARunTest {
     cluster.restartMillis = restart;
     List<Entry> history = new ArrayList<>();
     List<PlannedFault> plan =
-        Schedule.draw(
+        RandomPlan.draw(
             kinds,
             NodeGroups.of(FakeCluster.NODES),
             limit,

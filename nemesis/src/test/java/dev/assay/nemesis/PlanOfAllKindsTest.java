@@ -34,7 +34,7 @@ class PlanOfAllKindsTest {
   private static final int SEEDS = 200;
 
   private static List<PlannedFault> draw(long seed) {
-    return Schedule.draw(
+    return RandomPlan.draw(
         ALL,
         NodeGroups.of(FIVE),
         HALF_A_MINUTE,
@@ -115,7 +115,7 @@ class PlanOfAllKindsTest {
   void noFaultWaitsForATriggerIfNoneIsAvailable() {
     for (long seed = 0; seed < SEEDS; seed++) {
       assertThat(
-              Schedule.draw(
+              RandomPlan.draw(
                   ALL,
                   NodeGroups.of(FIVE),
                   HALF_A_MINUTE,
@@ -195,7 +195,7 @@ class PlanOfAllKindsTest {
   void theCoreFaultRunsLastAndAloneAndHasADeadline() {
     for (long seed = 0; seed < SEEDS; seed++) {
       List<PlannedFault> plan =
-          Schedule.draw(
+          RandomPlan.draw(
               List.of("core", "kill", "partition", "power-loss"),
               NodeGroups.of(FIVE),
               Duration.ofSeconds(45),
@@ -221,7 +221,7 @@ class PlanOfAllKindsTest {
   @Test
   void theCoreAloneIsAPlanToo() {
     List<PlannedFault> plan =
-        Schedule.draw(
+        RandomPlan.draw(
             List.of("core"),
             NodeGroups.of(FIVE),
             Duration.ofSeconds(5),
@@ -236,7 +236,7 @@ class PlanOfAllKindsTest {
   void aCoreThatIsPlannedByHandMustLastLongEnoughToShowProgress() {
     Seed seed = new Seed(3);
     PlannedFault core =
-        Schedule.core(
+        RandomPlan.core(
             7,
             FIVE,
             List.of(),
@@ -249,7 +249,7 @@ class PlanOfAllKindsTest {
         .containsEntry("deadlineMillis", 10_000L)
         .containsEntry("size", 2L);
     assertThatThrownBy(() ->
-            Schedule.core(
+            RandomPlan.core(
                 7,
                 FIVE,
                 List.of(),

@@ -65,7 +65,7 @@ class ShortlistTest {
     double calm = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
       List<PlannedFault> plan =
-          Schedule.draw(
+          RandomPlan.draw(
               mixed(seed),
               NodeGroups.of(THREE),
               HALF_A_MINUTE,
@@ -85,7 +85,7 @@ class ShortlistTest {
     for (long seconds : List.of(8L, 20L, 30L)) {
       Duration limit = Duration.ofSeconds(seconds);
       assertThat(
-              Schedule.draw(
+              RandomPlan.draw(
                   few,
                   NodeGroups.of(THREE),
                   limit,
@@ -94,7 +94,7 @@ class ShortlistTest {
                   true,
                   FaultPolicy.DEFAULT))
           .isEqualTo(
-              Schedule.draw(
+              RandomPlan.draw(
                   few,
                   NodeGroups.of(THREE),
                   limit,
@@ -124,7 +124,7 @@ class ShortlistTest {
         List<String> kinds = Shortlist.of(List.of("mixed"), MIXED, limit, seed);
         Map<Track, Long> ends = new HashMap<>();
         for (PlannedFault fault :
-            Schedule.draw(
+            RandomPlan.draw(
                 kinds,
                 NodeGroups.of(THREE),
                 limit,

@@ -4,7 +4,7 @@ import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.Seed;
-import dev.assay.nemesis.Schedule;
+import dev.assay.nemesis.RandomPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +86,7 @@ public record WrittenPlan(long periodMillis, List<PlannedFault> steps) {
   }
 
   static List<PlannedFault> stepwise(List<PlannedFault> steps) {
-    return Schedule.numbered(
+    return RandomPlan.numbered(
         steps.stream().map(step -> step.with(PlanStep.STEPWISE, true)).toList());
   }
 
@@ -99,6 +99,6 @@ public record WrittenPlan(long periodMillis, List<PlannedFault> steps) {
         faults.add(step.at(0, step.atNanos() + (begin + dice.nextLong(CHANCE_MILLIS + 1)) * MILLI));
       }
     }
-    return Schedule.numbered(faults);
+    return RandomPlan.numbered(faults);
   }
 }

@@ -21,10 +21,6 @@ public final class World extends VirtualTimeDriver {
     return seed;
   }
 
-  void after(long nanos, Runnable task) {
-    at(now() + nanos, task);
-  }
-
   /** Runs until a time, or until a condition holds; returns whether it holds. */
   public boolean runUntil(long nanos, BooleanSupplier condition) {
     if (runUntil(condition, nanos)) {

@@ -10,4 +10,8 @@ public interface Driver {
 
   /** Runs a task on the driver when {@link #now} reaches {@code nanos}, or soon if it has. */
   void at(long nanos, Runnable task);
+
+  default void after(long nanos, Runnable task) {
+    at(now() + nanos, task);
+  }
 }

@@ -20,7 +20,7 @@ import dev.assay.engine.Sharding;
 import dev.assay.engine.TestDefinition;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.nemesis.Schedule;
+import dev.assay.nemesis.RandomPlan;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -131,7 +131,7 @@ public interface Backend {
 
   /** The fault plan drawn from a run's seed. */
   default List<PlannedFault> plan(RunSpec spec, NodeGroups groups) {
-    return Schedule.draw(
+    return RandomPlan.draw(
         spec.faults(),
         groups,
         Duration.ofMillis(spec.timeLimitMillis()),

@@ -17,7 +17,7 @@ import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Systems;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.nemesis.Schedule;
+import dev.assay.nemesis.RandomPlan;
 import dev.assay.plugin.ProtocolSystem;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.workloads.BuiltInWorkload;
@@ -93,7 +93,7 @@ public record TestSetup(
     RunSpec spec = UsageException.unlessGiven(() -> hosting.completed(asked));
     List<PlannedFault> drawn = hosting.plan(spec, means(spec).nodeGroups(spec.nodeNames()));
     if (system.server().ability(Abilities.LastingDamage.class).isPresent()) {
-      drawn = Schedule.damagingOneMinority(drawn);
+      drawn = RandomPlan.damagingOneMinority(drawn);
     }
     return test(spec, new TestDefinition.Faults(faultWords, drawn, false));
   }

@@ -6,7 +6,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.WrittenPlan;
-import dev.assay.nemesis.Schedule;
+import dev.assay.nemesis.RandomPlan;
 import dev.assay.simulator.SimCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ public final class FaultPlans {
     List<String> nodes = spec.nodeNames();
     List<PlannedFault> plan =
         new ArrayList<>(
-            Schedule.draw(
+            RandomPlan.draw(
                 kinds,
                 NodeGroups.of(nodes),
                 Duration.ofMillis(faults),
@@ -56,7 +56,7 @@ public final class FaultPlans {
     if (calmCore) {
       int voters = nodes.size() - observers;
       plan.add(
-          Schedule.core(
+          RandomPlan.core(
               plan.size(),
               nodes.subList(0, voters),
               nodes.subList(voters, nodes.size()),

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ScheduleTest {
+class RandomPlanTest {
   private static final List<String> MIXED =
       FaultKinds.expand(List.of("mixed"), 5, FakeCluster.ACTIONS);
   private static final List<String> THREE = List.of("n1", "n2", "n3");
@@ -31,7 +31,7 @@ class ScheduleTest {
   private static final int SEEDS = 200;
 
   private static List<PlannedFault> draw(List<String> kinds, Duration limit, long seed) {
-    return Schedule.draw(
+    return RandomPlan.draw(
         kinds, NodeGroups.of(THREE), limit, new Seed(seed), List.of(), false, FaultPolicy.DEFAULT);
   }
 
@@ -116,7 +116,7 @@ class ScheduleTest {
       Map<Integer, Integer> sizes = new TreeMap<>();
       for (long seed = 0; seed < SEEDS; seed++) {
         for (PlannedFault fault :
-            Schedule.draw(
+            RandomPlan.draw(
                 List.of(kind.word()),
                 NodeGroups.of(FIVE),
                 Duration.ofMinutes(2),
@@ -189,7 +189,7 @@ class ScheduleTest {
     assertThat(draw(MIXED, limit, 1))
         .anyMatch(fault -> fault.parameters().containsKey(Parameters.FLAP_MILLIS));
     assertThat(
-            Schedule.draw(
+            RandomPlan.draw(
                 MIXED, NodeGroups.of(THREE), limit, new Seed(1), List.of(), false, steady))
         .isNotEmpty()
         .noneMatch(fault -> fault.parameters().containsKey(Parameters.FLAP_MILLIS));
@@ -198,7 +198,7 @@ class ScheduleTest {
   @Test
   void lastingDamageAlwaysHitsTheSameMinority() {
     List<PlannedFault> plan =
-        Schedule.draw(
+        RandomPlan.draw(
             List.of("bit-flip", "truncate"),
             NodeGroups.of(FIVE),
             Duration.ofMinutes(5),
@@ -209,7 +209,7 @@ class ScheduleTest {
     List<String> first = plan.getFirst().texts(Parameters.ORDER);
 
     assertThat(plan).anyMatch(fault -> !fault.texts(Parameters.ORDER).equals(first));
-    assertThat(Schedule.damagingOneMinority(plan))
+    assertThat(RandomPlan.damagingOneMinority(plan))
         .allMatch(fault -> fault.texts(Parameters.ORDER).equals(first))
         .allMatch(fault -> fault.texts(Parameters.SIZE).equals(List.of("2")));
   }

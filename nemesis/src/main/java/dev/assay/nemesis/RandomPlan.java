@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * real cluster, injecting, proving and healing take time, and clients need time between faults, so
  * each of many kinds gets a fixed turn; {@link #turns} returns how many fit.
  */
-public final class Schedule {
+public final class RandomPlan {
   private static final double SECOND = 1e9;
 
   /** Shorter runs get proportionally shorter faults. */
@@ -123,7 +123,7 @@ public final class Schedule {
     }
   }
 
-  private Schedule(
+  private RandomPlan(
       List<Kind> kinds,
       NodeGroups groups,
       List<String> moments,
@@ -193,12 +193,11 @@ public final class Schedule {
     if (!known.isEmpty()) {
       double others = limit - coreNanos;
       plan.addAll(
-          new Schedule(known, groups, List.copyOf(moments), others, inTurns, seed).plan(policy));
+          new RandomPlan(known, groups, List.copyOf(moments), others, inTurns, seed).plan(policy));
     }
     plan.replaceAll(fault -> inTurns && !policy.paced() ? withoutIdleOutage(fault) : fault);
     if (ring) {
-      plan =
-          RingSchedule.beside(plan, nodes, (long) (limit - coreNanos), inTurns, seed.fork("ring"));
+      plan = RingPlan.beside(plan, nodes, (long) (limit - coreNanos), inTurns, seed.fork("ring"));
     }
     if (core) {
       Duration at = Duration.ofNanos((long) (limit - coreNanos * 0.95));

@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  * Plans ring changes alongside other faults. A move is brief and would rarely overlap a fault by
  * chance, so a change begins just before another fault where possible.
  */
-final class RingSchedule {
+final class RingPlan {
   private static final long MILLI = 1_000_000;
   private static final long PERIOD = 5_000 * MILLI;
 
@@ -22,7 +22,7 @@ final class RingSchedule {
   /** Lead times are log-uniform up to this, like the durations of moves. */
   private static final double MOST_LEAD_MILLIS = 800;
 
-  private RingSchedule() {}
+  private RingPlan() {}
 
   /** The other faults plus one change per period, in time order. */
   static List<PlannedFault> beside(
@@ -48,6 +48,6 @@ final class RingSchedule {
               lasts,
               Parameters.draw(FaultKind.RING_CHANGE, nodes, random)));
     }
-    return Schedule.numbered(plan);
+    return RandomPlan.numbered(plan);
   }
 }
