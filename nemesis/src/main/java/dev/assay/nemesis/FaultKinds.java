@@ -1,11 +1,13 @@
 package dev.assay.nemesis;
 
 import static dev.assay.checker.fault.FaultKind.GROUPS;
+import static dev.assay.checker.fault.FaultNames.NONE;
 
 import dev.assay.checker.KnownNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.FaultKind.Trait;
+import dev.assay.checker.fault.FaultNames;
 import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.NodeGroups;
@@ -30,8 +32,6 @@ import java.util.stream.Stream;
  * {@linkplain QualifiedName qualified} by a group of nodes.
  */
 public final class FaultKinds {
-  private static final String NONE = "none";
-
   private FaultKinds() {}
 
   /** The sorted kinds that need this action, including those that belong to no group. */
@@ -58,10 +58,7 @@ public final class FaultKinds {
 
   /** All valid names: kinds, groups and {@code none}. */
   public static List<String> known() {
-    List<String> words = new ArrayList<>(FaultKind.words());
-    words.addAll(GROUPS);
-    words.add(NONE);
-    return List.copyOf(words);
+    return FaultNames.all();
   }
 
   /** The groups of which at least one kind is possible on a cluster. */

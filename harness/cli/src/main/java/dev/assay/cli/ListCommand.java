@@ -1,12 +1,12 @@
 package dev.assay.cli;
 
+import dev.assay.checker.fault.FaultNames;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.system.Systems;
 import dev.assay.engine.workload.WorkloadCatalog;
-import dev.assay.nemesis.FaultKinds;
 import dev.assay.report.text.TerminalText;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
@@ -62,6 +62,11 @@ final class ListCommand extends Subcommand.WithJson {
           .toList();
     }
     UsageException.refuse(!plugin.isEmpty(), "--plugin works only with assay list workloads");
+    if (catalogue.equals("faults")) {
+      return FaultNames.descriptions().entrySet().stream()
+          .map(name -> new Listed(name.getKey(), name.getValue()))
+          .toList();
+    }
     ResourceBundle texts = ResourceBundle.getBundle(CommandHelp.BUNDLE);
     String key = "list." + catalogue + ".";
     // A user may have added a system to the distribution.
@@ -76,7 +81,7 @@ final class ListCommand extends Subcommand.WithJson {
     try {
       return switch (catalogue) {
         case "workloads" -> Workloads.all().stream().sorted().toList();
-        case "faults" -> FaultKinds.known();
+        case "faults" -> FaultNames.all();
         case "systems" -> Systems.names();
         case "models" -> ModelCheckers.names();
         default -> throw UsageException.unknown("argument", catalogue, CATALOGUES);

@@ -13,6 +13,7 @@ import static dev.assay.checker.fault.FaultKind.Track.RING;
 import static dev.assay.checker.fault.FaultKind.Trait.ALL_ONLY;
 import static dev.assay.checker.fault.FaultKind.Trait.AT_DISK_CALL;
 import static dev.assay.checker.fault.FaultKind.Trait.BRIEF;
+import static dev.assay.checker.fault.FaultKind.Trait.DESTRUCTIVE;
 import static dev.assay.checker.fault.FaultKind.Trait.IN_DISK;
 import static dev.assay.checker.fault.FaultKind.Trait.MAY_CRASH;
 import static dev.assay.checker.fault.FaultKind.Trait.MOMENTARY;
@@ -37,90 +38,202 @@ import static dev.assay.checker.fault.Target.SPLIT_LEADER;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** The definition of each kind of fault. Seeded plans depend on the order of the constants. */
-@SuppressWarnings("ImmutableEnumChecker") // The set is unmodifiable; functions have no state.
+/**
+ * The definition of each kind of fault. The help, the shell completion, the schema of descriptions
+ * and the manual's tables derive from it. Seeded plans depend on the order of the constants.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // A definition is complete before its constant exists.
 public enum FaultKind {
-  PARTITION(NETWORK, "cut", CUTS, 2, SPLIT, Parameters::half),
-  PARTITION_ONE(NETWORK, "cut", CUTS, 2, SPLIT, Parameters::none, TRIGGERED),
-  PARTITION_LEADER(NETWORK, "cut", CUTS, 2, SPLIT_LEADER, Parameters::none),
-  PARTITION_RING(NETWORK, "cut", CUTS, 3, MAJORITY_RING, Parameters::none),
-  PARTITION_ONEWAY(NETWORK, "cut", CUTS, 2, ONE_WAY, Parameters::direction, TRIGGERED),
-  PARTITION_BRIDGE(NETWORK, "cut", CUTS, 3, BRIDGE, Parameters::none),
-  ISOLATE_CLIENTS(NETWORK, "cut", CUTS, 1, CLIENT_LINKS, Parameters::minority, NEEDS_CLIENTS),
-  DELAY(NETWORK, "delay", WEAKENS, 1, LINKS, Parameters::delay),
-  LOSS(NETWORK, "loss", WEAKENS, 1, LINKS, Parameters::loss),
-  BANDWIDTH(NETWORK, "bandwidth", WEAKENS, 1, LINKS, Parameters::bandwidth),
-  RESET(NETWORK, "reset", WEAKENS, 1, LINKS, Parameters::any, RETRIED, MOMENTARY, NEEDS_CLIENTS),
-  KILL(PROCESS, "kill", STOPS, 1, NODES, Parameters::processes, RESTARTS, TRIGGERED),
-  KILL_LEADER(PROCESS, "kill", STOPS, 1, LEADER, Parameters::none, RESTARTS),
-  KILL_ALL(PROCESS, "kill", STOPS, 1, ALL, Parameters::none, RESTARTS),
-  RESTART(PROCESS, "kill", WEAKENS, 1, NODES, Parameters::processesOrLeader, RESTARTS, BRIEF),
-
-  /** Graceful shutdown by SIGTERM; the node restarts when the fault ends. */
-  STOP(PROCESS, "stop", STOPS, 1, NODES, Parameters::processesOrLeader, RESTARTS),
-
-  /** Kills and restarts each node in turn, waiting until it serves. */
-  ROLLING_RESTART(PROCESS, "kill", UNSETTLES, 2, EACH, Parameters::none, RESTARTS),
-  PAUSE(PROCESS, "pause", STOPS, 1, NODES, Parameters::processes, TRIGGERED),
-  PAUSE_LEADER(PROCESS, "pause", STOPS, 1, LEADER, Parameters::none),
+  PARTITION(
+      "Cut up to half of the nodes off from the others",
+      on(NETWORK).action("cut").effect(CUTS).leastNodes(2).hits(SPLIT).draws(Parameters::half)),
+  PARTITION_ONE(
+      "Cut one node off from the others",
+      on(NETWORK).action("cut").effect(CUTS).leastNodes(2).hits(SPLIT).with(TRIGGERED)),
+  PARTITION_LEADER(
+      "Cut the leader off from the others",
+      on(NETWORK).action("cut").effect(CUTS).leastNodes(2).hits(SPLIT_LEADER)),
+  PARTITION_RING(
+      "Cut links so that each node reaches a different majority",
+      on(NETWORK).action("cut").effect(CUTS).leastNodes(3).hits(MAJORITY_RING)),
+  PARTITION_ONEWAY(
+      "Cut one node's links in one direction, so that the node can only send or only receive",
+      on(NETWORK)
+          .action("cut")
+          .effect(CUTS)
+          .leastNodes(2)
+          .hits(ONE_WAY)
+          .draws(Parameters::direction)
+          .with(TRIGGERED)),
+  PARTITION_BRIDGE(
+      "Split the cluster into two halves, with one bridge node that reaches both",
+      on(NETWORK).action("cut").effect(CUTS).leastNodes(3).hits(BRIDGE)),
+  ISOLATE_CLIENTS(
+      "Cut clients off from some nodes; the nodes still reach each other",
+      on(NETWORK)
+          .action("cut")
+          .effect(CUTS)
+          .hits(CLIENT_LINKS)
+          .draws(Parameters::minority)
+          .with(NEEDS_CLIENTS)),
+  DELAY(
+      "Delay all traffic to and from some nodes", on(NETWORK).hits(LINKS).draws(Parameters::delay)),
+  LOSS(
+      "Drop packets to and from some nodes, so that TCP retransmits and connections break",
+      on(NETWORK).hits(LINKS).draws(Parameters::loss)),
+  BANDWIDTH(
+      "Limit the links of some nodes to a few kilobytes per second",
+      on(NETWORK).hits(LINKS).draws(Parameters::bandwidth)),
+  RESET(
+      "Reset all connections of some nodes",
+      on(NETWORK).hits(LINKS).draws(Parameters::any).with(RETRIED, MOMENTARY, NEEDS_CLIENTS)),
+  KILL(
+      "Kill some nodes with SIGKILL, and restart them later",
+      on(PROCESS).effect(STOPS).draws(Parameters::processes).with(RESTARTS, TRIGGERED)),
+  KILL_LEADER(
+      "Kill the leader with SIGKILL, and restart it later",
+      on(PROCESS).action("kill").effect(STOPS).hits(LEADER).with(RESTARTS)),
+  KILL_ALL(
+      "Kill all nodes at once with SIGKILL, and restart them later",
+      on(PROCESS).action("kill").effect(STOPS).hits(ALL).with(RESTARTS)),
+  RESTART(
+      "Kill some nodes with SIGKILL, and restart them soon after",
+      on(PROCESS).action("kill").draws(Parameters::processesOrLeader).with(RESTARTS, BRIEF)),
+  STOP(
+      "Stop some nodes with SIGTERM, and restart them later",
+      on(PROCESS).effect(STOPS).draws(Parameters::processesOrLeader).with(RESTARTS)),
+  ROLLING_RESTART(
+      "Kill and restart each node in turn",
+      on(PROCESS).action("kill").effect(UNSETTLES).leastNodes(2).hits(EACH).with(RESTARTS)),
+  PAUSE(
+      "Pause some nodes with SIGSTOP, and resume them later",
+      on(PROCESS).effect(STOPS).draws(Parameters::processes).with(TRIGGERED)),
+  PAUSE_LEADER(
+      "Pause the leader with SIGSTOP, and resume it later",
+      on(PROCESS).action("pause").effect(STOPS).hits(LEADER)),
   POWER_LOSS(
-      PROCESS, "power-loss", STOPS, 1, NODES, Parameters::powerLoss, RESTARTS, TRIGGERED, IN_DISK),
-
-  /** Each node in turn is replaced by the next version of the server. */
-  UPGRADE(PROCESS, "upgrade", UNSETTLES, 3, EACH, Parameters::none, RESTARTS, ONCE, ALL_ONLY),
-
-  /** A member leaves the cluster, and joins it again. */
-  MEMBERSHIP(PROCESS, "membership", UNSETTLES, 3, NODES, Parameters::none, ALL_ONLY),
-
-  /** Kills all but a quorum, which must make progress; no other fault runs meanwhile. */
-  CORE(PROCESS, "kill", STOPS, 3, NODES, Parameters::core, RESTARTS, NAMED_ONLY),
-
-  CPU(RESOURCES, "cpu", WEAKENS, 1, NODES, Parameters::cpu),
-  MEMORY(RESOURCES, "memory", WEAKENS, 1, NODES, Parameters::memory, MAY_CRASH),
-  DISK_SLOW(DISK, "disk-slow", WEAKENS, 1, NODES, Parameters::slowDisk, AT_DISK_CALL),
-  DISK_FULL(DISK, "disk-full", WEAKENS, 1, NODES, Parameters::minority),
-  DISK_READONLY(DISK, "disk-readonly", WEAKENS, 1, NODES, Parameters::minority),
-  DISK_ERROR(DISK, "disk-error", WEAKENS, 1, NODES, Parameters::diskError, AT_DISK_CALL),
-  BIT_FLIP(DISK, "bit-flip", WEAKENS, 1, NODES, Parameters::bitFlip, RESTARTS, RETRIED),
-  TRUNCATE(DISK, "truncate", WEAKENS, 1, NODES, Parameters::position, RESTARTS, RETRIED),
-  CLOCK_JUMP(CLOCK, "clock-jump", WEAKENS, 1, NODES, Parameters::clockJump),
-  CLOCK_SKEW(CLOCK, "clock-skew", WEAKENS, 1, NODES, Parameters::clockSkew),
-  CLOCK_DRIFT(CLOCK, "clock-drift", WEAKENS, 1, NODES, Parameters::drift),
-  /** An ensemble leaves a ring and joins it again, while other faults strike. */
-  RING_CHANGE(RING, "ring-change", UNSETTLES, 1, EACH, Parameters::none, NAMED_ONLY);
+      "Kill nodes during an fsync, and discard some or all of their unsynced writes",
+      on(PROCESS)
+          .effect(STOPS)
+          .draws(Parameters::powerLoss)
+          .with(RESTARTS, TRIGGERED, IN_DISK, DESTRUCTIVE)),
+  UPGRADE(
+      "Upgrade the nodes to the next version of the server, one node at a time",
+      on(PROCESS).effect(UNSETTLES).leastNodes(3).hits(EACH).with(RESTARTS, ONCE, ALL_ONLY)),
+  MEMBERSHIP(
+      "Remove a node from the cluster, delete its data, and add it again as a new member",
+      on(PROCESS).effect(UNSETTLES).leastNodes(3).with(ALL_ONLY)),
+  CORE(
+      "Kill nodes until only a bare majority is left; that majority must keep serving",
+      on(PROCESS)
+          .action("kill")
+          .effect(STOPS)
+          .leastNodes(3)
+          .draws(Parameters::core)
+          .with(RESTARTS, NAMED_ONLY)),
+  CPU("Limit some nodes to a small share of one CPU core", on(RESOURCES).draws(Parameters::cpu)),
+  MEMORY(
+      "Limit the memory of some nodes to between 50% and 100% of what they currently use",
+      on(RESOURCES).draws(Parameters::memory).with(MAY_CRASH)),
+  DISK_SLOW(
+      "Add 100 to 500 ms to every fsync, on one node or on all nodes",
+      on(DISK).draws(Parameters::slowDisk).with(AT_DISK_CALL)),
+  DISK_FULL(
+      "Make the disk writes of some nodes fail, as if the disk were full",
+      on(DISK).draws(Parameters::minority).with(DESTRUCTIVE)),
+  DISK_READONLY(
+      "Make the disk writes of some nodes fail, as if the disk were read-only",
+      on(DISK).draws(Parameters::minority)),
+  DISK_ERROR(
+      "Make one node's next disk write or fsync fail, once",
+      on(DISK).draws(Parameters::diskError).with(AT_DISK_CALL, DESTRUCTIVE)),
+  BIT_FLIP(
+      "Stop a node, flip a bit in its log or snapshot, and restart it",
+      on(DISK).draws(Parameters::bitFlip).with(RESTARTS, RETRIED, DESTRUCTIVE)),
+  TRUNCATE(
+      "Stop a node, truncate its log or snapshot, and restart it",
+      on(DISK).draws(Parameters::position).with(RESTARTS, RETRIED, DESTRUCTIVE)),
+  CLOCK_JUMP(
+      "Shift the wall clocks of some nodes by up to an hour",
+      on(CLOCK).draws(Parameters::clockJump)),
+  CLOCK_SKEW(
+      "Shift the wall clocks of some nodes by up to 5 seconds",
+      on(CLOCK).draws(Parameters::clockSkew)),
+  CLOCK_DRIFT(
+      "Make the clocks of some nodes run up to 10% fast or slow",
+      on(CLOCK).draws(Parameters::drift)),
+  RING_CHANGE(
+      "Remove one ensemble from a sharded service (a ring), and add it again; needs --ensembles",
+      on(RING).effect(UNSETTLES).hits(EACH).with(NAMED_ONLY));
 
   /** The names of the {@linkplain #groups groups of kinds}. */
-  public static final List<String> GROUPS =
-      List.of("network", "process", "resources", "disk", "clock", "mixed", "all");
+  public static final List<String> GROUPS = FaultNames.groups();
 
   private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
-  private final Track track;
-  private final String action;
-  private final Effect effect;
-  private final int leastNodes;
-  private final Target target;
-  private final Set<Trait> traits;
-  final Consumer<Parameters> draw;
+  private final String description;
+  private final Definition definition;
 
-  FaultKind(
-      Track track,
-      String action,
-      Effect effect,
-      int leastNodes,
-      Target target,
-      Consumer<Parameters> draw,
-      Trait... traits) {
-    this.track = track;
-    this.action = action;
-    this.effect = effect;
-    this.leastNodes = leastNodes;
-    this.target = target;
-    this.draw = draw;
-    this.traits = Set.of(traits);
+  FaultKind(String description, Definition definition) {
+    this.description = description;
+    this.definition = definition;
+  }
+
+  private static Definition on(Track track) {
+    return new Definition(track);
+  }
+
+  /**
+   * The properties of a kind. By default, a kind weakens one node with the action of its own name,
+   * and has no parameters.
+   */
+  private static final class Definition {
+    private final Track track;
+    private @Nullable String action;
+    private Effect effect = WEAKENS;
+    private int leastNodes = 1;
+    private Target target = NODES;
+    private Consumer<Parameters> draw = _ -> {};
+    private Set<Trait> traits = Set.of();
+
+    Definition(Track track) {
+      this.track = track;
+    }
+
+    Definition action(String name) {
+      action = name;
+      return this;
+    }
+
+    Definition effect(Effect assumed) {
+      effect = assumed;
+      return this;
+    }
+
+    Definition leastNodes(int nodes) {
+      leastNodes = nodes;
+      return this;
+    }
+
+    Definition hits(Target chosen) {
+      target = chosen;
+      return this;
+    }
+
+    Definition draws(Consumer<Parameters> parameters) {
+      draw = parameters;
+      return this;
+    }
+
+    Definition with(Trait... all) {
+      traits = Set.of(all);
+      return this;
+    }
   }
 
   /** Kinds of one track are never in effect at the same time. */
@@ -162,6 +275,8 @@ public enum FaultKind {
     MOMENTARY,
     /** The fault cannot be repeated within a run. */
     ONCE,
+    /** The fault destroys data, so a bug in handling it is distinct from a protocol bug. */
+    DESTRUCTIVE,
     /** The fault may end a process as a side effect. */
     MAY_CRASH,
     /** In the main group, the proof needs clients that use the links that faults affect. */
@@ -188,6 +303,11 @@ public enum FaultKind {
         .orElseThrow(() -> new IllegalArgumentException("unknown kind of fault: " + word));
   }
 
+  /** The kinds with this trait, in the order of the constants. */
+  public static List<FaultKind> with(Trait trait) {
+    return Arrays.stream(values()).filter(kind -> kind.has(trait)).toList();
+  }
+
   public static List<String> words() {
     return words(List.of(values()));
   }
@@ -198,7 +318,7 @@ public enum FaultKind {
 
   /** Whether the kind with this name acts on the links between nodes. */
   public static boolean hitsPeerLinks(String word) {
-    return of(word).filter(kind -> kind.track == NETWORK && !kind.isOfClients()).isPresent();
+    return of(word).filter(kind -> kind.track() == NETWORK && !kind.isOfClients()).isPresent();
   }
 
   /** The name in histories, in plans and on the command line. */
@@ -206,55 +326,65 @@ public enum FaultKind {
     return word;
   }
 
+  /** One line for {@code assay list faults} and the manual. */
+  public String description() {
+    return description;
+  }
+
+  void draw(Parameters parameters) {
+    definition.draw.accept(parameters);
+  }
+
   public Track track() {
-    return track;
+    return definition.track;
   }
 
   /** The name of the {@code ActionKind} that a cluster must support. */
   public String action() {
-    return action;
+    return Objects.requireNonNullElse(definition.action, word);
   }
 
   public Effect effect() {
-    return effect;
+    return definition.effect;
   }
 
   /** The smallest cluster in which this kind makes sense. */
   public int leastNodes() {
-    return leastNodes;
+    return definition.leastNodes;
   }
 
   public Target target() {
-    return target;
+    return definition.target;
   }
 
   public boolean has(Trait trait) {
-    return traits.contains(trait);
+    return definition.traits.contains(trait);
   }
 
   /** Whether the leader should lose its leadership. */
   public boolean hitsLeader() {
-    return target.nodes() == Target.Nodes.LEADER;
+    return target().nodes() == Target.Nodes.LEADER;
   }
 
   /** Whether it hits the nodes one after another, and is over after the last. */
   public boolean rolls() {
-    return target.equals(EACH) && track == PROCESS;
+    return target().equals(EACH) && track() == PROCESS;
   }
 
   /** Whether it works on stored data, or may restart a majority of this many nodes. */
   public boolean needsKeptData(int nodes) {
     boolean restarts = has(RESTARTS) || has(MAY_CRASH);
-    return track == DISK || (restarts && (nodes < 3 || target.equals(ALL) || target.equals(EACH)));
+    return track() == DISK
+        || (restarts && (nodes < 3 || target().equals(ALL) || target().equals(EACH)));
   }
 
   /** Whether it cuts links between nodes. Other faults of links affect clients too. */
   public boolean cutsPeers() {
-    return effect == CUTS && !isOfClients();
+    return effect() == CUTS && !isOfClients();
   }
 
   private boolean isOfClients() {
-    return target.equals(CLIENT_LINKS);
+    return target().equals(CLIENT_LINKS);
   }
 
   /** Whether it exists only for the group of nodes that clients use. */
@@ -264,7 +394,7 @@ public enum FaultKind {
 
   /** Whether links are degraded until it is healed. */
   public boolean worsensLinks() {
-    return track == NETWORK && !has(MOMENTARY);
+    return track() == NETWORK && !has(MOMENTARY);
   }
 
   /** The most attempts at a proof. A link's proof fails if another fault stops a node meanwhile. */
@@ -277,7 +407,7 @@ public enum FaultKind {
     if (has(NAMED_ONLY) || has(ALL_ONLY)) {
       return has(ALL_ONLY) ? List.of("all") : List.of();
     }
-    Track own = has(IN_DISK) ? DISK : track;
+    Track own = has(IN_DISK) ? DISK : track();
     return own == NETWORK || own == PROCESS
         ? List.of(own.word(), "mixed", "all")
         : List.of(own.word(), "all");

@@ -63,7 +63,7 @@ public final class Parameters {
     Collections.shuffle(order, Random.from(random));
     Parameters parameters = new Parameters(nodes.size(), random);
     parameters.drawn.put(ORDER, List.copyOf(order));
-    kind.draw.accept(parameters);
+    kind.draw(parameters);
     if (kind.cutsPeers() && random.nextInt(3) == 0) {
       parameters.put(FLAP_MILLIS, 200L + random.nextInt(600));
     }
@@ -73,12 +73,10 @@ public final class Parameters {
   /** The pattern of the valid values of each parameter that is specific to a kind. */
   public static Map<String, String> forms(FaultKind kind) {
     Parameters parameters = new Parameters(3, new Random(0));
-    kind.draw.accept(parameters);
+    kind.draw(parameters);
     parameters.forms.keySet().removeAll(OF_TARGETS);
     return parameters.forms;
   }
-
-  void none() {}
 
   void half() {
     put(SIZE, nodes / 2);

@@ -1,6 +1,8 @@
 package dev.assay.core.fault;
 
+import dev.assay.checker.fault.FaultKind;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -77,6 +79,16 @@ public enum ActionKind {
 
   public static Optional<ActionKind> of(String word) {
     return Arrays.stream(values()).filter(kind -> kind.word.equals(word)).findFirst();
+  }
+
+  /** The actions of the kinds of fault on this track, sorted. */
+  public static List<ActionKind> on(FaultKind.Track track) {
+    return Arrays.stream(FaultKind.values())
+        .filter(kind -> kind.track() == track)
+        .map(kind -> of(kind.action()).orElseThrow())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** The name used in histories. */

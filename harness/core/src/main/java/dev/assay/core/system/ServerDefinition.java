@@ -1,5 +1,6 @@
 package dev.assay.core.system;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.Membership;
@@ -49,7 +50,7 @@ public record ServerDefinition(
   }
 
   public ServerDefinition withoutClocks(String reason) {
-    return without(reason, ActionKind.CLOCK_JUMP, ActionKind.CLOCK_SKEW, ActionKind.CLOCK_DRIFT);
+    return without(reason, ActionKind.on(FaultKind.Track.CLOCK).toArray(ActionKind[]::new));
   }
 
   public <T> Optional<T> ability(Class<T> type) {

@@ -1,6 +1,7 @@
 package dev.assay.plugin.description;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.FaultNames;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.system.Abilities;
@@ -221,11 +222,11 @@ public final class Description {
     var _ =
         defaults.withKeys("workloads faults nodes concurrency rate time-limit steady-partitions");
     List<String> faults = new ArrayList<>(FaultKind.words());
-    faults.addAll(List.of("network", "process", "resources", "disk", "clock", "mixed", "all"));
+    faults.addAll(FaultKind.GROUPS);
     for (String fault : List.copyOf(faults)) {
       groups.forEach(group -> faults.add(group + ":" + fault));
     }
-    faults.add("none");
+    faults.add(FaultNames.NONE);
     return new Defaults(
         defaults.get("faults").list(value -> value.oneOf("fault", faults)),
         defaults.get("nodes").optional(value -> value.integer(1, 9)),
