@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * A connection between two hosts, FIFO in each direction. A cut holds messages back; when it heals,
  * a connection with held messages delivers them all or is lost, with everything in flight. A close
  * or process death reaches the other end after the messages already sent. A power loss goes
- * unnoticed until the host is back and rejects the next message.
+ * unnoticed until the host is back and rejects the next message. A hold at the link's {@link Gate}
+ * only delays messages and the handshake.
  */
 final class Connection {
   private static final long CONNECT_TIMEOUT = 1_000_000_000L;
@@ -23,6 +24,7 @@ final class Connection {
   private final Lane forth;
   private final Lane back;
   private boolean open = true;
+  private boolean greeted;
   private long socketBytes;
 
   private record Reply(ClientReply reply, long bytes, Runnable read) {}
@@ -51,7 +53,20 @@ final class Connection {
     if (unreachable()) {
       timeOut(failed);
     } else {
-      world.after(network.latency(forth.pair), () -> arrive(accepted, failed));
+      world.after(network.latency(forth.pair), () -> greet(accepted, failed));
+    }
+  }
+
+  /** The handshake needs both directions, and times out if a hold keeps it for too long. */
+  private void greet(BooleanSupplier accepted, Runnable failed) {
+    Runnable answered =
+        () -> {
+          greeted = true;
+          arrive(accepted, failed);
+        };
+    forth.pass(false, () -> back.pass(false, answered));
+    if (open && !greeted) {
+      world.after(CONNECT_TIMEOUT, () -> giveUpIf(!greeted, failed));
     }
   }
 
@@ -72,14 +87,14 @@ final class Connection {
   }
 
   private void timeOut(Runnable failed) {
-    world.after(
-        CONNECT_TIMEOUT,
-        () -> {
-          if (open) {
-            drop();
-            failed.run();
-          }
-        });
+    world.after(CONNECT_TIMEOUT, () -> giveUpIf(true, failed));
+  }
+
+  private void giveUpIf(boolean unanswered, Runnable failed) {
+    if (open && unanswered) {
+      drop();
+      failed.run();
+    }
   }
 
   void receiverAtTo(Receiver receiver) {
@@ -87,7 +102,7 @@ final class Connection {
   }
 
   /** Sends a message from one node to the other; it counts as unread until {@link #read}. */
-  void send(String host, Traffic.Parcel parcel) {
+  void send(String host, MessageRecorder.Parcel parcel) {
     awayFrom(host).unread += parcel.bytes.length;
     awayFrom(host).send(parcel);
   }
@@ -206,8 +221,18 @@ final class Connection {
       if (!open) {
         return;
       }
+      boolean ofServer = message instanceof MessageRecorder.Parcel;
+      if (ofServer) {
+        network.enter(pair);
+      }
       lastArrival = Math.max(lastArrival + 1, world.now() + network.latency(pair));
-      world.at(lastArrival, () -> arrive(message));
+      world.at(lastArrival, () -> pass(ofServer, () -> arrive(message)));
+    }
+
+    void pass(boolean ofServer, Runnable then) {
+      if (open) {
+        network.arrive(pair, new Gate.Packet(Connection.this, ofServer, then));
+      }
     }
 
     private void arrive(Object message) {

@@ -16,7 +16,7 @@ public final class Ensemble {
   private final List<SimNode> nodes = new ArrayList<>();
   private final TreeMap<String, Long> moments = new TreeMap<>();
   private final List<Observer> observers = new ArrayList<>();
-  private Traffic traffic = Traffic.unheard();
+  private MessageRecorder recorder = MessageRecorder.none();
   private int observing;
   private long answers;
   private final Seed seed;
@@ -58,12 +58,12 @@ public final class Ensemble {
   }
 
   /** Records the messages between nodes. */
-  public void listen(Traffic ear) {
-    traffic = ear;
+  public void listen(MessageRecorder other) {
+    recorder = other;
   }
 
-  Traffic traffic() {
-    return traffic;
+  MessageRecorder recorder() {
+    return recorder;
   }
 
   public World world() {

@@ -1,5 +1,6 @@
 package dev.assay.simulator;
 
+import dev.assay.core.fault.FaultAction;
 import dev.assay.core.run.Seed;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,12 +10,17 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * The simulated network: directed host pairs that may be cut, slow or lossy. Datagrams may be lost,
+ * The simulated network: directed host pairs that may be cut, held, slow or lossy. Datagrams may be lost,
  * duplicated or reordered. A connection is reliable and ordered, and any loss ends it.
  */
 final class Network {
   private final World world;
   private final RandomGenerator random;
+  private final RandomGenerator ofGates;
+
+  /** Only the links that are observed or held have a gate. */
+  private final TreeMap<Pair, Gate> gates = new TreeMap<>();
+
   private final Set<Pair> cuts = new TreeSet<>();
   private final TreeMap<Pair, Long> delays = new TreeMap<>();
   private final TreeMap<Pair, Loss> losses = new TreeMap<>();
@@ -25,10 +31,15 @@ final class Network {
   private final List<Connection> connections = new ArrayList<>();
   private long meanLatency = 200_000;
   private Datagrams datagrams = new Datagrams(0.01, 0.02, 0);
+  private long lag;
   private long connectionsLost;
   private long datagramsLost;
 
   record Pair(String from, String to) implements Comparable<Pair> {
+    boolean joinsNodes() {
+      return !from.equals(FaultAction.CLIENTS) && !to.equals(FaultAction.CLIENTS);
+    }
+
     @Override
     public int compareTo(Pair other) {
       int byFrom = from.compareTo(other.from);
@@ -52,6 +63,7 @@ final class Network {
   Network(World world, Seed seed) {
     this.world = world;
     this.random = seed.fork("network").random();
+    this.ofGates = seed.fork("gates").random();
   }
 
   World world() {
@@ -73,7 +85,36 @@ final class Network {
   long latency(Pair pair) {
     long extra = delays.getOrDefault(pair, 0L);
     long base = (long) (meanLatency * (0.3 + exponential()));
-    return base + (extra == 0 ? 0 : extra / 2 + random.nextLong(extra));
+    long lagged = lag > 0 && pair.joinsNodes() ? base + lag : base;
+    return lagged + (extra == 0 ? 0 : extra / 2 + random.nextLong(extra));
+  }
+
+  /** Adds this much to the latency between any two nodes. */
+  void lag(long nanos) {
+    lag = nanos;
+  }
+
+  /** A link's gate, which counts from the first call on. */
+  Gate gate(Pair pair) {
+    return gates.computeIfAbsent(pair, _ -> new Gate(ofGates));
+  }
+
+  /** Notes that a server's message has entered a link. */
+  void enter(Pair pair) {
+    Gate gate = gates.get(pair);
+    if (gate != null) {
+      gate.enter();
+    }
+  }
+
+  /** Delivers a packet that has reached the end of a link: now, or when no hold keeps it. */
+  void arrive(Pair pair, Gate.Packet packet) {
+    Gate gate = gates.get(pair);
+    if (gate == null) {
+      packet.delivery().run();
+    } else {
+      gate.arrive(packet);
+    }
   }
 
   /** An exponentially distributed number with mean 1. */
@@ -148,6 +189,8 @@ final class Network {
 
   /** Sends a datagram, which may be lost, duplicated or reordered. */
   void datagram(Pair pair, Runnable delivery) {
+    enter(pair);
+    Gate.Packet packet = new Gate.Packet(null, true, delivery);
     Loss loss = losses.get(pair);
     boolean lost = random.nextDouble() < datagrams.loss();
     if (loss != null && random.nextDouble() < loss.datagrams()) {
@@ -157,7 +200,7 @@ final class Network {
     int copies = lost ? 0 : random.nextDouble() < datagrams.copies() ? 2 : 1;
     for (int i = 0; i < copies && !isCut(pair); i++) {
       long lateness = (long) (datagrams.meanDelayNanos() * exponential());
-      world.after(latency(pair) + lateness, delivery);
+      world.after(latency(pair) + lateness, () -> arrive(pair, packet));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.assay.simulator;
 
+import dev.assay.core.fault.Traffic;
+import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
@@ -55,6 +57,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
   private final Ensemble ensemble;
   private final World world;
   private final TreeMap<ActionKind, WorldFaults> faults = new TreeMap<>();
+  private final HoldFaults holds;
 
   /** The callers that wait for each protocol event. */
   private final TreeMap<String, List<Consumer<String>>> waiting = new TreeMap<>();
@@ -64,6 +67,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
   public SimCluster(Ensemble ensemble) {
     this.ensemble = ensemble;
     this.world = ensemble.world();
+    this.holds = new HoldFaults(ensemble);
     DownNodes down = new DownNodes(ensemble, event -> listener.accept(event));
     add(LinkFaults.KINDS, new LinkFaults(ensemble));
     add(ProcessFaults.KINDS, new ProcessFaults(ensemble, down));
@@ -140,11 +144,16 @@ public final class SimCluster implements Cluster, Coordination.Factory {
   }
 
   private Optional<WorldFaults> family(FaultAction action, Consumer<Evidence> done) {
-    WorldFaults family = faults.get(action.kind());
+    WorldFaults family = HoldFaults.knows(action) ? holds : faults.get(action.kind());
     if (family == null) {
       done.accept(Evidence.skipped("the simulator lacks the fault " + action.kind()));
     }
     return Optional.ofNullable(family);
+  }
+
+  @Override
+  public Optional<Traffic> traffic() {
+    return Optional.of(holds);
   }
 
   @Override
@@ -207,6 +216,10 @@ public final class SimCluster implements Cluster, Coordination.Factory {
         return;
       }
       boolean powerLoss = action.kind() == ActionKind.POWER_LOSS;
+      if (powerLoss && (isSet(action, PlanStep.SUDDEN) || isSet(action, PlanStep.LOSE_ALL))) {
+        loseAll(action, done);
+        return;
+      }
       action.nodes().forEach(node -> down.end(node, action.id(), powerLoss));
       if (action.kind() == ActionKind.UPGRADE) {
         action.nodes().forEach(node -> node(node).level(StateMachine.FEATURE_LEVEL));
@@ -214,6 +227,22 @@ public final class SimCluster implements Cluster, Coordination.Factory {
         return;
       }
       lookAtEach(action, done, (node, seen) -> seen.expect(down.down(node), node + " is down"));
+    }
+
+    /** A power loss that no unsynced data survives. */
+    private void loseAll(FaultAction action, Consumer<Evidence> done) {
+      TreeMap<String, Long> lost = new TreeMap<>();
+      for (String node : action.nodes()) {
+        lost.put(node, node(node).simDisk().loseUnsynced());
+        down.end(node, action.id(), true);
+      }
+      lookAtEach(
+          action,
+          done,
+          (node, seen) ->
+              seen.expect(
+                  down.down(node),
+                  "%s is down, and has lost its %d unsynced bytes".formatted(node, lost.get(node))));
     }
 
     /** Pauses the running nodes, and polls until all requested ones are paused. */

@@ -226,6 +226,17 @@ final class SimDisk {
     snapshots.clear();
   }
 
+  /**
+   * Before a power loss that spares nothing: undoes all unsynced changes, and returns the number of
+   * appended bytes that are lost.
+   */
+  long loseUnsynced() {
+    long lost = names.values().stream().mapToLong(SimFile::loseUnsynced).sum();
+    unsynced.clear();
+    names = new TreeMap<>(durableNames);
+    return lost + names.values().stream().mapToLong(SimFile::loseUnsynced).sum();
+  }
+
   void losePower() {
     loseProcess();
     loseNames();

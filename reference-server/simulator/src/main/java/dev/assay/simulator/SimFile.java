@@ -123,6 +123,18 @@ final class SimFile {
     durable = length;
   }
 
+  /** Undoes everything since the last sync; returns the number of appended bytes that are lost. */
+  int loseUnsynced() {
+    int lost = length - durable;
+    if (beforeCut != null) {
+      bytes = beforeCut;
+      durable = bytes.length;
+      beforeCut = null;
+    }
+    length = durable;
+    return lost;
+  }
+
   private void loseSectors(int end, RandomGenerator random) {
     for (int at = durable; at < end; at += SECTOR) {
       if (random.nextInt(3) == 0) {

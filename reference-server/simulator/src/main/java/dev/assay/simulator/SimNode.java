@@ -232,7 +232,7 @@ final class SimNode implements Env {
 
   private Network.Receiver linkReceiver(long link) {
     return receiver(
-        parcel -> new Event.LinkMessage(link, ((Traffic.Parcel) parcel).arrive(world.now())),
+        parcel -> new Event.LinkMessage(link, ((MessageRecorder.Parcel) parcel).arrive(world.now())),
         new Event.LinkDown(link));
   }
 
@@ -265,7 +265,7 @@ final class SimNode implements Env {
     Connection connection = links.get(link);
     if (connection != null) {
       String other = connection.otherEnd(name);
-      connection.send(name, ensemble.traffic().link(name, other, world.now(), message));
+      connection.send(name, ensemble.recorder().link(name, other, world.now(), message));
     }
   }
 
@@ -280,7 +280,7 @@ final class SimNode implements Env {
   @Override
   public void datagram(int peer, byte[] message) {
     String other = Ensemble.name(peer);
-    Traffic.Parcel parcel = ensemble.traffic().datagram(name, other, world.now(), message);
+    MessageRecorder.Parcel parcel = ensemble.recorder().datagram(name, other, world.now(), message);
     SimNode to = ensemble.node(peer);
     network.datagram(
         new Network.Pair(name, other),

@@ -24,6 +24,10 @@ abstract class WorldFaults {
   /** Heals a fault. Calls {@code done} once, never before it returns. */
   abstract void heal(FaultAction action, Consumer<Evidence> done);
 
+  static boolean isSet(FaultAction action, String flag) {
+    return action.parameters().get(flag) instanceof Boolean set && set;
+  }
+
   final SimNode node(String name) {
     return ensemble.node(name);
   }

@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 
 /** Hosts the reference server on virtual time. */
 public final class SimulatorBackend implements Backend, SuiteSizing, Shrinking {
-  public static final String NAME = "sim";
+  public static final String NAME = RandomSimulation.CLUSTER;
 
   /** In a suite, operations per second over all clients. */
   private static final double SUITE_RATE = 100;
@@ -62,7 +62,7 @@ public final class SimulatorBackend implements Backend, SuiteSizing, Shrinking {
 
   @Override
   public boolean supports(Feature feature) {
-    return false;
+    return feature == Feature.STRETCHES;
   }
 
   @Override
@@ -100,6 +100,25 @@ public final class SimulatorBackend implements Backend, SuiteSizing, Shrinking {
     return FaultPlans.of(spec);
   }
 
+  /** A replay is exact, even if the run has drawn stretches. */
+  @Override
+  public TestDefinition prepare(TestDefinition test, Path out, RunListener listener) {
+    TestDefinition.Faults faults = test.faults();
+    if (!faults.fixed()) {
+      return test;
+    }
+    List<PlannedFault> plan = Simulation.repeating(test.spec(), faults.plan());
+    boolean fixed = !Simulation.drawsStretches(test.spec(), plan);
+    return new TestDefinition(
+        test.spec(),
+        test.system(),
+        this,
+        test.workload(),
+        new TestDefinition.Faults(faults.words(), plan, fixed, faults.leftOut()),
+        test.rerun(),
+        test.state());
+  }
+
   /** A simulated run is too fast for progress reports. */
   @Override
   public Sequel record(Recording recording) throws IOException, InterruptedException {
@@ -133,13 +152,15 @@ public final class SimulatorBackend implements Backend, SuiteSizing, Shrinking {
     return 0;
   }
 
-  /** The main phase ends with a period without faults. */
+  /** Without stretches, the main phase ends with a period without faults. */
   @Override
   public RunSpec planned(RunSpec spec, SuiteRequest request) {
     long usual = request.profile() == Profile.QUICK ? 15_000 : 30_000;
     long millis = usual * request.base().timeLimitMillis() / timeLimitMillis(request.profile());
     Map<String, String> settings = new TreeMap<>(spec.settings());
-    settings.putIfAbsent(RandomSimulation.FAULT_MILLIS, Long.toString(Math.max(1, millis)));
+    if (spec.faultPolicy().swarm().isEmpty()) {
+      settings.putIfAbsent(RandomSimulation.FAULT_MILLIS, Long.toString(Math.max(1, millis)));
+    }
     return completed(spec.withRate(SUITE_RATE).withSettings(settings));
   }
 

@@ -114,7 +114,9 @@ public final class SimulateCommand extends Subcommand.WithResults {
     System.err.printf(
         "shrinking took %d runs; the faults that remain: %s%n",
         shrunk.runs(), plan.stream().map(PlannedFault::kind).toList());
-    return Simulation.run(shrunk.smallest().spec(), plan, Simulation.Inside.WATCHED);
+    return shrunk.smallest().equals(shrunk.original())
+        ? failed
+        : Simulation.run(shrunk.smallest().spec(), plan, Simulation.Inside.WATCHED);
   }
 
   private int batch(SeedSearch search) throws InterruptedException {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * Shrinks a run with stretches: to the suspect stretches, and then by single faults and clients.
  * Time and rate stay, because a stretch sets its own pace and may need many repetitions.
  */
-final class StretchShrinker extends Shrinker {
+public final class StretchShrinker extends Shrinker {
   private final List<ShrinkCandidate> starts;
   private final Supplier<List<Long>> suspects;
 
@@ -40,6 +40,16 @@ final class StretchShrinker extends Shrinker {
     List<ShrinkCandidate> starts =
         Stream.concat(guesses(original, suspects.get()).stream(), Stream.of(original)).toList();
     return new StretchShrinker(starts, suspects, trials, attempts, trial);
+  }
+
+  /** Shrinks with one attempt per candidate, so the last trial that failed is the smallest. */
+  public static void shrink(
+      ShrinkCandidate original,
+      Supplier<List<Long>> suspects,
+      Trials trials,
+      Trials.Trial<ShrinkCandidate, Shrinker.Outcome> trial)
+      throws IOException, InterruptedException {
+    of(original, suspects, trials, 1, trial).shrink();
   }
 
   /** Each suspect alone, the suspects together, and the timed faults alone. */

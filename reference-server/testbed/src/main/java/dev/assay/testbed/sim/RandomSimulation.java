@@ -10,7 +10,6 @@ import dev.assay.nemesis.FaultKinds;
 import dev.assay.simulator.Ensemble;
 import dev.assay.simulator.WorldSettings;
 import dev.assay.testbed.RingRuns;
-import dev.assay.testbed.SimulatorBackend;
 import dev.assay.workloads.Workloads;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +23,9 @@ import java.util.random.RandomGenerator;
  * choice.
  */
 public final class RandomSimulation {
+  /** The simulator's name in {@code --cluster} and {@code run.json}. */
+  public static final String CLUSTER = "sim";
+
   /** The setting for how long faults are injected, in milliseconds. */
   public static final String FAULT_MILLIS = "faultMillis";
 
@@ -60,7 +62,7 @@ public final class RandomSimulation {
 
     RunSpec spec =
         RunRequest.DEFAULTS
-            .withCluster(SimulatorBackend.NAME)
+            .withCluster(CLUSTER)
             .withNodes(nodes)
             .withSeed(seed)
             .withBug(bug)

@@ -1,5 +1,8 @@
 package dev.assay.testbed.sim;
 
+import dev.assay.lab.RunFindings;
+import dev.assay.checker.exercise.SuspectStretches;
+import dev.assay.lab.shrink.StretchShrinker;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.Arguments;
@@ -23,7 +26,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Shrinks a simulated run in memory. It also removes nodes and settings. */
+/** Shrinks a simulated run in memory. Without stretches, it also removes nodes and settings. */
 public final class SimulatedShrinker extends Shrinker {
   private static final int ATTEMPTS = 8;
   private static final int MOST_RUNS = 800;
@@ -42,14 +45,15 @@ public final class SimulatedShrinker extends Shrinker {
       throws IOException, InterruptedException {
     RunDescription run = recorded.description();
     ShrinkCandidate original = new ShrinkCandidate(run.spec(), run.plan());
-    Simulation.Result again = Simulation.run(run.spec(), run.plan(), Simulation.Inside.WATCHED);
+    List<PlannedFault> plan = Simulation.repeating(run.spec(), run.plan());
+    Simulation.Result again = Simulation.run(run.spec(), plan, Simulation.Inside.WATCHED);
     if (!SimulationBatch.seeded(again).failed()) {
       return new Shrunk(ShrinkRuns.anomaly(recorded), original, original, null, List.of(), 1);
     }
     Shrunk found = inMemory(again, Simulation.Inside.WATCHED, trials, progress);
     ShrinkCandidate best = found.smallest();
-    RunResult smallest =
-        TestSetup.define(new ScriptedRun(best.spec(), best.plan())).run(out, _ -> {});
+    RunSpec spec = best.equals(original) ? run.spec() : best.spec();
+    RunResult smallest = TestSetup.define(new ScriptedRun(spec, best.plan())).run(out, _ -> {});
     return new Shrunk(found.anomaly(), original, best, smallest, List.of(), found.runs());
   }
 
@@ -60,6 +64,11 @@ public final class SimulatedShrinker extends Shrinker {
     String anomaly = SimulationBatch.seeded(failed).anomaly();
     Arguments.refuse(anomaly.isEmpty(), "cannot shrink a simulated run that did not fail");
     ShrinkCandidate original = new ShrinkCandidate(failed.spec(), failed.plan());
+    if (!original.stretches().isEmpty()) {
+      var stretches = new StretchTrials(failed, inside, progress);
+      StretchShrinker.shrink(original, stretches::suspects, trials, stretches::run);
+      return new Shrunk(anomaly, original, stretches.smallest(), null, List.of(), stretches.runs);
+    }
     Trials.Trial<ShrinkCandidate, Outcome> trial =
         candidate -> {
           Simulation.Result run = Simulation.run(candidate.spec(), candidate.plan(), inside);
@@ -96,6 +105,10 @@ public final class SimulatedShrinker extends Shrinker {
   /** Another salt gives the same run other latencies. */
   @Override
   protected ShrinkCandidate variant(ShrinkCandidate candidate, long attempt) {
+    return salted(candidate, attempt);
+  }
+
+  private static ShrinkCandidate salted(ShrinkCandidate candidate, long attempt) {
     RunSpec spec = candidate.spec();
     Map<String, String> settings = new TreeMap<>(spec.settings());
     settings.put(RandomSimulation.SALT, Long.toString(RandomSimulation.salt(spec) + attempt));
@@ -123,5 +136,50 @@ public final class SimulatedShrinker extends Shrinker {
       }
     }
     return new ShrinkCandidate(spec.withNodes(count).withSettings(settings), possible);
+  }
+
+  /** Executes the candidates of a run with stretches, one at a time, and keeps the last failure. */
+  private static final class StretchTrials {
+    /** Fewer than for a timed plan, since a candidate repeats its stretches anyway. */
+    private static final int SALTS = 2;
+
+    private final String anomaly;
+    private final Simulation.Inside inside;
+    private final Consumer<String> progress;
+    private Simulation.Result failed;
+    private int runs = 1;
+
+    StretchTrials(Simulation.Result failed, Simulation.Inside inside, Consumer<String> progress) {
+      this.anomaly = SimulationBatch.seeded(failed).anomaly();
+      this.failed = failed;
+      this.inside = inside;
+      this.progress = progress;
+    }
+
+    ShrinkCandidate smallest() {
+      return new ShrinkCandidate(failed.spec(), failed.plan());
+    }
+
+    /** A broken invariant has no counterexample, and thus no suspects. */
+    List<Long> suspects() {
+      return RunFindings.violations(failed.judgement()).stream()
+          .findFirst()
+          .map(broken -> SuspectStretches.of(failed.history(), broken.evidence()))
+          .orElse(List.of());
+    }
+
+    Outcome run(ShrinkCandidate candidate) {
+      for (int attempt = 0; attempt < SALTS && runs < MOST_RUNS; attempt++) {
+        ShrinkCandidate tried = salted(candidate, attempt);
+        Simulation.Result run = Simulation.run(tried.spec(), tried.plan(), inside);
+        runs++;
+        if (SimulationBatch.seeded(run).anomaly().equals(anomaly)) {
+          failed = run;
+          progress.accept(tried.text());
+          return ShrinkRuns.outcome(tried, true, run.judgement(), anomaly);
+        }
+      }
+      return new Outcome(candidate, false, 0, 0);
+    }
   }
 }

@@ -27,7 +27,7 @@ import dev.assay.simulator.Invariants;
 import dev.assay.simulator.MemberChanges;
 import dev.assay.simulator.SimCluster;
 import dev.assay.simulator.SimRing;
-import dev.assay.simulator.Traffic;
+import dev.assay.simulator.MessageRecorder;
 import dev.assay.simulator.World;
 import dev.assay.simulator.WorldSettings;
 import dev.assay.testbed.RingRuns;
@@ -53,8 +53,8 @@ public final class Simulation implements Stage {
   /** On a slow disk, recovery may take this many syncs longer. */
   private static final long RECOVERY_SYNCS = 80;
 
-  /** No run takes this long in simulated time. */
-  private static final long END_NANOS = 300_000_000_000L;
+  /** No run outlasts its time limit by this much simulated time. */
+  private static final long OVERTIME_NANOS = 300_000_000_000L;
 
   private final RunSpec spec;
   private final List<PlannedFault> plan;
@@ -64,6 +64,7 @@ public final class Simulation implements Stage {
   /**
    * The outcome of an in-memory run.
    *
+   * @param plan the faults that were executed, including the stretches that the run drew
    * @param invariants the violated internal invariants, one sentence each
    * @param traceHash equal for two runs with the same events in the same order
    * @param moments how often each protocol moment was seen
@@ -88,7 +89,7 @@ public final class Simulation implements Stage {
       RunSpec spec,
       List<PlannedFault> plan,
       Inside inside,
-      Traffic traffic,
+      MessageRecorder recorder,
       Consumer<World> setUp) {
     this.spec = spec;
     this.plan = plan;
@@ -105,7 +106,7 @@ public final class Simulation implements Stage {
     if (FaultKinds.actions(spec.faults()).contains(ActionKind.UPGRADE)) {
       first.beOld();
     }
-    first.listen(traffic);
+    first.listen(recorder);
     if (RandomSimulation.world(spec).reconfigures()) {
       MemberChanges.start(
           first,
@@ -118,7 +119,7 @@ public final class Simulation implements Stage {
   /** The stage of a run that writes files. */
   public static Simulation of(TestDefinition test) {
     return new Simulation(
-        test.spec(), test.faults().plan(), Inside.WATCHED, Traffic.unheard(), _ -> {});
+        test.spec(), test.faults().plan(), Inside.WATCHED, MessageRecorder.none(), _ -> {});
   }
 
   /** Runs in memory, with the plan drawn from the seed. */
@@ -126,22 +127,41 @@ public final class Simulation implements Stage {
     return run(spec, FaultPlans.of(spec), Inside.WATCHED);
   }
 
-  /** Runs in memory. */
+  /** Runs in memory, on the seed's plan or a recorded one. */
   public static Result run(RunSpec spec, List<PlannedFault> plan, Inside inside) {
-    return new Simulation(spec, plan, inside, Traffic.unheard(), _ -> {}).result();
+    return new Simulation(spec, plan, inside, MessageRecorder.none(), _ -> {}).result();
+  }
+
+  /** Whether a run on this plan draws stretches: only a run on the seed's own plan does. */
+  public static boolean drawsStretches(RunSpec spec, List<PlannedFault> plan) {
+    return !spec.faultPolicy().swarm().isEmpty() && plan.equals(FaultPlans.of(spec));
+  }
+
+  /**
+   * The plan on which a recorded run repeats exactly. Drawn stretches end by the clock, and
+   * recorded ones do not, so this is the seed's plan if a trial run on it draws the recorded
+   * faults. Otherwise, such as after shrinking, it is the recorded plan.
+   */
+  public static List<PlannedFault> repeating(RunSpec spec, List<PlannedFault> recorded) {
+    if (spec.faultPolicy().swarm().isEmpty()) {
+      return recorded;
+    }
+    List<PlannedFault> seeded = FaultPlans.of(spec);
+    Simulation trial = new Simulation(spec, seeded, Inside.IGNORED, MessageRecorder.none(), _ -> {});
+    return trial.play(_ -> {}).equals(recorded) ? seeded : recorded;
   }
 
   /** Runs in memory, and prints each event of the world as a line. */
   public static Result traced(RunSpec spec, Consumer<String> lines) {
     Consumer<World> tracing = world -> world.traceTo(lines);
-    return new Simulation(spec, FaultPlans.of(spec), Inside.WATCHED, Traffic.unheard(), tracing)
+    return new Simulation(spec, FaultPlans.of(spec), Inside.WATCHED, MessageRecorder.none(), tracing)
         .result();
   }
 
   /** Runs in memory, and returns how many requests each ensemble has answered. */
   public static List<Long> answers(RunSpec spec) {
     Simulation run =
-        new Simulation(spec, FaultPlans.of(spec), Inside.IGNORED, Traffic.unheard(), _ -> {});
+        new Simulation(spec, FaultPlans.of(spec), Inside.IGNORED, MessageRecorder.none(), _ -> {});
     run.play(_ -> {});
     return run.ensembles.keySet().stream().map(Ensemble::answers).toList();
   }
@@ -151,17 +171,17 @@ public final class Simulation implements Stage {
    * reachNanos} of the history times in {@code moments}. Throws {@code IllegalStateException} if
    * the repetition diverges.
    */
-  public static List<Traffic.Transfer> traffic(
+  public static List<MessageRecorder.Transfer> traffic(
       RunSpec spec, List<PlannedFault> plan, long traceHash, List<Long> moments, long reachNanos) {
-    Traffic traffic = new Traffic(moments, reachNanos);
-    Simulation again = new Simulation(spec, plan, Inside.WATCHED, traffic, _ -> {});
+    MessageRecorder recorder = new MessageRecorder(moments, reachNanos);
+    Simulation again = new Simulation(spec, plan, Inside.WATCHED, recorder, _ -> {});
     again.play(_ -> {});
     if (again.world.traceHash() != traceHash) {
       throw new IllegalStateException(
           "seed %d is not deterministic: trace hash %016x, then %016x"
               .formatted(spec.seed(), traceHash, again.world.traceHash()));
     }
-    return traffic.transfers();
+    return recorder.transfers();
   }
 
   @Override
@@ -191,7 +211,7 @@ public final class Simulation implements Stage {
   @Override
   public void execute(Runner runner) {
     CompletableFuture<RunCompletion> end = runner.start();
-    if (!world.runUntil(END_NANOS, end::isDone)) {
+    if (!world.runUntil(spec.timeLimitMillis() * 1_000_000 + OVERTIME_NANOS, end::isDone)) {
       throw new IllegalStateException("seed " + spec.seed() + ": the simulated run never ended");
     }
     end.join();
@@ -205,18 +225,18 @@ public final class Simulation implements Stage {
     }
     List<Long> moments = List.of(evidence.getFirst().time(), evidence.getLast().time());
     List<NodeMessage> messages = new ArrayList<>();
-    for (Traffic.Transfer each :
+    for (MessageRecorder.Transfer each :
         traffic(spec, plan, world.traceHash(), moments, NodeMessage.NEAR_NANOS)) {
-      Long arrived = each.arrived() == Traffic.NEVER ? null : each.arrived();
+      Long arrived = each.arrived() == MessageRecorder.NEVER ? null : each.arrived();
       messages.add(new NodeMessage(each.from(), each.to(), each.sent(), arrived, each.text()));
     }
     OutputException.unlessWritten(
         files.folder(), () -> NodeMessage.write(messages, files.messages()));
   }
 
-  private void play(HistorySink sink) {
+  private List<PlannedFault> play(HistorySink sink) {
     try {
-      var _ = Run.drive(this, spec, plan, true, sink);
+      return Run.drive(this, spec, plan, !drawsStretches(spec, plan), sink);
     } catch (IOException | InterruptedException impossible) {
       throw new AssertionError("unexpected I/O error or interrupt in a simulated run", impossible);
     }
@@ -224,7 +244,7 @@ public final class Simulation implements Stage {
 
   private Result result() {
     List<Entry> history = new ArrayList<>();
-    play(history::add);
+    List<PlannedFault> executed = play(history::add);
     List<String> broken = new ArrayList<>();
     SortedMap<String, Long> moments = new TreeMap<>();
     ensembles.forEach((ensemble, invariants) -> {
@@ -233,7 +253,7 @@ public final class Simulation implements Stage {
     });
     Judgement judgement = Run.check(Workloads.named(spec.workload()), history);
     return new Result(
-        spec, plan, history, judgement, broken, world.traceHash(), moments, world.now());
+        spec, executed, history, judgement, broken, world.traceHash(), moments, world.now());
   }
 
   private Set<SeededBug> bugs() {

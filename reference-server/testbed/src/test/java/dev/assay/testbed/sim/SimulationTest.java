@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
-import dev.assay.simulator.Traffic;
+import dev.assay.simulator.MessageRecorder;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -46,19 +46,19 @@ class SimulationTest {
     long middle = result.simulatedNanos() / 3;
     long reach = 500_000_000;
 
-    List<Traffic.Transfer> heard =
+    List<MessageRecorder.Transfer> heard =
         Simulation.traffic(spec, result.plan(), result.traceHash(), List.of(middle), reach);
 
     assertThat(heard)
         .isNotEmpty()
         .allSatisfy(message -> {
           assertThat(message.sent()).isBetween(middle - reach, middle + reach);
-          assertThat(message.arrived() == Traffic.NEVER || message.arrived() > message.sent())
+          assertThat(message.arrived() == MessageRecorder.NEVER || message.arrived() > message.sent())
               .isTrue();
           assertThat(message.text()).doesNotContain("PING", "PONG");
         });
     assertThat(heard)
-        .extracting(Traffic.Transfer::text)
+        .extracting(MessageRecorder.Transfer::text)
         .anyMatch(text -> text.startsWith("COMMIT"));
   }
 

@@ -15,7 +15,7 @@ import java.util.function.Function;
  * Records the messages between nodes near given times, except heartbeats, for a diagram. Recording
  * does not affect the run.
  */
-public final class Traffic {
+public final class MessageRecorder {
   /** The arrival time of a message that did not arrive. */
   public static final long NEVER = -1;
 
@@ -68,15 +68,15 @@ public final class Traffic {
   }
 
   /** Records within {@code reach} before and after each moment, in simulated nanoseconds. */
-  public Traffic(List<Long> moments, long reach) {
+  public MessageRecorder(List<Long> moments, long reach) {
     this.reach = reach;
     for (long moment : moments) {
       this.moments.add(new Near(moment, new ArrayDeque<>(), new ArrayList<>()));
     }
   }
 
-  public static Traffic unheard() {
-    return new Traffic(List.of(), 0);
+  public static MessageRecorder none() {
+    return new MessageRecorder(List.of(), 0);
   }
 
   /** The recorded messages, in the order of sending. */
@@ -90,11 +90,11 @@ public final class Traffic {
   }
 
   Parcel link(String from, String to, long now, byte[] bytes) {
-    return send(from, to, now, bytes, Traffic::ofLink);
+    return send(from, to, now, bytes, MessageRecorder::ofLink);
   }
 
   Parcel datagram(String from, String to, long now, byte[] bytes) {
-    return send(from, to, now, bytes, Traffic::ofDatagram);
+    return send(from, to, now, bytes, MessageRecorder::ofDatagram);
   }
 
   private static String ofLink(byte[] bytes) {
