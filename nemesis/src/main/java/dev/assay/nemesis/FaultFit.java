@@ -2,7 +2,6 @@ package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Parameters;
-import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
@@ -10,7 +9,9 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Fits a run's fault timing, fault kinds and time limit to each other and to the system. {@code
@@ -28,6 +29,10 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
 
   private static final int LEAST_TURNS = 3;
   private static final long MILLIS_PER_CALM_KIND = 10_000;
+
+  private static final String NO_DATA =
+      "the system keeps no data across restarts, so a fault restarts at most a minority of the"
+          + " nodes, and begins only when all nodes are serving";
 
   /** The defaults of a system with this failover time: faults outlast it by 10 to 50 %. */
   public static FaultPolicy usual(long failoverMillis, boolean keepsData) {
@@ -99,32 +104,27 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
   }
 
   /**
-   * The run with stretches of the {@code possible} kinds, if it is suited to them. Its timed plan
-   * then has time for fewer kinds.
+   * The run with the fewer kinds that its timed plan has time for after stretches. If the system
+   * keeps no data, only that plan restarts nodes, so one of the kinds does so if possible.
    */
-  public RunSpec withStretches(RunSpec spec, List<String> words, List<String> possible) {
-    boolean plain =
-        possible.stream()
-            .allMatch(kind ->
-                QualifiedName.isUnqualified(kind)
-                    && !FaultKind.named(kind).has(FaultKind.Trait.NAMED_ONLY));
-    // A seeded bug has its own plan, and power losses alone find most under a steady load.
-    boolean aimed = !spec.bug().isEmpty() || possible.equals(List.of(FaultKind.POWER_LOSS.word()));
-    if (asked.paced() || !plain || aimed || spec.timeLimitMillis() < Stretches.LEAST_RUN_MILLIS) {
-      return spec;
-    }
+  public static RunSpec afterStretches(RunSpec spec, List<String> words, List<String> possible) {
     List<String> named = Shortlist.named(words, spec.faults());
     int turns = named.size() + (int) (spec.timeLimitMillis() / MILLIS_PER_CALM_KIND);
     List<String> timed = Shortlist.of(words, spec.faults(), turns, spec.seed());
-    List<String> kinds = new ArrayList<>(possible);
-    // Only a run that plans a power loss has the file system for it.
-    kinds.removeIf(kind -> kind.equals(FaultKind.POWER_LOSS.word()) && !timed.contains(kind));
-    List<String> swarm = Stretches.kinds(spec, kinds);
-    // Stretches have no faults of disks, clocks or resources, and would take the time of these.
-    boolean suited = !swarm.isEmpty() && 2 * swarm.size() >= possible.size();
-    return suited
-        ? spec.withFaults(timed).withFaultPolicy(spec.faultPolicy().withSwarm(swarm))
-        : spec;
+    List<String> restarts =
+        possible.stream()
+            .filter(kind -> FaultKind.named(kind).has(FaultKind.Trait.RESTARTS))
+            .toList();
+    if (spec.faultPolicy().keepsData() || !Collections.disjoint(timed, restarts)) {
+      return spec.withFaults(timed);
+    }
+    List<String> restart = Shortlist.of(List.of(), restarts, 1, spec.seed());
+    List<String> wanted = Stream.concat(named.stream(), restart.stream()).toList();
+    List<String> among = Stream.concat(timed.stream(), restart.stream()).toList();
+    return spec.withFaults(
+        timed.size() > named.size()
+            ? Shortlist.of(wanted, among, timed.size(), spec.seed())
+            : timed);
   }
 
   /** Notes on a run's faults to print before it starts, one line each. */
@@ -135,7 +135,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     // A schedule sets its own times and targets.
     boolean drawn = !spec.faults().isEmpty() && !PlanStep.isStepwise(run.plan());
     if (!policy.swarm().isEmpty()) {
-      return notes;
+      return policy.keepsData() ? List.of() : List.of(NO_DATA);
     }
     if (policy.paced()) {
       notes.add(
@@ -149,9 +149,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
               + noRoom(usual, spec, named));
     }
     if (!policy.keepsData() && drawn) {
-      notes.add(
-          "the system keeps no data across restarts, so a fault restarts at most a minority of the"
-              + " nodes, and begins only when all nodes are serving");
+      notes.add(NO_DATA);
     }
     long flapping =
         run.plan().stream()

@@ -2,7 +2,6 @@ package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.Stretch;
-import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,17 +16,11 @@ import java.util.stream.Stream;
  * repeated.
  */
 public record Stretches(List<String> kinds, int voters, Seed seed) implements Stretch.Source {
-  /** A shorter run needs all its time for the calm stretch. */
-  public static final long LEAST_RUN_MILLIS = 20_000;
-
-  /** Those of the allowed kinds that stretches use; none if the run cannot have stretches. */
-  public static List<String> kinds(RunSpec spec, List<String> allowed) {
+  /** Those of the allowed kinds that the chains use; none if no kind takes a node out. */
+  public static List<String> usable(List<String> allowed) {
     List<FaultKind> used = new ArrayList<>();
     Stream.of(StretchBuilder.Way.values()).forEach(way -> used.addAll(way.kinds));
-    if (spec.nodes() < 3
-        || spec.concurrency() < spec.nodes()
-        || !spec.faultPolicy().keepsData()
-        || Collections.disjoint(allowed, FaultKind.words(used))) {
+    if (Collections.disjoint(allowed, FaultKind.words(used))) {
       return List.of();
     }
     used.addAll(

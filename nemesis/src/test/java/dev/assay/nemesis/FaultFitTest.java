@@ -168,25 +168,6 @@ class FaultFitTest {
         .isEmpty();
   }
 
-  @Test
-  void stretchesUseOnlyTheListedKindsAndExplicitTimesTurnThemOff() {
-    List<String> kinds = List.of("delay", "kill", "pause");
-    RunSpec spec =
-        new RunSpec("fake", "process", 3, "register", kinds, 6, 0, 30_000, 1, "", Map.of());
-    RunSpec fitted = FaultFit.NONE.withStretches(spec, kinds, kinds);
-    assertThat(fitted.faults()).isEqualTo(kinds);
-    assertThat(fitted.faultPolicy().swarm()).containsExactly("kill", "pause");
-    FaultPolicy times = new FaultPolicy(new TimeRange(1_000, 1_000), TimeRange.NONE, true);
-    assertThat(new FaultFit(times, true).withStretches(spec, kinds, kinds)).isEqualTo(spec);
-    assertThat(
-            List.of(
-                spec.withNodes(2),
-                spec.withNodes(7),
-                spec.withBug("quorum-short"),
-                spec.withTimeLimitMillis(5_000)))
-        .allMatch(each -> FaultFit.NONE.withStretches(each, kinds, kinds).equals(each));
-  }
-
   @ParameterizedTest
   @CsvSource({"2000", "8000", "60000"})
   void powerLossesLeaveAQuorumForMostOfTheRun(long failoverMillis) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
@@ -32,6 +33,8 @@ public final class AppendWorkload extends BuiltInWorkload {
     description = "Append unique elements to lists by compare-and-set, and read the lists";
     calls = Calls.DATA;
     independentKeys = true;
+    abilities = Set.of(Ability.STRETCHES);
+    keyRead = READ;
     needs = List.of("list", "append");
     suiteFaults = List.of(FaultKind.KILL_LEADER, FaultKind.PARTITION, FaultKind.POWER_LOSS);
   }

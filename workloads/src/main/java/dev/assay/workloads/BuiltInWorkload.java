@@ -6,7 +6,6 @@ import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.Seed;
-import dev.assay.core.runner.Steerable;
 import dev.assay.core.runner.WorkloadTracker;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Coordination;
@@ -15,6 +14,7 @@ import dev.assay.core.spi.Operation;
 import dev.assay.core.system.Clients;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * overrides {@link #checkers}.
  */
 public abstract class BuiltInWorkload
-    implements Clients.TreeWorkload, WorkloadTracker.Source, Steerable, Cloneable {
+    implements Clients.TreeWorkload, WorkloadTracker.Source, Cloneable {
   /** The expected version of an unconditional change. */
   static final int ANY_VERSION = -1;
 
@@ -42,6 +42,8 @@ public abstract class BuiltInWorkload
   List<String> optional = List.of();
 
   List<FaultKind> suiteFaults = List.of();
+  Set<Ability> abilities = Set.of();
+  @Nullable String keyRead;
 
   /** Whether it checks a weaker guarantee on another workload's operations. */
   boolean relaxed;
@@ -106,13 +108,13 @@ public abstract class BuiltInWorkload
   }
 
   @Override
-  public boolean suitsStretches() {
-    return calls == Calls.TRANSACTIONS || (calls == Calls.DATA && operations.contains("read"));
+  public Set<Ability> abilities() {
+    return abilities;
   }
 
   @Override
-  public boolean readsKeys() {
-    return calls == Calls.DATA && operations.contains("read") && independentKeys;
+  public Optional<String> keyRead() {
+    return Optional.ofNullable(keyRead);
   }
 
   public Calls calls() {

@@ -7,6 +7,7 @@ import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -28,6 +29,8 @@ public final class CounterWorkload extends BuiltInWorkload {
     description = "Increment counters by compare-and-set, and read them";
     calls = Calls.DATA;
     independentKeys = true;
+    abilities = Set.of(Ability.STRETCHES);
+    keyRead = READ;
     needs = List.of("count", "increase");
     suiteFaults = List.of(FaultKind.RESET, FaultKind.KILL_LEADER, FaultKind.LOSS);
   }

@@ -14,6 +14,7 @@ import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,8 @@ public class RegisterWorkload extends BuiltInWorkload {
     needs = List.of(operations);
     calls = Calls.DATA;
     independentKeys = true;
+    abilities = Set.of(Ability.STRETCHES, Ability.CRASH_STATES);
+    keyRead = "read";
   }
 
   /** The workload {@code register-local}. */

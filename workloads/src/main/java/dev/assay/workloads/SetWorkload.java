@@ -11,6 +11,7 @@ import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -38,6 +39,7 @@ public class SetWorkload extends BuiltInWorkload {
   private SetWorkload(String name) {
     super(name, "add", "read");
     calls = Calls.DATA;
+    abilities = Set.of(Ability.STRETCHES, Ability.CRASH_STATES);
     needs = List.of("elements", "add");
   }
 
@@ -47,6 +49,8 @@ public class SetWorkload extends BuiltInWorkload {
       super("set-full");
       description = "Like set, but for eventually consistent stores, whose reads may be stale";
       relaxed = true;
+      // A recovery from a crash state does not wait for the tracker.
+      abilities = Set.of(Ability.STRETCHES);
     }
   }
 

@@ -9,6 +9,7 @@ import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -33,6 +34,7 @@ public abstract class TransactionWorkload extends BuiltInWorkload {
     super(name, TXN);
     this.change = change;
     calls = Calls.TRANSACTIONS;
+    abilities = Set.of(Ability.STRETCHES);
     needs = List.of(call);
   }
 

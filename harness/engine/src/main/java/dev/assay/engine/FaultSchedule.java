@@ -45,7 +45,7 @@ public final class FaultSchedule {
   private static final Map<String, String> KEYS =
       Map.of(
           "workload",
-          "[a-z-]+",
+          "[a-z0-9-]+",
           "state",
           "\\S+",
           "nodes",

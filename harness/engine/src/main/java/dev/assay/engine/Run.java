@@ -29,6 +29,8 @@ import dev.assay.core.spi.Workload;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Recording;
 import dev.assay.engine.backend.Stage;
+import dev.assay.engine.backend.StretchDecision;
+import dev.assay.engine.backend.StretchDecision.Origin;
 import dev.assay.nemesis.ClientLines;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.MinorityFaults;
@@ -176,10 +178,13 @@ public final class Run {
     var _ = listener.dataLimit();
     String noDisks = asked.state() == null ? "" : NodeDisk.lack(false);
     EnvironmentException.refuse(!noDisks.isEmpty(), "cannot replay a crash state: " + noDisks);
-    UsageException.refuse(
-        asked.faults().plan().stream().anyMatch(Stretch::includes)
-            && !hosting.supports(Backend.Feature.STRETCHES),
-        "faults in stretches need --cluster process, namespace or docker");
+    if (asked.faults().plan().stream().anyMatch(Stretch::includes)) {
+      RunSpec spec = asked.spec();
+      String why =
+          StretchDecision.of(Origin.WRITTEN, hosting, asked.workload(), spec, spec.faults())
+              .reason();
+      UsageException.refuse(!why.isEmpty(), "the plan has stretches, but " + why);
+    }
   }
 
   private static RunDescription describe(TestDefinition test, String version, Stopwatch clock) {

@@ -49,9 +49,14 @@ public record TestDefinition(
    * @param words the faults as the user named them
    * @param fixed whether the plan was recorded or written, so that the run may add no faults
    * @param leftOut kinds that the user may expect although the words omit them, with the reasons
+   * @param notice a line to print before the run; empty if there is none
    */
   public record Faults(
-      List<String> words, List<PlannedFault> plan, boolean fixed, Map<String, String> leftOut) {
+      List<String> words,
+      List<PlannedFault> plan,
+      boolean fixed,
+      Map<String, String> leftOut,
+      String notice) {
     public Faults {
       words = List.copyOf(words);
       plan = List.copyOf(plan);
@@ -59,7 +64,7 @@ public record TestDefinition(
     }
 
     public Faults(List<String> words, List<PlannedFault> plan, boolean fixed) {
-      this(words, plan, fixed, Map.of());
+      this(words, plan, fixed, Map.of(), "");
     }
   }
 
@@ -95,8 +100,14 @@ public record TestDefinition(
   /** The same test for a user who named no faults: it reports what the defaults leave out. */
   public TestDefinition withOmissionsReported() {
     Faults noted =
-        new Faults(faults.words, faults.plan, faults.fixed, hosting.omittedByDefault(this));
+        new Faults(
+            faults.words, faults.plan, faults.fixed, hosting.omittedByDefault(this), faults.notice);
     return new TestDefinition(spec, system, hosting, workload, noted, rerun);
+  }
+
+  public TestDefinition withNotice(String notice) {
+    Faults noted = new Faults(faults.words, faults.plan, faults.fixed, faults.leftOut, notice);
+    return new TestDefinition(spec, system, hosting, workload, noted, rerun, state);
   }
 
   public TestDefinition with(SystemDefinition other) {

@@ -28,6 +28,7 @@ import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.backend.FittedRun;
 import dev.assay.engine.backend.Stage;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.nemesis.FaultFit;
@@ -80,7 +81,8 @@ class StretchesInARunTest {
               .withFaults(words)
               .withClients(clients, rate, LIMIT_MILLIS)
               .withSeed(seed);
-      RunSpec spec = backend.fitted(FaultFit.NONE, asked, words, FaultPolicy.DEFAULT);
+      RunSpec spec =
+          FittedRun.of(backend, REGISTER, FaultFit.NONE, asked, words, FaultPolicy.DEFAULT).spec();
       boolean replay = !plan.isEmpty();
       try {
         plan =

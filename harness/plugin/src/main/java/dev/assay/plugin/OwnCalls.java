@@ -2,7 +2,7 @@ package dev.assay.plugin;
 
 import dev.assay.checker.history.Events;
 import dev.assay.core.run.ErrorText;
-import dev.assay.core.runner.Steerable;
+import dev.assay.core.runner.PausingClient;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import dev.assay.core.stall.OpenClients;
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * than refusals are reported after a pause, or a node that is down would get thousands of
  * operations a second, each with an unknown outcome.
  */
-final class OwnCalls implements OpenClients.ClosesInBackground, Steerable.PausingClient {
+final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient {
   private static final Logger LOG = LoggerFactory.getLogger(OwnCalls.class);
 
   private static final long PAUSE_MILLIS = 200;

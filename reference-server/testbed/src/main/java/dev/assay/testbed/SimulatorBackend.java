@@ -114,7 +114,7 @@ public final class SimulatorBackend implements Backend, SuiteSizing, Shrinking {
         test.system(),
         this,
         test.workload(),
-        new TestDefinition.Faults(faults.words(), plan, fixed, faults.leftOut()),
+        new TestDefinition.Faults(faults.words(), plan, fixed, faults.leftOut(), faults.notice()),
         test.rerun(),
         test.state());
   }

@@ -24,6 +24,7 @@ import dev.assay.lab.Trials;
 import dev.assay.lab.suite.OldRunPruning;
 import dev.assay.lab.suite.Profile;
 import dev.assay.lab.suite.Suite;
+import dev.assay.lab.suite.SuitePlan;
 import dev.assay.lab.suite.SuiteRequest;
 import dev.assay.lab.suite.SuiteRun;
 import dev.assay.lab.suite.SuiteSizing;
@@ -106,6 +107,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     long from = givenOrRandom(seed);
     SuiteRequest request = request(from);
     List<String> notes = new ArrayList<>(request.notAvailable());
+    notes.addAll(UsageException.unlessGiven(() -> SuitePlan.notes(request)));
     Waivers waivers =
         waiverFile == null
             ? Waivers.NONE

@@ -179,7 +179,7 @@ final class ClientStage {
       return;
     }
     try {
-      if (steered && client instanceof Steerable.PausingClient pausing) {
+      if (steered && client instanceof PausingClient pausing) {
         pausing.invokePromptly(open.operation(), outcome -> complete(open, outcome));
       } else {
         client.invoke(open.operation(), outcome -> complete(open, outcome));

@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * due, which the scheduler never discards. Confined to the driver.
  */
 final class ClientSteering implements Generator {
-  private static final String READ = "read";
   private static final long MILLI = 1_000_000;
 
   /** The rate holds on average: its unused share of this period may be spent at once. */
@@ -54,7 +53,14 @@ final class ClientSteering implements Generator {
   private final UnreadKeys unread;
   private final List<Slot> slots = new ArrayList<>();
   private final RandomGenerator random;
+  private final List<String> reads;
+
+  /** The workload's read of a key; empty unless it is {@link #keyed}. */
+  private final String keyRead;
+
+  /** Whether the workload lets Assay add and drop reads, and retire keys. */
   private final boolean keyed;
+
   private final boolean following;
   private final long gapNanos;
   private Generator work;
@@ -126,7 +132,9 @@ final class ClientSteering implements Generator {
     this.reach = reach;
     this.unread = new UnreadKeys(nodes);
     this.random = new Seed(spec.seed()).fork("steering").random();
-    this.keyed = parts.workload() instanceof Steerable steerable && steerable.readsKeys();
+    this.reads = parts.workload().reads();
+    this.keyRead = parts.workload().keyRead().orElse("");
+    this.keyed = !keyRead.isEmpty();
     this.following = parts.cluster().clientsFollowLeader();
     this.gapNanos = spec.rate() > 0 ? Math.round(1e9 / spec.rate()) : 0;
     for (int slot = 0; slot < spec.concurrency(); slot++) {
@@ -278,7 +286,7 @@ final class ClientSteering implements Generator {
   private long extraNanos(Slot slot, Entry open) {
     long fruitless = blind || !leaders.isLed() ? open.time() - quotaNanos : 0;
     return (slot.started ? 0 : 3 * startLatency.nanos())
-        + (open.f().equals(READ) ? 0 : Math.max(2 * writeLatency.nanos(), fruitless));
+        + (reads.contains(open.f()) ? 0 : Math.max(2 * writeLatency.nanos(), fruitless));
   }
 
   private boolean serves(String node) {
@@ -321,7 +329,7 @@ final class ClientSteering implements Generator {
   private @Nullable Operation choose(Slot slot, Context context) {
 
     if (reach.isDead(slot.node)) {
-      return slot.connected && canRead() ? new Operation(READ, lastWritten, null) : null;
+      return slot.connected && canRead() ? new Operation(keyRead, lastWritten, null) : null;
     }
     if (tail > (slot.reader ? 2 : 0) && slot.node.equals(leaders.leader())) {
       tail--;
@@ -331,7 +339,9 @@ final class ClientSteering implements Generator {
       boolean behind =
           slot.first && slot.seenWrites < writes && (!redirects || leaders.claims(slot.node));
       slot.seenWrites = writes;
-      return behind && canRead() && leaders.isLed() ? new Operation(READ, lastWritten, null) : null;
+      return behind && canRead() && leaders.isLed()
+          ? new Operation(keyRead, lastWritten, null)
+          : null;
     }
     slot.seenWrites = writes;
     if (!leaders.isLed()) {
@@ -349,7 +359,7 @@ final class ClientSteering implements Generator {
               .filter(each ->
                   each.open != null
                       && each.open.time() >= quotaNanos
-                      && !each.open.f().equals(READ))
+                      && !reads.contains(each.open.f()))
               .count();
       return newWrites + open < wantedWrites ? fromWorkload(context, true) : null;
     }
@@ -367,7 +377,7 @@ final class ClientSteering implements Generator {
     }
     if ((!slot.started || (called && takeTurn(context))) && canRead() && mix == Cue.Kind.USUAL) {
       // Starts the client now rather than at the moment when it is needed.
-      return new Operation(READ, lastWritten, null);
+      return new Operation(keyRead, lastWritten, null);
     }
     return (slot.reader && mix != Cue.Kind.BURST) || mix == Cue.Kind.READONLY
         ? read(slot, context)
@@ -380,7 +390,7 @@ final class ClientSteering implements Generator {
     }
     slot.checking = unread.any(slot.node);
     if (slot.checking) {
-      return new Operation(READ, unread.take(slot.node), null);
+      return new Operation(keyRead, unread.take(slot.node), null);
     }
     List<String> recent = unread.recent();
     boolean wanted =
@@ -388,7 +398,7 @@ final class ClientSteering implements Generator {
             && (!answering.containsKey(slot.node)
                 || (mix == Cue.Kind.READONLY && leaders.claims(slot.node)));
     return wanted && takeTurn(context)
-        ? new Operation(READ, recent.get(random.nextInt(recent.size())), null)
+        ? new Operation(keyRead, recent.get(random.nextInt(recent.size())), null)
         : null;
   }
 
@@ -421,7 +431,7 @@ final class ClientSteering implements Generator {
         return null;
       }
       work = emit.after();
-      if (!write || !keyed || !emit.operation().f().equals(READ) || skipped == MOST_SKIPPED) {
+      if (!write || !keyed || !reads.contains(emit.operation().f()) || skipped == MOST_SKIPPED) {
         return emit.operation();
       }
     }
@@ -436,7 +446,7 @@ final class ClientSteering implements Generator {
       slot.open = entry.type() == EntryType.INVOKE ? entry : null;
       if (keyed
           && entry.key() != null
-          && !entry.f().equals(READ)
+          && !reads.contains(entry.f())
           && (slot.open != null || entry.type() == EntryType.OK)) {
         unread.written(entry.key());
       }
@@ -468,7 +478,7 @@ final class ClientSteering implements Generator {
     }
     slot.started = ok || (slot.started && entry.type() == EntryType.FAIL);
     slot.connected = entry.type() != EntryType.INFO && !reach.isDead(slot.node);
-    if (ok && entry.f().equals(READ)) {
+    if (ok && reads.contains(entry.f())) {
 
       if (following && !answeredBy.isEmpty() && !leaders.claims(slot.node)) {
         redirects |= !answeredBy.equals(slot.node) && reach.runs(slot.node);

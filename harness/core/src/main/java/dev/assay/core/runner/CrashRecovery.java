@@ -30,10 +30,6 @@ import java.util.function.Consumer;
  * <p>The run ends as soon as a node exits.
  */
 public final class CrashRecovery implements Execution {
-  /** The workloads that can go on after a crash, since no session or tracker holds their state. */
-  public static final List<String> WORKLOADS =
-      List.of("set", "register", "register-local", "replicas");
-
   private static final long MILLI = 1_000_000;
 
   /** The longest wait for a bare majority. */
@@ -136,10 +132,7 @@ public final class CrashRecovery implements Execution {
           startAll();
         });
     // The other nodes could bring back what these have lost.
-    Runnable read =
-        parts.workload().operations().contains("read")
-            ? step(() -> steps.read(first.subList(0, 1), served))
-            : served;
+    Runnable read = step(() -> steps.readEarly(first.getFirst(), served));
     watch.limitTo(first);
     watch.awaitHealth(step(() -> steps.write(first, read)));
   }

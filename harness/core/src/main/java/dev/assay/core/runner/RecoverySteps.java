@@ -20,8 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecoverySteps implements Generator {
   private static final int MOST_KEYS = 500;
-  private static final int MOST_SKIPPED = 1_000_000;
-  private static final List<String> READS = List.of("read", "look");
+
+  /** A workload that emits this many reads in a row has no write. */
+  private static final int MOST_READS = 100_000;
+
+  /** How many operations a recovery may skip to reach new keys. */
+  private static final int MOST_SKIPPED = 10_000;
 
   private final Workload workload;
   private final KeysSeen keys = new KeysSeen();
@@ -35,22 +39,26 @@ final class RecoverySteps implements Generator {
   /** The number of the workload's first operations whose values the history may have. */
   private long used;
 
+  private int skippable = MOST_SKIPPED;
+
   private @Nullable Generator reads;
   private List<String> readers = List.of();
+  private boolean early;
   private @Nullable Runnable done;
 
   RecoverySteps(Workload workload, Seed seed, int clients, List<Entry> before) {
     this.workload = workload;
     this.writes = workload.main(seed, clients);
     // Each earlier recovery has skipped some operations as well.
-    long weight = 1 + 10L * (Events.crashes(before).size() - 1);
+    long recoveries = Events.crashes(before).size() - 1L;
     for (Entry entry : before) {
       if (Events.isOfOperation(entry) && entry.type() == EntryType.INVOKE) {
-        used += weight;
+        used += 1 + 10 * recoveries;
         keys.note(entry.key());
         Optional.ofNullable(entry.key()).ifPresent(oldKeys::add);
       }
     }
+    used += oldKeys.isEmpty() ? 0 : recoveries * MOST_SKIPPED;
   }
 
   /** Writes through each of these nodes. New keys and values keep a lost write visible. */
@@ -60,11 +68,21 @@ final class RecoverySteps implements Generator {
     done = then;
   }
 
-  /** Reads all data from one node, or from all. */
+  /** Reads all data from each of these nodes. */
   void read(List<String> nodes, Runnable then) {
     reads = workload.finalReads(keys.sample(MOST_KEYS));
     readers = nodes;
+    early = false;
     done = then;
+  }
+
+  /**
+   * Reads from a node although writes follow. This ends at the first operation that the main phase
+   * does not have, since a checker may take that to be final.
+   */
+  void readEarly(String node, Runnable then) {
+    read(List.of(node), then);
+    early = true;
   }
 
   /** Drops the current step. */
@@ -76,7 +94,7 @@ final class RecoverySteps implements Generator {
 
   @Override
   public Next next(Context context) {
-    Next next = reads == null ? nextWrite(context) : reads.next(ofReaders(context));
+    Next next = reads == null ? nextWrite(context) : nextRead(reads, context);
     switch (next) {
       case Next.Emit emit when emit.atNanos() <= context.nowNanos() -> {
         reads = reads == null ? null : emit.after();
@@ -96,6 +114,17 @@ final class RecoverySteps implements Generator {
         return new Next.Pending(Long.MAX_VALUE, this);
       }
     }
+  }
+
+  private Next nextRead(Generator from, Context context) {
+    Next next = from.next(ofReaders(context));
+    return early && next instanceof Next.Emit emit && !isRead(emit.operation().f())
+        ? new Next.Exhausted()
+        : next;
+  }
+
+  private boolean isRead(String f) {
+    return workload.reads().contains(f);
   }
 
   private Context ofReaders(Context all) {
@@ -119,26 +148,51 @@ final class RecoverySteps implements Generator {
     return unwritten.isEmpty() ? new Next.Exhausted() : new Next.Pending(Long.MAX_VALUE, this);
   }
 
+  /** A write that the history lacks, to a new key if the workload soon gets to one. */
   private Operation newWrite(Context context) {
-    for (int skipped = 0;
-        skipped < MOST_SKIPPED && writes.next(context) instanceof Next.Emit emit;
-        skipped++) {
-      writes = emit.after();
-      Operation operation = emit.operation();
-      boolean fresh = operation.key() == null ? --used < 0 : !oldKeys.contains(operation.key());
-      if (fresh && !READS.contains(operation.f())) {
-        keys.note(operation.key());
-        return operation;
-      }
+    for (; used > 0; used--) {
+      writes = emitted(writes, context).after();
     }
-    throw new IllegalStateException("the workload " + workload.name() + " has no new write");
+    Next.Emit first = firstWrite(writes, context);
+    Next.Emit write = first;
+    for (; isOld(write) && skippable > 0; skippable--) {
+      write = emitted(write.after(), context);
+    }
+    write = isOld(write) ? first : write;
+    writes = write.after();
+    keys.note(write.operation().key());
+    return write.operation();
+  }
+
+  /** Whether it is a read, or has a key from before the crash. */
+  private boolean isOld(Next.Emit emit) {
+    String key = emit.operation().key();
+    return isRead(emit.operation().f()) || (key != null && oldKeys.contains(key));
+  }
+
+  private Next.Emit firstWrite(Generator from, Context context) {
+    Next.Emit emit = emitted(from, context);
+    for (int skipped = 0; isRead(emit.operation().f()); skipped++) {
+      if (skipped == MOST_READS) {
+        throw new IllegalStateException("the workload " + workload.name() + " emits no write");
+      }
+      emit = emitted(emit.after(), context);
+    }
+    return emit;
+  }
+
+  private Next.Emit emitted(Generator from, Context context) {
+    if (from.next(context) instanceof Next.Emit emit) {
+      return emit;
+    }
+    throw new IllegalStateException("the workload " + workload.name() + " emits no operation");
   }
 
   @Override
   public Generator update(Context context, Entry entry) {
     if (reads != null) {
       reads = reads.update(ofReaders(context), entry);
-    } else if (entry.type() == EntryType.OK && !READS.contains(entry.f())) {
+    } else if (entry.type() == EntryType.OK && !isRead(entry.f())) {
       unwritten.remove(String.valueOf(entry.node()));
     }
     return this;

@@ -3,6 +3,8 @@ package dev.assay.core.spi;
 import dev.assay.checker.Checker;
 import dev.assay.core.run.Seed;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The operations that clients perform, and the checks of the resulting history. An implementation
@@ -49,4 +51,50 @@ public interface Workload {
 
   /** The checks of the data; at least one. Assay adds the checks that apply to every run. */
   List<Checker> checkers();
+
+  /**
+   * The kinds of test that it suits, beyond runs with timed faults. By default, none.
+   *
+   * <p>In these tests Assay chooses which client sends an operation, and when. {@link #main} must
+   * therefore emit an operation whenever any process is free, and never end.
+   */
+  default Set<Ability> abilities() {
+    return Set.of();
+  }
+
+  /** A kind of test that makes further demands on a workload. */
+  enum Ability {
+    /**
+     * Chains of short faults, which wait for successful writes. Assay abandons operations that
+     * block, and opens new clients, so a client must hold no session or lock that matters.
+     */
+    STRETCHES,
+
+    /**
+     * Recoveries from computed crash states. Assay cuts a history at the crash, and continues it
+     * with a few later writes of a new {@link #main}, and with {@link #finalReads}. So no write may
+     * depend on an earlier operation, and the generator gets no updates. Writes to new keys are
+     * preferred, since another write to an old key may hide a loss. Final reads that are among the
+     * {@link #reads} may also be sent before the last writes.
+     */
+    CRASH_STATES
+  }
+
+  /**
+   * Those of the {@link #operations} that change nothing. All others count as writes. By default,
+   * the operation {@code read}, if there is one.
+   */
+  default List<String> reads() {
+    return operations().contains("read") ? List.of("read") : List.of();
+  }
+
+  /**
+   * The one of the {@link #reads} that takes a key and no value, if Assay may send it on its own.
+   * Stretches then read recently written keys at the moments when stale data is likely, from any
+   * client, and even if the write has failed. They also drop reads that {@link #main} emits, and
+   * make {@code Generators.perKey} move to new keys early. By default, none of this happens.
+   */
+  default Optional<String> keyRead() {
+    return Optional.empty();
+  }
 }

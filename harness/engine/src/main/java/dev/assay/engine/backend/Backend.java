@@ -10,7 +10,6 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
-import dev.assay.core.runner.Steerable;
 import dev.assay.core.system.Claims;
 import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.SystemDefinition;
@@ -21,7 +20,6 @@ import dev.assay.engine.TestDefinition;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.RandomPlan;
-import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,11 +90,7 @@ public interface Backend {
 
   /** The run with its fault timing, and the fault kinds that it has time for. */
   default RunSpec fitted(FaultFit fit, RunSpec spec, List<String> words, FaultPolicy usual) {
-    RunSpec fitted = fit.applied(spec, words, usual);
-    boolean suited =
-        supports(Feature.STRETCHES)
-            && Workloads.of(spec.workload()).filter(Steerable::suitsStretches).isPresent();
-    return suited ? fit.withStretches(fitted, words, spec.faults()) : fitted;
+    return fit.applied(spec, words, usual);
   }
 
   /** Adds the settings that the backend draws from the seed. */

@@ -59,6 +59,9 @@ public record Recording(
       listener.notice("--set older.* has no effect, because this run has no upgrade fault");
     }
     listener.logTo(files.log());
+    if (!test.faults().notice().isEmpty()) {
+      listener.notice(test.faults().notice());
+    }
     FaultFit.notes(run, test.means().usual()).forEach(listener::notice);
   }
 }

@@ -9,7 +9,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.runner.Steerable;
+import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.CrashState;
@@ -20,19 +20,18 @@ import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.BorrowedBackend;
 import dev.assay.engine.backend.ComposeBackend;
+import dev.assay.engine.backend.FittedRun;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.system.SystemExtension;
 import dev.assay.engine.system.Systems;
 import dev.assay.nemesis.DefaultFaults;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.nemesis.Stretches;
 import dev.assay.plugin.OwnServer;
 import dev.assay.plugin.OwnSystem;
 import dev.assay.plugin.ProtocolSystem;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.plugin.description.Description;
-import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -94,16 +93,18 @@ final class RequestResolver {
       TestSetup setup = placed.setup();
       List<String> named = byDefault && listed.isEmpty() ? placed.defaultFaults() : listed;
       words = Sharding.of(setup.system()).map(shards -> shards.faultWords(named)).orElse(named);
-      RunSpec spec = completed(placed, workload, sameCluster() ? base.faults() : words);
+      FittedRun fitted = completed(placed, workload, sameCluster() ? base.faults() : words);
+      RunSpec spec = fitted.spec();
       setup.requireReady(spec);
       TestDefinition test = setup.test(spec, words, spec.equals(base) ? plan : null);
+      test = test.withNotice(fitted.stretches().notice());
       all.add(byDefault ? test.withOmissionsReported() : state.map(test::on).orElse(test));
     }
     return all;
   }
 
   RunSpec place() throws IOException {
-    return completed(placed(defaults()), RunRequest.DEFAULTS.workload(), List.of("none"));
+    return completed(placed(defaults()), RunRequest.DEFAULTS.workload(), List.of("none")).spec();
   }
 
   private static List<String> or(List<String> given, List<String> otherwise) {
@@ -199,7 +200,7 @@ final class RequestResolver {
   }
 
   /** Adds the workload, the clients and the faults. */
-  private RunSpec completed(Placed placed, String workload, List<String> words) {
+  private FittedRun completed(Placed placed, String name, List<String> words) {
     RunSpec base = placed.spec();
     FaultKinds.Means means = placed.setup().means(base);
     List<String> exact = sameCluster() ? means.naming(words) : words;
@@ -208,28 +209,26 @@ final class RequestResolver {
     refuse(!(rate >= 0 && rate <= 1e6), "--rate must be between 0 and 1000000, not " + rate);
     Duration limit = request.timeLimit;
     long millis = limit == null ? base.timeLimitMillis() : limit.toMillis();
+    Workload workload = placed.setup().workloads().named(name);
+    Backend hosting = placed.setup().hosting();
     RunSpec spec =
-        base.withWorkload(placed.setup().workloads().named(workload).name())
+        base.withWorkload(workload.name())
             .withFaults(unlessGiven(() -> FaultKinds.expand(exact, base.nodes(), means)))
             .withClients(within("--concurrency", clients, 1, MOST_CLIENTS), rate, millis)
             .withSeed(requireNonNullElse(request.seed, base.seed()));
     FaultPolicy earlier = base.faultPolicy();
     boolean sameTimes = request.from != null && !request.faultTimes.paced();
     if (sameCluster() && sameTimes && limit == null) {
-      boolean suited = Workloads.of(spec.workload()).filter(Steerable::suitsStretches).isPresent();
       // A repeated run keeps its fault timing even if shrinking has left no room for it.
-      return spec.withFaultPolicy(
-          new FaultPolicy(
-              earlier.duration(),
-              earlier.interval(),
-              means.usual().keepsData(),
-              suited ? Stretches.kinds(spec, earlier.swarm()) : List.of(),
-              earlier.steady() || request.faultTimes.steady()));
+      FaultPolicy same =
+          new FaultPolicy(earlier.duration(), earlier.interval(), means.usual().keepsData())
+              .steadyIf(earlier.steady() || request.faultTimes.steady());
+      return FittedRun.repeating(hosting, workload, spec.withFaultPolicy(same), earlier.swarm());
     }
     FaultPolicy asked =
         earlier.swarm().isEmpty() ? request.faultTimes.over(earlier) : request.faultTimes;
     FaultFit fit = new FaultFit(asked, limit != null || sameTimes);
-    return unlessGiven(() -> placed.setup().hosting().fitted(fit, spec, words, means.usual()));
+    return unlessGiven(() -> FittedRun.of(hosting, workload, fit, spec, words, means.usual()));
   }
 
   /** The size of the main group, beside {@code others} nodes of other groups. */

@@ -13,6 +13,8 @@ import dev.assay.workloads.Workloads;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +27,10 @@ record GuardedWorkload(
     List<String> operations,
     List<String> needs,
     Operation probe,
-    List<Checker> checkers)
+    List<Checker> checkers,
+    Set<Ability> abilities,
+    List<String> reads,
+    Optional<String> keyRead)
     implements Workload {
 
   static GuardedWorkload of(Workload own) {
@@ -47,7 +52,17 @@ record GuardedWorkload(
         name,
         "uses the operation set-up, which Assay sends itself; rename it");
     guarded.requireValid(guarded.probe);
+    guarded.requireValidReads();
     return guarded;
+  }
+
+  private void requireValidReads() {
+    refuse(!operations.containsAll(reads), name, "has reads() that operations() does not list");
+    refuse(!keyRead.stream().allMatch(reads::contains), name, "must list its keyRead() in reads()");
+    refuse(
+        !abilities.isEmpty() && reads.containsAll(operations),
+        name,
+        "has abilities(), which need an operation that is not among its reads()");
   }
 
   private static GuardedWorkload read(Workload own) {
@@ -62,17 +77,21 @@ record GuardedWorkload(
         Objects.requireNonNull(own.probe(), "probe()"),
         own.checkers().stream()
             .<Checker>map(each -> new GuardedChecker(name, operations, () -> each))
-            .toList());
+            .toList(),
+        Set.copyOf(own.abilities()),
+        List.copyOf(own.reads()),
+        Objects.requireNonNull(own.keyRead(), "keyRead()"));
   }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return new GuardedGenerator(this, ask(name, () -> own.main(seed, concurrency)));
+    Generator main = ask(name, () -> own.main(seed, concurrency));
+    return new GuardedGenerator(this, main, !abilities.isEmpty());
   }
 
   @Override
   public Generator finalReads(List<String> keys) {
-    return new GuardedGenerator(this, ask(name, () -> own.finalReads(keys)));
+    return new GuardedGenerator(this, ask(name, () -> own.finalReads(keys)), false);
   }
 
   private void requireValid(@Nullable Operation operation) {
@@ -121,27 +140,34 @@ record GuardedWorkload(
     return new UsageException("the workload " + name + " " + problem);
   }
 
-  private record GuardedGenerator(GuardedWorkload of, Generator own) implements Generator {
+  /** If it must be {@code eager}, a wait would look like a cluster that accepts no writes. */
+  private record GuardedGenerator(GuardedWorkload of, Generator own, boolean eager)
+      implements Generator {
     @Override
     public Next next(Context context) {
-      return switch (ask(of.name, () -> own.next(context))) {
+      Next next = ask(of.name, () -> own.next(context));
+      refuse(
+          eager && !context.free().isEmpty() && !(next instanceof Next.Emit),
+          of.name,
+          "has abilities(), so main() must emit an operation whenever a process is free");
+      return switch (next) {
         case Next.Exhausted exhausted -> exhausted;
         case Next.Pending(long retryAt, Generator after) ->
-            new Next.Pending(retryAt, new GuardedGenerator(of, after));
+            new Next.Pending(retryAt, new GuardedGenerator(of, after, eager));
         case Next.Emit emit -> {
           of.requireValid(emit.operation());
           refuse(
               !context.free().contains(emit.process()),
               of.name,
               "chose a process that Context.free() does not list");
-          yield emit.then(new GuardedGenerator(of, emit.after()));
+          yield emit.then(new GuardedGenerator(of, emit.after(), eager));
         }
       };
     }
 
     @Override
     public Generator update(Context context, Entry entry) {
-      return new GuardedGenerator(of, ask(of.name, () -> own.update(context, entry)));
+      return new GuardedGenerator(of, ask(of.name, () -> own.update(context, entry)), eager);
     }
   }
 }

@@ -21,7 +21,8 @@ record Omission(Set<String> faults, Set<CrashSite> sites, Set<String> workloads)
         target.workloads().stream().filter(each -> !workloads.contains(each)).toList(),
         target.kinds().stream().filter(kind -> allowsFamily(FaultFamilies.of(kind))).toList(),
         target.namesLeader(),
-        target.states());
+        target.states(),
+        target.catalog());
   }
 
   private boolean allowsFamily(String family) {

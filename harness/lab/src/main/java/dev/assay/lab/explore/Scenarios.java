@@ -4,7 +4,6 @@ import static dev.assay.core.fault.PlanStep.REJOIN;
 import static dev.assay.core.fault.PlanStep.SERVE;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.core.runner.CrashRecovery;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,8 +26,7 @@ record Scenarios(Target target, List<String> roles) {
 
   /** The scripts from which the explorer learns. */
   static List<Script> basic(Target target) {
-    Script start =
-        Script.of(target.prefer(CrashRecovery.WORKLOADS.toArray(String[]::new))).work(WORK_MILLIS);
+    Script start = Script.of(target.basicWorkload()).work(WORK_MILLIS);
     Scenarios scenarios = new Scenarios(target, target.roles(false));
     List<Script> all = scenarios.after(start);
     if (target.computesStates()) {

@@ -1,10 +1,11 @@
 package dev.assay.lab.explore;
 
+import static dev.assay.core.spi.Workload.Ability.CRASH_STATES;
+
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.runner.CrashRecovery;
+import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.Sharding;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -17,15 +18,15 @@ public record StateSupport(String obstacle, boolean bareMajority) {
   /** The hosting in which every cluster has the same addresses, however many run at once. */
   public static final String CLUSTER = "namespace";
 
-  static StateSupport of(RunSpec place, SystemDefinition system, List<String> workloads) {
+  static StateSupport of(RunSpec place, SystemDefinition system, List<Workload> workloads) {
     String obstacle = "";
     if (!place.cluster().equals(CLUSTER)) {
       obstacle = "only --cluster namespace gives each trial the addresses of the recording";
     } else if (Sharding.of(system).isPresent()
         || !system.topology(place.nodes(), place.settings()).others().isEmpty()) {
       obstacle = "the system has several groups of nodes";
-    } else if (Collections.disjoint(workloads, CrashRecovery.WORKLOADS)) {
-      obstacle = "that needs one of the workloads " + String.join(", ", CrashRecovery.WORKLOADS);
+    } else if (workloads.stream().noneMatch(each -> each.abilities().contains(CRASH_STATES))) {
+      obstacle = "that needs a workload that supports them, such as set or register";
     }
     return new StateSupport(obstacle, system.claims().failoverMillis() != 0);
   }

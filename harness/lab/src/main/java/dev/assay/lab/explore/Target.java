@@ -4,8 +4,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.runner.CrashRecovery;
-import dev.assay.core.runner.Steerable;
+import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.RepeatCommand;
@@ -13,10 +12,12 @@ import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
+import dev.assay.engine.backend.StretchDecision;
+import dev.assay.engine.backend.StretchDecision.Origin;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.engine.system.Descriptions;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.nemesis.Stretches;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,13 +33,15 @@ import java.util.stream.Stream;
  * @param workloads not empty
  * @param kinds the kinds of fault that are allowed and possible
  * @param namesLeader whether its nodes report which of them leads
+ * @param catalog defines the workloads
  */
 public record Target(
     RunSpec place,
     List<String> workloads,
     List<String> kinds,
     boolean namesLeader,
-    StateSupport states) {
+    StateSupport states,
+    WorkloadCatalog catalog) {
   /** Enough for some writes between any two steps. */
   private static final long USUAL_RATE = 100;
 
@@ -79,7 +82,8 @@ public record Target(
         List.copyOf(workloads),
         kinds,
         system.server().probe().reportsLeader(),
-        StateSupport.of(place, system, workloads));
+        StateSupport.of(place, system, workloads.stream().map(setup.workloads()::named).toList()),
+        setup.workloads());
   }
 
   /** Like {@link #of}, but moves a built-in system into namespaces if that allows crash states. */
@@ -108,7 +112,7 @@ public record Target(
   /** Whether a run of this script leaves disks on which the nodes can simply be started again. */
   boolean records(Script script) {
     return computesStates()
-        && CrashRecovery.WORKLOADS.contains(script.workload())
+        && suitsStates(script.workload())
         && script.stretches().isEmpty()
         && script.clockKinds().isEmpty()
         && Collections.disjoint(
@@ -124,19 +128,33 @@ public record Target(
     return can(FaultKind.DISK_SLOW);
   }
 
-  /** The workloads that suit stretches. */
+  private boolean suitsStates(String workload) {
+    return catalog.named(workload).abilities().contains(Workload.Ability.CRASH_STATES);
+  }
+
+  /** The workload of the first scripts: if possible, one that suits crash states. */
+  String basicWorkload() {
+    Stream<String> best = Stream.of("set", "register").filter(workloads::contains);
+    return Stream.concat(best, workloads.stream())
+        .filter(this::suitsStates)
+        .findFirst()
+        .orElse(workloads.getFirst());
+  }
+
+  /** The workloads that get stretches. */
   List<String> stretchWorkloads() {
-    return workloads.stream()
-        .filter(name -> Workloads.of(name).filter(Steerable::suitsStretches).isPresent())
-        .toList();
+    return workloads.stream().filter(name -> !stretches(name).kinds().isEmpty()).toList();
   }
 
   /** The kinds of fault for stretches; empty if the search can have none. */
   List<String> stretchKinds() {
-    boolean possible =
-        Backends.named(place.cluster()).supports(Backend.Feature.STRETCHES)
-            && !stretchWorkloads().isEmpty();
-    return possible ? Stretches.kinds(place, kinds) : List.of();
+    List<String> suited = stretchWorkloads();
+    return suited.isEmpty() ? List.of() : stretches(suited.getFirst()).kinds();
+  }
+
+  private StretchDecision stretches(String workload) {
+    Backend hosting = Backends.named(place.cluster());
+    return StretchDecision.of(Origin.RESERVED, hosting, catalog.named(workload), place, kinds);
   }
 
   boolean keepsData() {
@@ -154,6 +172,14 @@ public record Target(
 
   /** The limitations of this search, as sentences for the user. */
   public List<String> limits() {
+    List<String> limits = new ArrayList<>(diskLimits());
+    if (stretchWorkloads().isEmpty()) {
+      limits.add("No stretches are tried: " + stretches(basicWorkload()).reason() + ".");
+    }
+    return limits;
+  }
+
+  private List<String> diskLimits() {
     if (!keepsData()) {
       return List.of("The system keeps no data across restarts, so no crash points are tried.");
     }

@@ -1,10 +1,14 @@
 package dev.assay.lab.suite;
 
+import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
-import dev.assay.engine.backend.Backend;
+import dev.assay.core.spi.Workload;
+import dev.assay.engine.backend.FittedRun;
+import dev.assay.engine.backend.StretchDecision;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.system.SystemExtension;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.PlannedRun;
 import dev.assay.nemesis.DefaultFaults;
 import dev.assay.nemesis.FaultKinds;
@@ -17,9 +21,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Plans a suite's runs. A cell is a system, a workload and faults. Each seed derives from the
@@ -66,7 +70,7 @@ public record SuitePlan(SuiteRequest request) {
     Set<Cell> cells = new LinkedHashSet<>();
     for (SuiteRequest.Tested system : request.systems()) {
       List<String> workloads = request.workloads().stream().filter(system::serves).toList();
-      withStretches(system, workloads).ifPresent(cells::add);
+      likeDefaultRun(system).stream().filter(this::hasStretches).limit(1).forEach(cells::add);
       if (request.faults().isEmpty() && request.profile().equals(Profile.QUICK)) {
         cells.addAll(paired(system, workloads));
         continue;
@@ -81,28 +85,48 @@ public record SuitePlan(SuiteRequest request) {
     return List.copyOf(cells);
   }
 
-  /**
-   * The cell that is like a default run, if that has stretches: quick runs are too short for them.
-   */
-  private Optional<Cell> withStretches(SuiteRequest.Tested system, List<String> workloads) {
+  /** For each system whose runs have no stretches, although a user may expect some, the reason. */
+  public static List<String> notes(SuiteRequest request) {
+    SuitePlan plan = new SuitePlan(request);
+    List<Cell> all = plan.cells();
+    List<String> notes = new ArrayList<>();
+    for (SuiteRequest.Tested system : request.systems()) {
+      List<Cell> own = all.stream().filter(cell -> cell.system().equals(system)).toList();
+      if (own.stream().noneMatch(plan::hasStretches)) {
+        Stream.concat(plan.likeDefaultRun(system).stream(), own.stream())
+            .map(cell -> plan.fitted(cell, 0).stretches())
+            .filter(StretchDecision::expected)
+            .findFirst()
+            .ifPresent(
+                none -> notes.add("no stretches on " + system.name() + ": " + none.reason()));
+      }
+    }
+    return notes;
+  }
+
+  private boolean hasStretches(Cell cell) {
+    return !fitted(cell, 0).stretches().kinds().isEmpty();
+  }
+
+  /** The candidates for the cell with stretches, for which quick runs are too short. */
+  private List<Cell> likeDefaultRun(SuiteRequest.Tested system) {
     int nodes = request.base().nodes();
     List<String> words = DefaultFaults.words(nodes, system.means());
     if (!request.faults().isEmpty()
         || request.fit().limitGiven()
-        || !request.hosting().supports(Backend.Feature.STRETCHES)
         || !FaultKinds.groups(nodes, system.means()).contains(words.getFirst())) {
-      return Optional.empty();
+      return List.of();
     }
     List<String> kinds = FaultKinds.expand(words, nodes, system.means());
     // The full profile may have this cell already, which then only moves to the front.
     boolean added =
         request.profile() == Profile.QUICK
             || !groups(system.means()).contains(String.join("+", words));
-    return workloads.stream()
+    return request.workloads().stream()
+        .filter(system::serves)
         .sorted(Comparator.comparing(workload -> !workload.equals(RunRequest.DEFAULTS.workload())))
         .map(workload -> new Cell(system, workload, words, kinds, added))
-        .filter(cell -> !spec(cell, 0).faultPolicy().swarm().isEmpty())
-        .findFirst();
+        .toList();
   }
 
   /** With few workloads each gets several cells, since a run has time for only a few kinds. */
@@ -140,6 +164,13 @@ public record SuitePlan(SuiteRequest request) {
   }
 
   private RunSpec spec(Cell cell, int number) {
+    RunSpec spec = fitted(cell, number).spec();
+    return request.base().own().file().isEmpty()
+        ? request.sizing().planned(spec, request)
+        : spec.withRate(request.base().rate());
+  }
+
+  private FittedRun fitted(Cell cell, int number) {
     Seed seed =
         new Seed(request.base().seed())
             .fork("suite")
@@ -159,12 +190,9 @@ public record SuitePlan(SuiteRequest request) {
             .withClients(
                 cell.likeRun() || described ? request.base().concurrency() : CLIENTS, 0, limit)
             .withSeed(own);
-    spec =
-        request.hosting().fitted(request.fit(), spec, cell.words(), cell.system().means().usual());
-    if (described) {
-      return spec.withRate(request.base().rate());
-    }
-    return request.sizing().planned(spec, request);
+    Workload workload = WorkloadCatalog.find(cell.workload(), spec.own().plugin());
+    FaultPolicy usual = cell.system().means().usual();
+    return FittedRun.of(request.hosting(), workload, request.fit(), spec, cell.words(), usual);
   }
 
   /**

@@ -130,7 +130,8 @@ class FrontierTest {
     List<String> workloads = List.of("set", "lock", "register", "ephemeral");
     List<Job> jobs =
         search(
-                new Target(usual.place(), workloads, usual.kinds(), true, usual.states()),
+                new Target(
+                    usual.place(), workloads, usual.kinds(), true, usual.states(), usual.catalog()),
                 new Shard(1, 1),
                 20)
             .stream()

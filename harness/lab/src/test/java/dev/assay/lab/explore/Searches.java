@@ -5,6 +5,7 @@ import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.define.RunRequest;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Seen;
 import dev.assay.report.suite.SuiteTable.Status;
@@ -27,7 +28,12 @@ final class Searches {
     FaultPolicy policy = new FaultPolicy(TimeRange.NONE, TimeRange.NONE, keepsData);
     RunSpec place = RunRequest.DEFAULTS.withNodes(nodes).withFaultPolicy(policy);
     return new Target(
-        place, List.of("register", "set", "lock"), kinds, true, new StateSupport("a test", true));
+        place,
+        List.of("register", "set", "lock"),
+        kinds,
+        true,
+        new StateSupport("a test", true),
+        new WorkloadCatalog(List.of()));
   }
 
   /** A valid trial in which the first node replaces a file in each phase. */

@@ -29,7 +29,12 @@ final class StateFrontierTest {
   static Target target() {
     Target live = Searches.target(3, true);
     return new Target(
-        live.place(), live.workloads(), live.kinds(), true, new StateSupport("", true));
+        live.place(),
+        live.workloads(),
+        live.kinds(),
+        true,
+        new StateSupport("", true),
+        live.catalog());
   }
 
   /** A control, and two states at each of ten points. */

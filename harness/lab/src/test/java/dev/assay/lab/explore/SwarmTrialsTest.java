@@ -89,7 +89,7 @@ class SwarmTrialsTest {
       List<String> all = new ArrayList<>(target.stretchKinds());
       Collections.shuffle(all, new SplittableRandom(100L * nodes + seed));
       List<String> allowed = all.subList(0, 1 + seed % all.size());
-      List<String> kinds = Stretches.kinds(target.place(), allowed);
+      List<String> kinds = Stretches.usable(allowed);
       for (int number = 1; number <= 22 && !kinds.isEmpty(); number++) {
         Stretch stretch = new Stretches(kinds, nodes, new Seed(seed)).draw(number, seed % 2 == 0);
         assertThat(stretch.faults())

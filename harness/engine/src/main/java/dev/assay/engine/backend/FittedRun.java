@@ -1,0 +1,43 @@
+package dev.assay.engine.backend;
+
+import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.spi.Workload;
+import dev.assay.engine.backend.StretchDecision.Origin;
+import dev.assay.nemesis.FaultFit;
+import java.util.List;
+
+/** A run with its fault timing, the kinds that it has time for, and its stretches, if any. */
+public record FittedRun(RunSpec spec, StretchDecision stretches) {
+  /**
+   * Fits a run whose faults are drawn from its seed.
+   *
+   * @param asked the run with all kinds that the user's {@code words} allow
+   * @param usual the system's default timing
+   * @throws IllegalArgumentException if the given times do not fit the given limit
+   */
+  public static FittedRun of(
+      Backend hosting,
+      Workload workload,
+      FaultFit fit,
+      RunSpec asked,
+      List<String> words,
+      FaultPolicy usual) {
+    RunSpec timed = hosting.fitted(fit, asked, words, usual);
+    RunSpec calm = FaultFit.afterStretches(timed, words, asked.faults());
+    Origin origin = fit.asked().paced() ? Origin.GIVEN_TIMES : Origin.SEED;
+    var stretches = StretchDecision.of(origin, hosting, workload, calm, asked.faults());
+    return with(stretches.kinds().isEmpty() ? timed : calm, stretches);
+  }
+
+  /** A run that repeats one whose stretches used these kinds, perhaps with other options. */
+  public static FittedRun repeating(
+      Backend hosting, Workload workload, RunSpec spec, List<String> kinds) {
+    return with(spec, StretchDecision.of(Origin.RESERVED, hosting, workload, spec, kinds));
+  }
+
+  private static FittedRun with(RunSpec spec, StretchDecision stretches) {
+    return new FittedRun(
+        spec.withFaultPolicy(spec.faultPolicy().withSwarm(stretches.kinds())), stretches);
+  }
+}
