@@ -13,6 +13,7 @@ import dev.assay.core.spi.Workload;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** A swap stores a unique number and returns the previous one. No number may come back twice. */
 public final class SwapWorkload implements Workload {
@@ -34,6 +35,12 @@ public final class SwapWorkload implements Workload {
   @Override
   public Generator main(Seed seed, int concurrency) {
     return Generators.numbered(seed, (_, number) -> new Operation("swap", "slot", number));
+  }
+
+  /** Any client may send any swap, and no swap depends on another. */
+  @Override
+  public Set<Ability> abilities() {
+    return Set.of(Ability.STRETCHES, Ability.CRASH_STATES);
   }
 
   @Override

@@ -380,7 +380,7 @@ final class FaultChains {
     handOver("f2");
     // The crash would hide a leader that cannot apply writes.
     steps.cue("writes:1");
-    steps.heal(steps.remove(prefer(Way.POWER, Way.KILL), all));
+    steps.heal(steps.remove(steps.can(Way.POWER) ? Way.POWER : Way.KILL, all));
   }
 
   /** Makes the node that is neither the leader nor {@code other} catch up, and then lead. */

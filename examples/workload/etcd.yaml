@@ -1,0 +1,23 @@
+# yaml-language-server: $schema=../../docs/schema/description.json
+name: etcd-swap
+version: etcd --version
+programs: [etcd, python3]
+port: 2379
+lists:
+  members: "{{name}}=http://{{host}}:2380"
+environment:
+  ETCD_UNSUPPORTED_ARCH: arm64  # etcd 3.4 needs this on ARM; elsewhere it has no effect
+command: >
+  exec etcd --name {{name}} --data-dir {{data}} --initial-cluster {{list.members}}
+  --listen-client-urls http://{{address}} --advertise-client-urls http://{{address}}
+  --listen-peer-urls http://{{host}}:2380 --initial-advertise-peer-urls http://{{host}}:2380
+  --heartbeat-interval 50 --election-timeout 500 --logger zap
+settings:
+  bug: none
+client:
+  program: exec python3 etcd_client.py
+claims:
+  failover: 5s
+  recovery: 20s
+defaults:
+  faults: [partition, kill, pause]
