@@ -218,7 +218,7 @@ final class ElectingCluster implements Cluster, Traffic {
   }
 
   private void receive(String node, Operation operation, Consumer<Outcome> completion) {
-    boolean read = operation.f().equals("read") || operation.key() == null;
+    boolean read = Set.of("read", "get").contains(operation.f()) || operation.key() == null;
     String key = String.valueOf(operation.key());
     Map<String, Object> own = deposed.get(node);
     if (dead.contains(node) || (!read && driver.now() / MILLI >= readOnlyFromMillis)) {

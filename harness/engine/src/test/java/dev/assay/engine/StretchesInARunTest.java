@@ -3,10 +3,12 @@ package dev.assay.engine;
 import static dev.assay.engine.ElectingCluster.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.exercise.FailoverCoverage;
 import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.exercise.ProgressChecker;
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -21,10 +23,14 @@ import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.fault.Stretch;
+import dev.assay.core.generator.Generators;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Seed;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.RunnerSettings;
+import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
@@ -38,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -64,8 +71,11 @@ class StretchesInARunTest {
     private int clients = 10;
     private double rate = 200;
     private long seed = 1;
+    private long limitMillis = LIMIT_MILLIS;
     private long failoverMillis = 8_000;
     private boolean interrupts;
+    private boolean keepsData = true;
+    private Workload workload = REGISTER;
 
     Trial(int nodes) {
       cluster = new ElectingCluster(nodes);
@@ -79,10 +89,10 @@ class StretchesInARunTest {
           RunRequest.DEFAULTS
               .withNodes(cluster.nodes().size())
               .withFaults(words)
-              .withClients(clients, rate, LIMIT_MILLIS)
+              .withClients(clients, rate, limitMillis)
               .withSeed(seed);
-      RunSpec spec =
-          FittedRun.of(backend, REGISTER, FaultFit.NONE, asked, words, FaultPolicy.DEFAULT).spec();
+      FaultPolicy usual = FaultFit.usual(0, keepsData);
+      RunSpec spec = FittedRun.of(backend, workload, FaultFit.NONE, asked, words, usual).spec();
       boolean replay = !plan.isEmpty();
       try {
         plan =
@@ -103,9 +113,9 @@ class StretchesInARunTest {
       return new Stage.Parts(
           cluster.driver,
           cluster,
-          REGISTER,
+          workload,
           (_, node) -> cluster.client(node),
-          RunnerSettings.of(LIMIT_MILLIS, 30_000, 20_000, failoverMillis),
+          RunnerSettings.of(limitMillis, 30_000, 20_000, failoverMillis),
           true);
     }
 
@@ -147,7 +157,7 @@ class StretchesInARunTest {
     }
 
     Judgement judgement() {
-      return Run.check(REGISTER, history);
+      return Run.check(workload, history);
     }
 
     void assertValid() {
@@ -227,6 +237,116 @@ class StretchesInARunTest {
     assertThat(read.values().stream().map(Set::size))
         .hasSize(nodes)
         .allMatch(count -> count > trial.pace("stretches") * 2 / 3);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, kill partition-one partition-oneway",
+    "3, kill-leader pause",
+    "5, restart partition-leader pause-leader"
+  })
+  void withoutKeptDataANodeRestartsOnlyAfterTheStretchesInAHealthyCluster(int nodes, String kinds) {
+    Trial trial = new Trial(nodes);
+    trial.keepsData = false;
+    trial.kinds = kinds;
+    trial.limitMillis = 40_000;
+    trial.run().assertValid();
+    assertThat(trial.obstacle()).isEmpty();
+    assertThat(trial.pace("stretches")).isGreaterThan(12);
+
+    Entry previous = trial.pace();
+    int restarts = 0;
+    for (Entry line : trial.history) {
+      if (line.actor() instanceof Actor.Nemesis && line.type() == EntryType.INFO) {
+        previous = line;
+      } else if (line.actor() instanceof Actor.Nemesis
+          && line.type() == EntryType.INVOKE
+          && FaultKind.named(line.f()).has(FaultKind.Trait.RESTARTS)
+          && !previous.f().equals(line.f())) {
+        restarts++;
+        assertThat(line.index()).isGreaterThan(trial.pace().index());
+        assertThat(line.time() - previous.time()).isGreaterThanOrEqualTo(2_000 * MILLI);
+      }
+    }
+    assertThat(restarts).isPositive();
+  }
+
+  /** Registers whose operations have other names. Each read of its own has a value. */
+  private record GetsAndPuts(Optional<String> keyRead) implements Workload {
+    @Override
+    public String name() {
+      return "gets-and-puts";
+    }
+
+    @Override
+    public List<String> operations() {
+      return List.of("get", "put");
+    }
+
+    @Override
+    public List<String> reads() {
+      return List.of("get");
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+      return Set.of(Ability.STRETCHES);
+    }
+
+    @Override
+    public Operation probe() {
+      return Operation.PROBE;
+    }
+
+    @Override
+    public Generator main(Seed seed, int concurrency) {
+      Generator mixed =
+          Generators.numbered(
+              seed, (random, at) -> new Operation(random.nextBoolean() ? "get" : "put", null, at));
+      return Generators.perKey(seed, 3, "k", _ -> Generators.limit(50, mixed));
+    }
+
+    @Override
+    public Generator finalReads(List<String> keys) {
+      return Generators.eachNode(Generators.eachKey(keys, "get", null));
+    }
+
+    @Override
+    public List<Checker> checkers() {
+      return REGISTER.checkers().stream()
+          .<Checker>map(own ->
+              (history, limits) ->
+                  own.check(history.stream().map(GetsAndPuts::renamed).toList(), limits))
+          .toList();
+    }
+
+    private static Entry renamed(Entry line) {
+      return line.withF(Map.of("get", "read", "put", "write").getOrDefault(line.f(), line.f()));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void readsAreAddedOnlyIfTheWorkloadAllowsIt(boolean allowed) {
+    Trial trial = new Trial(3);
+    trial.workload = new GetsAndPuts(allowed ? Optional.of("get") : Optional.empty());
+    trial.run().assertValid();
+
+    assertThat(trial.pace("elections")).isGreaterThan(10);
+    assertThat(trial.ofClients(EntryType.INVOKE).map(Entry::f)).containsOnly("get", "put");
+    assertThat(trial.ofClients(EntryType.INVOKE).anyMatch(line -> line.value() == null))
+        .isEqualTo(allowed);
+  }
+
+  @Test
+  void aStaleReadIsCaughtWhateverItsName() {
+    Trial trial = new Trial(3);
+    trial.workload = new GetsAndPuts(Optional.of("get"));
+    trial.cluster.readsWithoutQuorum = true;
+    List<Entry> history = trial.run().duringStretches();
+
+    assertThat(Judge.judge(history, trial.workload.checkers(), Limits.DEFAULT).verdict())
+        .isEqualTo(Verdict.INVALID);
   }
 
   @Test

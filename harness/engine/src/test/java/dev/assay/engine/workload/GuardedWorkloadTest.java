@@ -21,6 +21,8 @@ import dev.assay.engine.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +52,39 @@ final class GuardedWorkloadTest {
     }
   }
 
+  private record Able(List<String> reads, Optional<String> keyRead, Generator generator)
+      implements Workload {
+    @Override
+    public String name() {
+      return "able";
+    }
+
+    @Override
+    public List<String> operations() {
+      return List.of("ping", "look");
+    }
+
+    @Override
+    public Set<Ability> abilities() {
+      return Set.of(Ability.STRETCHES);
+    }
+
+    @Override
+    public Operation probe() {
+      return PING;
+    }
+
+    @Override
+    public Generator main(Seed seed, int concurrency) {
+      return generator;
+    }
+
+    @Override
+    public List<Checker> checkers() {
+      return List.of(ACCEPTS);
+    }
+  }
+
   private void ping(EntryType outcome) {
     Actor client = new Actor.Client(history.size());
     history.add(Entry.line(history.size(), EntryType.INVOKE, client, "ping", null));
@@ -72,6 +107,45 @@ final class GuardedWorkloadTest {
   void aMalformedOrBuiltInNameIsRefused(String name) {
     Own own = new Own(name, PINGS, List.of(ACCEPTS));
     assertThatThrownBy(() -> GuardedWorkload.of(own)).isInstanceOf(UsageException.class);
+  }
+
+  @Test
+  void abilitiesAreForwardedAndAreNoneByDefault() {
+    Workload able = GuardedWorkload.of(new Able(List.of("look"), Optional.of("look"), PINGS));
+    assertThat(able.abilities()).containsExactly(Workload.Ability.STRETCHES);
+    assertThat(able.reads()).containsExactly("look");
+    assertThat(able.keyRead()).contains("look");
+
+    Workload plain = GuardedWorkload.of(new Own("mine", PINGS, List.of(ACCEPTS)));
+    assertThat(plain.abilities()).isEmpty();
+    assertThat(plain.reads()).isEmpty();
+    assertThat(plain.keyRead()).isEmpty();
+  }
+
+  @Test
+  void readsThatContradictTheOperationsAreRefused() {
+    Map.of(
+            "operations() does not list", new Able(List.of("get"), Optional.empty(), PINGS),
+            "keyRead() in reads()", new Able(List.of("look"), Optional.of("ping"), PINGS),
+            "not among its reads()", new Able(List.of("ping", "look"), Optional.empty(), PINGS))
+        .forEach((message, own) ->
+            assertThatThrownBy(() -> GuardedWorkload.of(own))
+                .isInstanceOf(UsageException.class)
+                .hasMessageContaining(message));
+  }
+
+  @Test
+  void aWorkloadWithAbilitiesMayWaitOnlyWhileNoProcessIsFree() {
+    Generator waits = _ -> new Generator.Next.Pending(Long.MAX_VALUE, PINGS);
+    Generator main =
+        GuardedWorkload.of(new Able(List.of(), Optional.empty(), waits)).main(new Seed(1), 1);
+
+    assertThat(next(waits)).isInstanceOf(Generator.Next.Pending.class);
+    assertThat(main.next(new Context(0, List.of(), 1, List.of("n1"))))
+        .isInstanceOf(Generator.Next.Pending.class);
+    assertThatThrownBy(() -> main.next(new Context(0, List.of(0), 1, List.of("n1"))))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("whenever a process is free");
   }
 
   @Test
