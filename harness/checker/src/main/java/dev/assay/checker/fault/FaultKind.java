@@ -13,7 +13,6 @@ import static dev.assay.checker.fault.FaultKind.Track.RING;
 import static dev.assay.checker.fault.FaultKind.Trait.ALL_ONLY;
 import static dev.assay.checker.fault.FaultKind.Trait.AT_DISK_CALL;
 import static dev.assay.checker.fault.FaultKind.Trait.BRIEF;
-import static dev.assay.checker.fault.FaultKind.Trait.DESTRUCTIVE;
 import static dev.assay.checker.fault.FaultKind.Trait.IN_DISK;
 import static dev.assay.checker.fault.FaultKind.Trait.MAY_CRASH;
 import static dev.assay.checker.fault.FaultKind.Trait.MOMENTARY;
@@ -122,7 +121,7 @@ public enum FaultKind {
       on(PROCESS)
           .effect(STOPS)
           .draws(Parameters::powerLoss)
-          .with(RESTARTS, TRIGGERED, IN_DISK, DESTRUCTIVE)),
+          .with(RESTARTS, TRIGGERED, IN_DISK)),
   UPGRADE(
       "Upgrade the nodes to the next version of the server, one node at a time",
       on(PROCESS).effect(UNSETTLES).leastNodes(3).hits(EACH).with(RESTARTS, ONCE, ALL_ONLY)),
@@ -146,19 +145,19 @@ public enum FaultKind {
       on(DISK).draws(Parameters::slowDisk).with(AT_DISK_CALL)),
   DISK_FULL(
       "Make the disk writes of some nodes fail, as if the disk were full",
-      on(DISK).draws(Parameters::minority).with(DESTRUCTIVE)),
+      on(DISK).draws(Parameters::minority)),
   DISK_READONLY(
       "Make the disk writes of some nodes fail, as if the disk were read-only",
       on(DISK).draws(Parameters::minority)),
   DISK_ERROR(
       "Make one node's next disk write or fsync fail, once",
-      on(DISK).draws(Parameters::diskError).with(AT_DISK_CALL, DESTRUCTIVE)),
+      on(DISK).draws(Parameters::diskError).with(AT_DISK_CALL)),
   BIT_FLIP(
       "Stop a node, flip a bit in its log or snapshot, and restart it",
-      on(DISK).draws(Parameters::bitFlip).with(RESTARTS, RETRIED, DESTRUCTIVE)),
+      on(DISK).draws(Parameters::bitFlip).with(RESTARTS, RETRIED)),
   TRUNCATE(
       "Stop a node, truncate its log or snapshot, and restart it",
-      on(DISK).draws(Parameters::position).with(RESTARTS, RETRIED, DESTRUCTIVE)),
+      on(DISK).draws(Parameters::position).with(RESTARTS, RETRIED)),
   CLOCK_JUMP(
       "Shift the wall clocks of some nodes by up to an hour",
       on(CLOCK).draws(Parameters::clockJump)),
@@ -275,8 +274,6 @@ public enum FaultKind {
     MOMENTARY,
     /** The fault cannot be repeated within a run. */
     ONCE,
-    /** The fault destroys data, so a bug in handling it is distinct from a protocol bug. */
-    DESTRUCTIVE,
     /** The fault may end a process as a side effect. */
     MAY_CRASH,
     /** In the main group, the proof needs clients that use the links that faults affect. */
@@ -301,11 +298,6 @@ public enum FaultKind {
   public static FaultKind named(String word) {
     return of(word)
         .orElseThrow(() -> new IllegalArgumentException("unknown kind of fault: " + word));
-  }
-
-  /** The kinds with this trait, in the order of the constants. */
-  public static List<FaultKind> with(Trait trait) {
-    return Arrays.stream(values()).filter(kind -> kind.has(trait)).toList();
   }
 
   public static List<String> words() {

@@ -15,9 +15,18 @@ import java.util.Optional;
  */
 public record Symptom(
     String guarantee, String exit, List<String> faults, boolean minimal, String site) {
-  /** The faults that destroy data. Bugs in handling them are distinct from protocol bugs. */
+  /**
+   * The faults that destroy data, in the order in which a search suspects them. Bugs in handling
+   * them are distinct from protocol bugs.
+   */
   public static final List<String> DESTRUCTIVE =
-      FaultKind.words(FaultKind.with(FaultKind.Trait.DESTRUCTIVE));
+      FaultKind.words(
+          List.of(
+              FaultKind.BIT_FLIP,
+              FaultKind.TRUNCATE,
+              FaultKind.DISK_ERROR,
+              FaultKind.DISK_FULL,
+              FaultKind.POWER_LOSS));
 
   /** Each workload has its own guarantees, so one bug can violate several with the same effect. */
   private enum Effect {
