@@ -2,6 +2,7 @@ package dev.assay.checker.exercise;
 
 import dev.assay.checker.exercise.AnsweredOperations.AskedNode;
 import dev.assay.checker.exercise.MajorityWindows.FaultMoment;
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -87,7 +88,7 @@ public final class FailoverCoverage {
       client(entry);
     } else if (entry.type() == EntryType.EVENT) {
       event(entry, Events.fields(entry));
-    } else if (Events.fields(entry).get("fault") instanceof Long fault) {
+    } else if (Events.fields(entry).get(FaultFields.FAULT) instanceof Long fault) {
       fault(fault, entry);
     }
   }
@@ -117,7 +118,7 @@ public final class FailoverCoverage {
       other.waitingSinceNanos = -1;
       other.undisturbed = false;
     }
-    boolean begins = "begin".equals(Events.fields(entry).get("phase"));
+    boolean begins = FaultFields.BEGIN.equals(Events.fields(entry).get(FaultFields.PHASE));
     if (!begins) {
       lastHealLine = entry.index();
       servingSinceHeal.clear();

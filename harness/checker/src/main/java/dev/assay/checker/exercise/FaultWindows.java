@@ -1,5 +1,6 @@
 package dev.assay.checker.exercise;
 
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -42,7 +43,7 @@ public final class FaultWindows {
     for (Entry entry : Events.besideOperations(history).toList()) {
       if (entry.actor() instanceof Actor.Nemesis && entry.type() != EntryType.EVENT) {
         Map<?, ?> fields = Events.fields(entry);
-        Object fault = fields.get("fault");
+        Object fault = fields.get(FaultFields.FAULT);
         if (fault != null) {
           windows.accept(entry, fields, fault);
         }
@@ -52,7 +53,7 @@ public final class FaultWindows {
   }
 
   private void accept(Entry entry, Map<?, ?> fields, Object fault) {
-    boolean begins = "begin".equals(fields.get("phase"));
+    boolean begins = FaultFields.BEGIN.equals(fields.get(FaultFields.PHASE));
     if (entry.type() == EntryType.INVOKE) {
       if (begins) {
         asked.open(fault, entry.index());
@@ -62,7 +63,7 @@ public final class FaultWindows {
     } else if (!begins) {
       asked.close(fault, entry.index());
       proven.close(fault, entry.index());
-    } else if (Boolean.TRUE.equals(fields.get("proven")) && !unproven.contains(fault)) {
+    } else if (Boolean.TRUE.equals(fields.get(FaultFields.PROVEN)) && !unproven.contains(fault)) {
       proven.open(fault, entry.index());
     } else if (nothingDone(entry)) {
       asked.close(fault, entry.index());
@@ -71,7 +72,7 @@ public final class FaultWindows {
 
   /** Whether this completion shows that the fault was not applied. An error is inconclusive. */
   public static boolean nothingDone(Entry answer) {
-    return Boolean.FALSE.equals(Events.fields(answer).get("applied")) && answer.error() == null;
+    return Boolean.FALSE.equals(Events.fields(answer).get(FaultFields.APPLIED)) && answer.error() == null;
   }
 
   /** The operation's greatest exposure between its invocation and completion. */

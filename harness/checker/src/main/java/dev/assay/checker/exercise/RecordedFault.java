@@ -1,5 +1,6 @@
 package dev.assay.checker.exercise;
 
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Effect;
 import dev.assay.checker.fault.Parameters;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +22,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One fault of any kind, reconstructed from the nemesis entries. */
-final class RecordedFault {
+public final class RecordedFault {
   final String kind;
 
   /** The invocation that begins the fault, and its completion (null if there is none). */
@@ -40,10 +42,10 @@ final class RecordedFault {
   long deadlineMillis = -1;
 
   /** The affected nodes; for a core fault, the killed ones. */
-  final Set<String> nodes = new HashSet<>();
+  final Set<String> nodes = new LinkedHashSet<>();
 
   /** The affected links, as [from, to] pairs. */
-  final Set<List<String>> links = new HashSet<>();
+  final Set<List<String>> links = new LinkedHashSet<>();
 
   /** The run's nodes outside the main group. */
   final Set<String> otherNodes;
@@ -55,7 +57,7 @@ final class RecordedFault {
   }
 
   /** All faults, in the order in which they were begun. */
-  static List<RecordedFault> all(List<Entry> history) {
+  public static List<RecordedFault> all(List<Entry> history) {
     return all(history, otherNodes(Events.run(history)));
   }
 
@@ -65,9 +67,9 @@ final class RecordedFault {
       if (!(entry.actor() instanceof Actor.Nemesis) || entry.type() == EntryType.EVENT) {
         continue;
       }
-      Object id = Events.fields(entry).get("fault");
+      Object id = Events.fields(entry).get(FaultFields.FAULT);
       if (id != null) {
-        boolean begins = "begin".equals(Events.fields(entry).get("phase"));
+        boolean begins = FaultFields.BEGIN.equals(Events.fields(entry).get(FaultFields.PHASE));
         if (begins) {
           faults.computeIfAbsent(id, _ -> new RecordedFault(entry, otherNodes));
         }
@@ -78,6 +80,15 @@ final class RecordedFault {
       }
     }
     return new ArrayList<>(faults.values());
+  }
+
+  /** A nemesis operation of another tool, whose entries have no fault ids; it never ends. */
+  public static RecordedFault unplanned(Entry invocation, @Nullable Entry completion) {
+    RecordedFault fault = new RecordedFault(invocation, Set.of());
+    if (completion != null) {
+      fault.accept(completion, true);
+    }
+    return fault;
   }
 
   /** The nodes outside the main group, from the fields of a {@code run} event. */
@@ -94,11 +105,11 @@ final class RecordedFault {
     }
     if (begins && entry.type().completes()) {
       begun = entry;
-      nodes.addAll(Events.texts(fields, "nodes"));
-      if (fields.get("links") instanceof List<?> pairs) {
+      nodes.addAll(Events.texts(fields, FaultFields.NODES));
+      if (fields.get(FaultFields.LINKS) instanceof List<?> pairs) {
         pairs.forEach(pair -> links.add(List.copyOf(texts(pair))));
       }
-      proven = Boolean.TRUE.equals(fields.get("proven")) ? entry : null;
+      proven = Boolean.TRUE.equals(fields.get(FaultFields.PROVEN)) ? entry : null;
     } else if (!begins && entry.type() == EntryType.INVOKE) {
       ending = entry;
     } else if (!begins) {
@@ -109,6 +120,41 @@ final class RecordedFault {
 
   private static List<String> texts(Object pair) {
     return pair instanceof List<?> ends ? ends.stream().map(String::valueOf).toList() : List.of();
+  }
+
+  /** The invocation that begins the fault. */
+  public Entry asked() {
+    return asked;
+  }
+
+  /** The completion of {@link #asked}; null if the history ends first. */
+  public @Nullable Entry begun() {
+    return begun;
+  }
+
+  /** The invocation that ends the fault; null if there is none. */
+  public @Nullable Entry ending() {
+    return ending;
+  }
+
+  /** The completion of {@link #ending}; null if the history ends first. */
+  public @Nullable Entry ended() {
+    return ended;
+  }
+
+  /** The affected nodes, in the recorded order. */
+  public List<String> nodes() {
+    return List.copyOf(nodes);
+  }
+
+  /** The affected links as [from, to] pairs, in the recorded order. */
+  public List<List<String>> links() {
+    return links.stream().filter(link -> link.size() == 2).toList();
+  }
+
+  /** Whether a probe showed it to be in effect, and no bypass was found later. */
+  public boolean isProven() {
+    return proven != null;
   }
 
   /** Whether this is a fault of the main group, and of a known kind with this property. */
@@ -139,13 +185,13 @@ final class RecordedFault {
   }
 
   /** The number of the fault's stretch, or 0. */
-  long stretch() {
+  public long stretch() {
     return Events.fields(asked).get(Parameters.STRETCH) instanceof Long number ? number : 0;
   }
 
   /** The planned fault's id, or -1. */
-  long id() {
-    return Events.fields(asked).get("fault") instanceof Long number ? number : -1;
+  public long id() {
+    return Events.fields(asked).get(FaultFields.FAULT) instanceof Long number ? number : -1;
   }
 
   /** The damaged location as the nemesis recorded it, or empty. */
@@ -184,17 +230,17 @@ final class RecordedFault {
     if (ended != null && Events.fields(ended).get(Events.BYPASS) instanceof String path) {
       return path;
     }
-    return begun != null && Events.fields(begun).get("proof") instanceof String text ? text : "";
+    return begun != null && Events.fields(begun).get(FaultFields.PROOF) instanceof String text ? text : "";
   }
 
   /** Whether the cluster reported the fault as applied. */
-  boolean isApplied() {
-    return begun != null && Boolean.TRUE.equals(Events.fields(begun).get("applied"));
+  public boolean isApplied() {
+    return begun != null && Boolean.TRUE.equals(Events.fields(begun).get(FaultFields.APPLIED));
   }
 
   /** Whether a probe showed it to be over. */
-  boolean isHealed() {
-    return ended != null && Boolean.TRUE.equals(Events.fields(ended).get("proven"));
+  public boolean isHealed() {
+    return ended != null && Boolean.TRUE.equals(Events.fields(ended).get(FaultFields.PROVEN));
   }
 
   /** Whether it was seen to be over, or there was nothing to end. */

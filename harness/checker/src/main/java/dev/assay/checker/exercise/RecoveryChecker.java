@@ -2,6 +2,7 @@ package dev.assay.checker.exercise;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -67,7 +68,7 @@ public final class RecoveryChecker implements Checker {
   private static Guarantee unhealed(Entry failed) {
     String reason =
         "Healing the fault %s failed, so no further fault was started: %s."
-            .formatted(failed.f(), Events.fields(failed).get("proof"));
+            .formatted(failed.f(), Events.fields(failed).get(FaultFields.PROOF));
     Map<String, Object> details = Map.of(Events.HEAL_FAILED, true);
     return new Guarantee(NAME, Verdict.UNKNOWN, "", reason, List.of(), List.of(), details);
   }
@@ -100,7 +101,7 @@ public final class RecoveryChecker implements Checker {
           NAME,
           ("%s The system may not be to blame, because the harness itself failed while it injected"
                   + " or healed the fault %s: %s.")
-              .formatted(invalid.reason(), last.f(), Events.fields(last).get("proof")));
+              .formatted(invalid.reason(), last.f(), Events.fields(last).get(FaultFields.PROOF)));
     }
     return left.isEmpty()
         ? invalid

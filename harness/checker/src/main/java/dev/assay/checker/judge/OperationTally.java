@@ -1,6 +1,7 @@
 package dev.assay.checker.judge;
 
 import dev.assay.checker.exercise.FaultWindows;
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
@@ -78,7 +79,7 @@ public record OperationTally(
   /** Counts client operations. Without faults, the history's own counts suffice. */
   static List<OperationTally> of(ReadHistory history) {
     if (Events.besideOperations(history)
-        .anyMatch(line -> Events.fields(line).containsKey("fault"))) {
+        .anyMatch(line -> Events.fields(line).containsKey(FaultFields.FAULT))) {
       return of(history, history.ofClients());
     }
     List<OperationTally> kinds = new ArrayList<>();

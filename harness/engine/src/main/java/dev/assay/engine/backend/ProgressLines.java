@@ -1,5 +1,6 @@
 package dev.assay.engine.backend;
 
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -57,9 +58,9 @@ final class ProgressLines implements HistorySink {
     Map<?, ?> fields = Events.fields(entry);
     if (entry.actor() instanceof Actor.Nemesis
         && entry.type() == EntryType.INFO
-        && fields.get("fault") instanceof Long fault) {
-      if ("begin".equals(fields.get("phase")) && Boolean.TRUE.equals(fields.get("applied"))) {
-        hit.put(fault, Events.texts(fields, "nodes"));
+        && fields.get(FaultFields.FAULT) instanceof Long fault) {
+      if (FaultFields.BEGIN.equals(fields.get(FaultFields.PHASE)) && Boolean.TRUE.equals(fields.get(FaultFields.APPLIED))) {
+        hit.put(fault, Events.texts(fields, FaultFields.NODES));
       } else {
         hit.remove(fault);
       }

@@ -1,6 +1,7 @@
 package dev.assay.lab.explore;
 
 import dev.assay.checker.exercise.SuspectStretches;
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -210,7 +211,7 @@ final class Observer {
         nemesis(history, EntryType.INFO)
             .map(Events::fields)
             .filter(fields -> Boolean.FALSE.equals(fields.get("restart")))
-            .flatMap(fields -> Events.texts(fields, "nodes").stream())
+            .flatMap(fields -> Events.texts(fields, FaultFields.NODES).stream())
             .toList();
     if (failed.isEmpty() || !Headline.ofLiveness(broken)) {
       return false;
@@ -249,7 +250,7 @@ final class Observer {
             .collect(Collectors.joining());
     boolean ignoresClocks =
         nemesis(history, EntryType.INFO)
-            .filter(each -> Boolean.FALSE.equals(Events.fields(each).get("proven")))
+            .filter(each -> Boolean.FALSE.equals(Events.fields(each).get(FaultFields.PROVEN)))
             .flatMap(each -> FaultKind.of(each.f()).stream())
             .anyMatch(kind -> kind.track() == FaultKind.Track.CLOCK);
     List<CrashPoint> points = places.values().stream().map(Place::point).toList();
@@ -280,7 +281,7 @@ final class Observer {
         Map<?, ?> fields = Events.fields(asked);
         if (asked.op() == answer.op()
             && fields.containsKey(PlanStep.SERVE)
-            && "begin".equals(fields.get("phase"))) {
+            && FaultFields.BEGIN.equals(fields.get(FaultFields.PHASE))) {
           longest = Math.max(longest, (answer.time() - asked.time()) / MILLI);
         }
       }

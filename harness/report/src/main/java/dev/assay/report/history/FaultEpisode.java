@@ -1,6 +1,8 @@
 package dev.assay.report.history;
 
 import dev.assay.checker.exercise.FaultWindows;
+import dev.assay.checker.exercise.RecordedFault;
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
@@ -15,13 +17,11 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fault, from the nemesis operation that began it to the one that healed it.
+ * A recorded fault as the report shows it.
  *
- * @param id the id of the planned fault
- * @param kind its name on the command line
- * @param end null if the history ends first
+ * @param id the id of the planned fault, or else the fault's position
  */
-public record FaultEpisode(long id, String kind, Operation begin, @Nullable Operation end) {
+public record FaultEpisode(long id, RecordedFault recorded) {
   private static final int SHOWN_LINKS = 8;
 
   /** How far a fault got, in ascending order. */
@@ -42,34 +42,49 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
   }
 
   public Standing standing() {
-    boolean bypassed = end != null && field(end.completion(), Events.BYPASS) != null;
-    if (Boolean.TRUE.equals(field(begin.completion(), "proven")) && !bypassed) {
+    if (proven()) {
       return Standing.PROVEN;
     }
-    return Boolean.TRUE.equals(field(begin.completion(), "applied"))
-        ? Standing.APPLIED
-        : Standing.ASKED;
+    return recorded.isApplied() ? Standing.APPLIED : Standing.ASKED;
+  }
+
+  /** Its name on the command line. */
+  public String kind() {
+    return recorded.asked().f();
+  }
+
+  /** The operation that began it. */
+  public Operation begin() {
+    return new Operation(recorded.asked(), recorded.begun());
+  }
+
+  /** The operation that healed it; null if the history ends first. */
+  public @Nullable Operation end() {
+    Entry ending = recorded.ending();
+    return ending == null ? null : new Operation(ending, recorded.ended());
   }
 
   public String label() {
-    return Words.fault(kind, Events.fields(begin.invocation()));
+    return Words.fault(kind(), Events.fields(recorded.asked()));
   }
 
   /** The number of its stretch, or 0. */
   public long stretch() {
-    return field(begin.invocation(), Parameters.STRETCH) instanceof Long number ? number : 0;
+    return recorded.stretch();
   }
 
   public boolean proven() {
-    return standing() == Standing.PROVEN;
+    return recorded.isProven();
   }
 
   public boolean healed() {
-    return end != null && Boolean.TRUE.equals(field(end.completion(), "proven"));
+    return recorded.isHealed();
   }
 
   /** From the first call to the last proof: the whole time in which it may have had an effect. */
   public Interval asked(long runEnd) {
+    Operation begin = begin();
+    Operation end = end();
     Entry answer = begin.completion();
     if (answer != null && !proven() && FaultWindows.nothingDone(answer)) {
       return new Interval(begin.start(), begin.end(runEnd));
@@ -79,18 +94,19 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
 
   /** From the proof that it was in effect to the call that healed it. */
   public Interval confirmed(long runEnd) {
-    long from = begin.end(runEnd);
+    Operation end = end();
+    long from = begin().end(runEnd);
     return new Interval(from, Math.max(from, end == null ? runEnd : end.start()));
   }
 
   /** The probe's evidence of the fault, as a sentence; empty if there is none. */
   public String proof() {
-    return said(begin.completion());
+    return said(recorded.begun());
   }
 
   /** The probe's evidence of the healing, as a sentence; empty if there is none. */
   public String healProof() {
-    return end == null ? "" : said(end.completion());
+    return said(recorded.ended());
   }
 
   /** The affected nodes and links, as far as recorded: {@code n1, n2 ⇄ n3}. */
@@ -106,21 +122,11 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
   }
 
   public List<String> nodes() {
-    Entry answer = begin.completion();
-    Entry source = answer == null || field(answer, "nodes") == null ? begin.invocation() : answer;
-    return Events.texts(Events.fields(source), "nodes");
+    return recorded.nodes();
   }
 
   private List<String> links() {
-    if (!(field(begin.completion(), "links") instanceof List<?> list)) {
-      return List.of();
-    }
-    SequencedSet<List<String>> pairs = new LinkedHashSet<>();
-    for (Object link : list) {
-      if (link instanceof List<?> ends && ends.size() == 2) {
-        pairs.add(ends.stream().map(String::valueOf).toList());
-      }
-    }
+    SequencedSet<List<String>> pairs = new LinkedHashSet<>(recorded.links());
     List<String> words = new ArrayList<>();
     while (!pairs.isEmpty()) {
       List<String> pair = pairs.getFirst();
@@ -133,7 +139,7 @@ public record FaultEpisode(long id, String kind, Operation begin, @Nullable Oper
 
   private static String said(@Nullable Entry completion) {
     String error = completion == null ? "" : Objects.toString(completion.error(), "");
-    return Wording.shortened(Objects.toString(field(completion, "proof"), error), 600);
+    return Wording.shortened(Objects.toString(field(completion, FaultFields.PROOF), error), 600);
   }
 
   /** A field of a line whose value is a map; null when there is none. */

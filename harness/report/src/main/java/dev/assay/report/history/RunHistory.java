@@ -1,5 +1,7 @@
 package dev.assay.report.history;
 
+import dev.assay.checker.exercise.RecordedFault;
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -7,6 +9,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.judge.OperationTally;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +48,7 @@ public record RunHistory(
         events.add(entry);
       }
     }
-    List<FaultEpisode> faults = episodes(nemesis.operations);
+    List<FaultEpisode> faults = episodes(history, nemesis.operations);
     return new RunHistory(clients.operations, faults, events, clientEvents, end);
   }
 
@@ -73,21 +76,17 @@ public record RunHistory(
     return events.stream().anyMatch(event -> event.f().equals("interrupted"));
   }
 
-  private static List<FaultEpisode> episodes(List<Operation> nemesis) {
-    Map<Object, FaultEpisode> byFault = new LinkedHashMap<>();
-    for (Operation operation : nemesis) {
-      Entry first = operation.invocation();
-      Object id = FaultEpisode.field(first, "fault");
-      Object key = id == null ? "line " + first.index() : id;
-      FaultEpisode known = byFault.get(key);
-      if (known == null) {
-        long number = id instanceof Number given ? given.longValue() : byFault.size();
-        byFault.put(key, new FaultEpisode(number, first.f(), operation, null));
-      } else {
-        byFault.put(key, new FaultEpisode(known.id(), known.kind(), known.begin(), operation));
-      }
+  private static List<FaultEpisode> episodes(List<Entry> history, List<Operation> nemesis) {
+    List<RecordedFault> faults = new ArrayList<>(RecordedFault.all(history));
+    nemesis.stream()
+        .filter(each -> FaultEpisode.field(each.invocation(), FaultFields.FAULT) == null)
+        .forEach(each -> faults.add(RecordedFault.unplanned(each.invocation(), each.completion())));
+    faults.sort(Comparator.comparingLong(fault -> fault.asked().index()));
+    List<FaultEpisode> episodes = new ArrayList<>();
+    for (RecordedFault fault : faults) {
+      episodes.add(new FaultEpisode(fault.id() < 0 ? episodes.size() : fault.id(), fault));
     }
-    return List.copyOf(byFault.values());
+    return List.copyOf(episodes);
   }
 
   /** Matches by the operation's id, and by the actor where the recorder gave no id. */

@@ -1,5 +1,6 @@
 package dev.assay.report.history;
 
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -124,16 +125,16 @@ public final class RunProgress {
   }
 
   private void nemesis(Entry entry) {
-    if (entry.f().equals("phase")) {
+    if (entry.f().equals(Events.PHASE)) {
       phase = String.valueOf(entry.value());
       served = now;
-    } else if (entry.value() instanceof Map<?, ?> value && value.containsKey("fault")) {
-      fault(entry, String.valueOf(value.get("fault")), value);
+    } else if (entry.value() instanceof Map<?, ?> value && value.containsKey(FaultFields.FAULT)) {
+      fault(entry, String.valueOf(value.get(FaultFields.FAULT)), value);
     }
   }
 
   private void fault(Entry entry, String id, Map<?, ?> value) {
-    boolean ends = "end".equals(value.get("phase"));
+    boolean ends = FaultFields.END.equals(value.get(FaultFields.PHASE));
     if (entry.type() == EntryType.INVOKE) {
       turning.put(id, entry.f() + (ends ? " ends" : " begins"));
       return;
@@ -141,12 +142,12 @@ public final class RunProgress {
     turning.remove(id);
     if (Boolean.TRUE.equals(value.get(Events.HEAL_FAILED))) {
       faults.put(id, entry.f() + " (not healed)");
-      if (value.get("nodes") instanceof List<?> nodes && nodes.contains(leader)) {
+      if (value.get(FaultFields.NODES) instanceof List<?> nodes && nodes.contains(leader)) {
         leader = "";
       }
     } else if (ends) {
       faults.remove(id);
-    } else if (Boolean.TRUE.equals(value.get("applied"))) {
+    } else if (Boolean.TRUE.equals(value.get(FaultFields.APPLIED))) {
       faults.put(id, Words.fault(entry.f(), value));
     }
     course.faults(now, !faults.isEmpty());

@@ -8,6 +8,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.judge.OperationTally;
 import dev.assay.checker.judge.OperationTally.Outcomes;
 import dev.assay.report.Lines;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -65,8 +66,23 @@ final class RunHistoryTest {
     assertThat(fault.targets()).isEqualTo("n1 ⇄ n2, n1 → n3");
   }
 
-  private static FaultEpisode fault(Map<String, Object> seen) {
-    Object begin = Map.of("fault", 3L, "phase", "begin");
+  @Test
+  void showsTheNemesisOperationsOfOtherToolsAsFaultsThatWereOnlyAsked() {
+    Lines lines =
+        new Lines()
+            .nemesis(10, EntryType.INVOKE, "start", 1, "majority")
+            .nemesis(20, EntryType.INFO, "start", 1, "cut")
+            .nemesis(30, EntryType.INFO, "stop", 2, "healed");
+    List<FaultEpisode> faults = RunHistory.of(lines.history()).faults();
+    assertThat(faults).extracting(FaultEpisode::kind).containsExactly("start", "stop");
+    assertThat(faults).extracting(FaultEpisode::id).containsExactly(0L, 1L);
+    assertThat(faults).allMatch(fault -> fault.standing() == FaultEpisode.Standing.ASKED);
+  }
+
+  private static FaultEpisode fault(Map<String, Object> outcome) {
+    Map<String, Object> begin = Map.of("fault", 3L, "phase", "begin");
+    Map<String, Object> seen = new HashMap<>(begin);
+    seen.putAll(outcome);
     Object end = Map.of("fault", 3L, "phase", "end");
     Object healed = Map.of("fault", 3L, "phase", "end", "proven", true);
     return RunHistory.of(
