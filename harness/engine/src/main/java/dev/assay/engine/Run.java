@@ -26,7 +26,6 @@ import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Workload;
-import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Recording;
 import dev.assay.engine.backend.Stage;
 import dev.assay.engine.backend.StretchDecision;

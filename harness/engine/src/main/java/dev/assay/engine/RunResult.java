@@ -17,7 +17,6 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StillBroken;
 import dev.assay.core.run.TimeRange;
-import dev.assay.engine.backend.Backend;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.report.JUnitXml;
 import dev.assay.report.ReportInput;

@@ -8,7 +8,6 @@ import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.Topology;
-import dev.assay.engine.backend.Backend;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
 import java.nio.file.Path;

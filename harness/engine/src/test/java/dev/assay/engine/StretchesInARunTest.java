@@ -32,7 +32,6 @@ import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
-import dev.assay.engine.backend.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.FittedRun;
 import dev.assay.engine.backend.Stage;

@@ -10,7 +10,7 @@ import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.Sharding;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.SystemExtension;
 import dev.assay.nemesis.FaultKinds;

@@ -12,7 +12,7 @@ import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.Versions;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import dev.assay.engine.backend.Recording;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.lab.Trials;

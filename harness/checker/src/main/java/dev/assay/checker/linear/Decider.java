@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A procedure that decides whether the operations on one object have a legal order. {@link
- * OrderChecker} tries the deciders in turn.
+ * Deciders} tries them in turn.
  */
 interface Decider {
   /** Returns null if this decider cannot decide the history. */

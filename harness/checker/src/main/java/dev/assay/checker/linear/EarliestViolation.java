@@ -3,7 +3,6 @@ package dev.assay.checker.linear;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.linear.Decider.Decision;
-import dev.assay.checker.linear.OrderChecker.KeyHistory;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.verdict.Earliest;
 import java.util.List;
@@ -119,13 +118,13 @@ final class EarliestViolation<S, C> {
 
     /** Null if there is a legal order. */
     private @Nullable Decision decide(@Nullable String name, List<OperationRecord> prefix) {
-      KeyHistory history = new KeyHistory(name, OrderChecker.held(model, prefix));
+      KeyHistory history = new KeyHistory(name, KeyHistory.held(model, prefix));
       Budget searches =
-          searched ? budget : budget.turn(OrderChecker.configurations(history, GROWTH));
+          searched ? budget : budget.turn(history.configurations(GROWTH));
       Decision decision =
           prefix.isEmpty()
               ? null
-              : OrderChecker.decide(new Subhistory<>(history, model, order, budget, searches));
+              : Deciders.decide(new Subhistory<>(history, model, order, budget, searches));
       if (!(decision instanceof Decision.Parts parts)) {
         return decision instanceof Decision.Explained ? null : decision;
       }

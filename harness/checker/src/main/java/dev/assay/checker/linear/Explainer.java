@@ -41,7 +41,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
    * @param end the index up to which they have none; later operations only help name the anomaly
    */
   Guarantee explain(
-      OrderChecker.KeyHistory key,
+      KeyHistory key,
       List<OperationRecord> shown,
       long end,
       int invalidKeys,
@@ -61,7 +61,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
 
   /** Explains from the last moment with only one possible state; null if there is none. */
   private @Nullable Guarantee later(
-      OrderChecker.KeyHistory key,
+      KeyHistory key,
       List<OperationRecord> impossible,
       int invalidKeys,
       Budget budget) {
@@ -82,7 +82,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
   }
 
   private Guarantee explain(
-      OrderChecker.KeyHistory key,
+      KeyHistory key,
       List<OperationRecord> small,
       Set<OperationRecord> loose,
       int invalidKeys) {
@@ -134,14 +134,14 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
   }
 
   private RegisterAnomalies.@Nullable Shape shape(
-      OrderChecker.KeyHistory key, List<NamedOperation<C>> shown) {
+      KeyHistory key, List<NamedOperation<C>> shown) {
     return model instanceof RegisterLike<S, C> register
         ? new RegisterAnomalies<>(register, order, key.operations(), shown).recognise()
         : null;
   }
 
   private String reason(
-      OrderChecker.KeyHistory key,
+      KeyHistory key,
       List<NamedOperation<C>> shown,
       RegisterAnomalies.@Nullable Shape shape,
       String anomaly,
@@ -158,7 +158,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
   }
 
   private List<String> sentences(
-      OrderChecker.KeyHistory key,
+      KeyHistory key,
       List<NamedOperation<C>> shown,
       Set<OperationRecord> loose,
       RegisterAnomalies.@Nullable Shape shape,

@@ -45,29 +45,8 @@ public final class OrderChecker<S, C> implements Checker {
   /** Detail: the number of keys without a verdict; absent if 0 and only one key is invalid. */
   public static final String KEYS_UNCHECKED = "keysUnchecked";
 
-  /** The deciders, specialized and cheap ones first. */
-  private static final List<Decider> DECIDERS =
-      List.of(
-          UniqueSet::decide,
-          Hinted::decide,
-          OrderChecker::parts,
-          UniqueQueue::decide,
-          UniqueCounter::decide,
-          OrderChecker::brokenView,
-          UniqueWrites::decide,
-          Search::decide);
-
-  /** Configurations for a key's first search, plus the same again per 1,000 operations. */
-  private static final long FIRST_TURN = 4_000;
-
   /** Each turn restarts the search, so a large factor keeps repeated work small. */
   private static final long GROWTH = 8;
-
-  /** A register with more operations than this has them decoded on demand, not held. */
-  private static final int MOST_HELD = 100_000;
-
-  /** The search of a view gets 1/SLICE of the remaining search time. */
-  private static final int SLICE = 8;
 
   private static final long EXPLAIN_MILLIS = 10_000;
   private static final int LONGEST_WITNESS = 1_000_000;
@@ -105,9 +84,6 @@ public final class OrderChecker<S, C> implements Checker {
   public OrderChecker<S, C> withWitness() {
     return new OrderChecker<>(name, model, order, true);
   }
-
-  /** The operations on one object. */
-  record KeyHistory(@Nullable String key, List<OperationRecord> operations) {}
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
@@ -149,9 +125,9 @@ public final class OrderChecker<S, C> implements Checker {
     while (!left.isEmpty() && (tally.first == null || limits.allKeys())) {
       Turn turn = left.remove();
       KeyHistory key = turn.key().get();
-      long most = configurations(key, turn.growth());
+      long most = key.configurations(turn.growth());
       Budget searches = left.isEmpty() ? budget : budget.turn(most);
-      switch (decide(new Subhistory<>(key, model, order, budget, searches))) {
+      switch (Deciders.decide(new Subhistory<>(key, model, order, budget, searches))) {
         case Decision.Explained found -> explained(key, found, tally);
         case Decision.Parts parts -> {
           String prefix = key.key() == null ? "" : key.key() + " ";
@@ -176,52 +152,9 @@ public final class OrderChecker<S, C> implements Checker {
     return tally;
   }
 
-  /** How many configurations the search of a key may visit in one turn. */
-  static long configurations(KeyHistory key, long growth) {
-    return growth * FIRST_TURN * (1 + key.operations().size() / 1_000);
-  }
-
   private KeyHistory loaded(List<OperationRecord> operations) {
     return new KeyHistory(
-        operations.getFirst().invoke().key(), model.expand(held(model, operations)));
-  }
-
-  /** A copy of a view, unless it is a register with too many operations to hold. */
-  static List<OperationRecord> held(Model<?, ?> model, List<OperationRecord> view) {
-    boolean held = view.size() <= MOST_HELD || !(model instanceof RegisterLike);
-    return held ? new ArrayList<>(view) : view;
-  }
-
-  static <S, C> Decision decide(Subhistory<S, C> history) {
-    for (Decider decider : DECIDERS) {
-      Decision decision = decider.decide(history);
-      if (decision != null) {
-        return decision;
-      }
-    }
-    throw new IllegalStateException("no checking algorithm returned a verdict");
-  }
-
-  /**
-   * Splits the history into parts that are independent objects and can be checked separately, since
-   * linearizability is local (Herlihy and Wing 1990, theorem 1). Session order is not local.
-   */
-  private static <S, C> @Nullable Decision parts(Subhistory<S, C> history) {
-    if (history.order != Order.REAL_TIME) {
-      return null;
-    }
-    SequencedMap<String, List<OperationRecord>> parts = new LinkedHashMap<>();
-    for (OperationRecord operation : history.operations()) {
-      C call = history.model.interpret(operation);
-      String part = call == null ? null : history.model.part(call);
-      if (call != null && part == null) {
-        return null;
-      }
-      if (part != null) {
-        parts.computeIfAbsent(part, _ -> new ArrayList<>()).add(operation);
-      }
-    }
-    return parts.size() < 2 ? null : new Decision.Parts(parts);
+        operations.getFirst().invoke().key(), model.expand(KeyHistory.held(model, operations)));
   }
 
   private static final class Tally {
@@ -330,27 +263,4 @@ public final class OrderChecker<S, C> implements Checker {
     };
   }
 
-  /** Looks for a view without a legal order; null if none was found in time. */
-  private static <S, C> @Nullable Decision brokenView(Subhistory<S, C> history) {
-    for (Model.View<?, ?> view : history.model.views(history.operations())) {
-      Decision broken = history.budget.timeIsUp() ? null : evaluate(view, history);
-      if (broken != null) {
-        return broken;
-      }
-    }
-    return null;
-  }
-
-  private static <S, C> @Nullable Decision evaluate(Model.View<S, C> view, Subhistory<?, ?> whole) {
-    Subhistory<S, C> seen =
-        new Subhistory<>(
-            new KeyHistory(whole.name(), view.operations()),
-            view.model(),
-            whole.order,
-            whole.budget,
-            whole.searches.slice(SLICE));
-    Decision decision = UniqueWrites.decide(seen);
-    decision = decision == null ? Search.decide(seen) : decision;
-    return decision instanceof Decision.Impossible ? decision : null;
-  }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The operations on one object, and the budget that a {@link Decider} may spend on them. */
 final class Subhistory<S, C> {
-  private final OrderChecker.KeyHistory key;
+  private final KeyHistory key;
   final Model<S, C> model;
   final Order order;
   final Budget budget;
@@ -20,7 +20,7 @@ final class Subhistory<S, C> {
 
   /** {@code budget} covers all deciders together; {@code searches} limits the slow ones. */
   Subhistory(
-      OrderChecker.KeyHistory key, Model<S, C> model, Order order, Budget budget, Budget searches) {
+      KeyHistory key, Model<S, C> model, Order order, Budget budget, Budget searches) {
     this.key = key;
     this.model = model;
     this.order = order;

@@ -68,7 +68,7 @@ final class HistoryBuilder {
   static <S, C> Subhistory<S, C> object(Model<S, C> model, List<OperationRecord> operations) {
     Budget budget = Budget.start(Limits.DEFAULT);
     return new Subhistory<>(
-        new OrderChecker.KeyHistory(null, operations), model, Order.REAL_TIME, budget, budget);
+        new KeyHistory(null, operations), model, Order.REAL_TIME, budget, budget);
   }
 
   List<Entry> build() {

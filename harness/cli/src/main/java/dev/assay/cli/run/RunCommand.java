@@ -10,7 +10,7 @@ import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.testbed.RingRuns;
 import java.io.IOException;

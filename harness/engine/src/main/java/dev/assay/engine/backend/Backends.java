@@ -1,5 +1,6 @@
 package dev.assay.engine.backend;
 
+import dev.assay.engine.Backend;
 import dev.assay.engine.UsageException;
 import java.util.List;
 import java.util.ServiceLoader;

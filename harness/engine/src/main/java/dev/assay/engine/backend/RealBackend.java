@@ -15,6 +15,7 @@ import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.Topology;
+import dev.assay.engine.Backend;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;

@@ -21,7 +21,7 @@ import dev.assay.engine.NoInputException;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Systems;
 import dev.assay.engine.workload.WorkloadCatalog;

@@ -16,7 +16,7 @@ import dev.assay.engine.CrashState;
 import dev.assay.engine.Sharding;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.BorrowedBackend;
 import dev.assay.engine.backend.ComposeBackend;

@@ -12,7 +12,7 @@ import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.Sharding;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Systems;
 import dev.assay.engine.workload.WorkloadCatalog;

@@ -4,7 +4,7 @@ import dev.assay.cluster.Capabilities;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemProvider;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.plugin.ProtocolSystem;
 import java.io.IOException;

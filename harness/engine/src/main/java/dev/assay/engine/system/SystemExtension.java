@@ -2,7 +2,7 @@ package dev.assay.engine.system;
 
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemProvider;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.RepeatCommand;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.StretchDecision;
 import dev.assay.engine.backend.StretchDecision.Origin;

@@ -1,7 +1,7 @@
 package dev.assay.lab.suite;
 
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.nemesis.FaultFit;

@@ -1,7 +1,7 @@
 package dev.assay.lab.suite;
 
 import dev.assay.core.run.RunSpec;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import java.util.Map;
 
 /** How a suite sizes its runs. The defaults suit real nodes; a backend may override them. */

@@ -2,7 +2,6 @@ package dev.assay.server.client;
 
 import dev.assay.server.tree.Result;
 import dev.assay.server.tree.Stat;
-import dev.assay.server.tree.State;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +14,6 @@ public record ReplySize(long bytes, byte @Nullable [] data, long position) {
   public static final int SHARED_BYTES = 16 << 10;
 
   private static final int HEADER_BYTES = 16;
-
-  /** Assumed for the name of a child that has not been read yet. */
-  private static final int NAME_BYTES = 32;
 
   public static ReplySize of(ClientReply reply) {
     return switch (reply) {
@@ -45,20 +41,6 @@ public record ReplySize(long bytes, byte @Nullable [] data, long position) {
     };
   }
 
-  /** An estimate of what a read would return now, without executing it. */
-  public static ReplySize expected(ReadRequest read, State state) {
-    if (read instanceof ReadRequest.Several several) {
-      return copied(
-          several.reads().stream().mapToLong(each -> expected(each, state).bytes()).sum());
-    }
-    Stat stat = read instanceof ReadRequest.OfNode node ? state.stat(node.path()) : null;
-    if (stat != null && read instanceof ReadRequest.GetData get) {
-      return of(new Result.Data(state.data(get.path()), stat));
-    }
-    boolean list = read instanceof ReadRequest.GetChildren;
-    return copied(list && stat != null ? (long) NAME_BYTES * stat.numChildren() : 0);
-  }
-
   private static ReplySize texts(List<String> texts) {
     return copied(texts.stream().mapToLong(text -> Integer.BYTES + text.length()).sum());
   }
@@ -67,7 +49,8 @@ public record ReplySize(long bytes, byte @Nullable [] data, long position) {
     return copied(results.stream().mapToLong(each -> of(each).bytes() - 7).sum());
   }
 
-  private static ReplySize copied(long bytes) {
+  /** A reply with a body of this size, none of which is shared. */
+  public static ReplySize copied(long bytes) {
     return new ReplySize(HEADER_BYTES + bytes, null, 0);
   }
 }

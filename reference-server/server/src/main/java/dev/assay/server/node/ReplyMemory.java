@@ -2,9 +2,11 @@ package dev.assay.server.node;
 
 import dev.assay.server.client.ClientReply;
 import dev.assay.server.client.ClientRequest;
+import dev.assay.server.client.ReadRequest;
 import dev.assay.server.client.ReplySize;
 import dev.assay.server.env.Env;
 import dev.assay.server.tree.Result;
+import dev.assay.server.tree.Stat;
 import dev.assay.server.tree.State;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 class ReplyMemory {
   /** Bytes of object overhead per response. */
   private static final long OVERHEAD = 256;
+
+  /** Assumed for the name of a child that has not been read yet. */
+  private static final int NAME_BYTES = 32;
 
   private final Env env;
   private final long budget;
@@ -93,7 +98,7 @@ class ReplyMemory {
     if (!tight && connection.pending.isEmpty()) {
       return true;
     }
-    ReplySize size = ReplySize.expected(read.request(), state);
+    ReplySize size = expected(read.request(), state);
     if (size.bytes() >= small && total >= budget && find(size) == null) {
       return false;
     }
@@ -177,6 +182,20 @@ class ReplyMemory {
   }
 
   @SuppressWarnings("ReferenceEquality") // Only the very same array takes no more memory.
+  /** An estimate of what a read would return now, without executing it. */
+  private static ReplySize expected(ReadRequest read, State state) {
+    if (read instanceof ReadRequest.Several several) {
+      return ReplySize.copied(
+          several.reads().stream().mapToLong(each -> expected(each, state).bytes()).sum());
+    }
+    Stat stat = read instanceof ReadRequest.OfNode node ? state.stat(node.path()) : null;
+    if (stat != null && read instanceof ReadRequest.GetData get) {
+      return ReplySize.of(new Result.Data(state.data(get.path()), stat));
+    }
+    boolean list = read instanceof ReadRequest.GetChildren;
+    return ReplySize.copied(list && stat != null ? (long) NAME_BYTES * stat.numChildren() : 0);
+  }
+
   private @Nullable Shared find(ReplySize size) {
     for (Shared each : shared.getOrDefault(size.position(), List.of())) {
       if (each.data == size.data()) {

@@ -4,7 +4,7 @@ import dev.assay.cluster.Capabilities;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.RunListener;
-import dev.assay.engine.backend.Backend;
+import dev.assay.engine.Backend;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.lab.PlannedRun;
 import dev.assay.lab.RunFindings;

@@ -1,4 +1,4 @@
-package dev.assay.engine.backend;
+package dev.assay.engine;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Verdict;
@@ -17,6 +17,7 @@ import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.Sharding;
 import dev.assay.engine.TestDefinition;
+import dev.assay.engine.backend.Recording;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.RandomPlan;
