@@ -21,7 +21,7 @@ import java.util.List;
  * Generates load on the caller's thread alone. ZooKeeper's client library has two threads per
  * session, which can cost more than the servers do. Any failed request ends the measurement.
  */
-final class LightLoad implements Generator {
+final class LightLoad implements LoadGenerator {
   private static final int NODE_EXISTS = -110;
   private static final int ALL_PERMISSIONS = 31;
 

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Sessions spread over a cluster's nodes, each with a fixed number of requests in flight. */
-final class Load implements Generator {
+final class Load implements LoadGenerator {
   static final long SESSION_MILLIS = 30_000;
   static final Duration PATIENCE = Duration.ofSeconds(90);
   static final long PATIENCE_MILLIS = PATIENCE.toMillis();

@@ -36,7 +36,7 @@ record Rates(
   }
 
   private interface Opening {
-    Generator open(int sessions) throws IOException;
+    LoadGenerator open(int sessions) throws IOException;
   }
 
   List<Reading> withLibrary(String prefix, long millis) throws IOException, InterruptedException {
@@ -58,7 +58,7 @@ record Rates(
       throws IOException, InterruptedException {
     List<Reading> all = new ArrayList<>();
     for (Job job : JOBS) {
-      try (Generator load = generator.open(job.sessions())) {
+      try (LoadGenerator load = generator.open(job.sessions())) {
         var _ = load.measure(job.work(), job.inFlight(), millis / SETTLING_SHARE);
         long servers = serverNanos();
         long clients = Rounds.processCpu();

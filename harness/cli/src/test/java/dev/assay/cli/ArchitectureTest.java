@@ -112,6 +112,7 @@ final class ArchitectureTest {
     SERVER + "log..",
     SERVER + "node..",
     SERVER + "paxos..",
+    SERVER + "replication..",
     SERVER + "tree..",
     SERVER + "zab.."
   };
@@ -160,7 +161,7 @@ final class ArchitectureTest {
             SERVER + "tree..", SERVER + "client..", SERVER + "broadcast..", SERVER + "node..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage(SERVER + "zab..", SERVER + "paxos..", SERVER + "log..")
+        .resideInAnyPackage(SERVER + "zab..", SERVER + "paxos..", SERVER + "replication..", SERVER + "log..")
         .check(server());
   }
 

@@ -52,10 +52,10 @@ public final class ReportWriter {
 
   /** Writes the page atomically. It links to the run's files that exist beside it by then. */
   public static void write(ReportInput input, Path reportHtml) throws IOException {
-    PageModel picture = PageModel.of(input, beside(reportHtml));
-    OperationPack pack = OperationPack.of(picture);
-    new Page(title(input), STYLES, body(picture))
-        .data("application/json", "data", Page.json(PageData.of(picture, pack)))
+    PageModel model = PageModel.of(input, beside(reportHtml));
+    OperationPack pack = OperationPack.of(model);
+    new Page(title(input), STYLES, body(model))
+        .data("application/json", "data", Page.json(PageData.of(model, pack)))
         .data("text/plain", "operations", pack.columns())
         .data("text/plain", "dictionary", pack.dictionary())
         .script(SCRIPTS)
@@ -86,10 +86,10 @@ public final class ReportWriter {
     return Wording.title(input.verdict()) + " · " + input.spec().workload() + where;
   }
 
-  private static String body(PageModel picture) {
+  private static String body(PageModel model) {
     Html html = new Html();
-    List<Section> sections = Section.all(picture);
-    header(html, picture.input(), sections);
+    List<Section> sections = Section.all(model);
+    header(html, model.input(), sections);
     html.open("main");
     for (Section section : sections) {
       html.open("section", "id", section.id());

@@ -40,7 +40,7 @@ public final class TraceWriter {
   /** Arrows connect spans, so a message's send and arrival each get a span this long. */
   private static final long MESSAGE_NANOS = 1_000;
 
-  private final PageModel picture;
+  private final PageModel model;
   private final JsonGenerator json;
   private final long runEnd;
 
@@ -86,10 +86,10 @@ public final class TraceWriter {
     }
   }
 
-  private TraceWriter(PageModel picture, JsonGenerator json) {
-    this.picture = picture;
+  private TraceWriter(PageModel model, JsonGenerator json) {
+    this.model = model;
     this.json = json;
-    this.runEnd = picture.history().end();
+    this.runEnd = model.history().end();
   }
 
   /** Writes the file atomically. */
@@ -110,15 +110,15 @@ public final class TraceWriter {
     json.writeStartObject();
     json.writeStringProperty("displayTimeUnit", "ms");
     json.writeObjectPropertyStart("otherData");
-    json.writeStringProperty("verdict", picture.input().verdict().word());
-    json.writeStringProperty("seed", Long.toString(picture.input().spec().seed()));
-    json.writeStringProperty("command", picture.input().repeatCommand());
+    json.writeStringProperty("verdict", model.input().verdict().word());
+    json.writeStringProperty("seed", Long.toString(model.input().spec().seed()));
+    json.writeStringProperty("command", model.input().repeatCommand());
     json.writeEndObject();
     json.writeArrayPropertyStart("traceEvents");
     operations();
     faults();
     nodes();
-    if (!picture.input().messages().isEmpty()) {
+    if (!model.input().messages().isEmpty()) {
       messages();
     }
     events();
@@ -127,13 +127,13 @@ public final class TraceWriter {
 
   private void operations() {
     Rows rows = new Rows(1, "clients");
-    for (Operation operation : picture.history().operations()) {
+    for (Operation operation : model.history().operations()) {
       Entry asked = operation.invocation();
       long from = operation.start();
       long to = operation.end(runEnd);
       int client = operation.process();
-      boolean flagged = picture.flagged(operation);
-      int row = rows.row("client " + client % picture.rows(), from, to);
+      boolean flagged = model.flagged(operation);
+      int row = rows.row("client " + client % model.rows(), from, to);
       begin("X", (flagged ? "▼ " : "") + Wording.asked(asked), rows, row, from);
       json.writeNumberProperty("dur", micros(to - from));
       json.writeStringProperty("cat", operation.outcome().word());
@@ -152,7 +152,7 @@ public final class TraceWriter {
 
   private void nodes() {
     Rows rows = new Rows(3, "nodes");
-    for (NodeStory node : picture.nodes()) {
+    for (NodeStory node : model.nodes()) {
       for (NodeStory.Reign reign : node.reigns()) {
         String name = reign.epoch().isEmpty() ? "leader" : "leader, epoch " + reign.epoch();
         int row = rows.row(node.name(), reign.from(), reign.to());
@@ -168,7 +168,7 @@ public final class TraceWriter {
 
   private void faults() {
     Rows rows = new Rows(2, "faults");
-    for (FaultEpisode fault : picture.history().faults()) {
+    for (FaultEpisode fault : model.history().faults()) {
       Interval asked = fault.asked(runEnd);
       Interval confirmed = fault.confirmed(runEnd);
       Map<String, String> more = new LinkedHashMap<>();
@@ -202,7 +202,7 @@ public final class TraceWriter {
   /** Writes each message as an arrow from its sender to its receiver. */
   private void messages() {
     List<End> ends = new ArrayList<>();
-    for (NodeMessage message : picture.input().messages()) {
+    for (NodeMessage message : model.input().messages()) {
       int number = ends.size();
       ends.add(new End(number, message, false, message.sent()));
       Long arrived = message.arrived();
@@ -238,7 +238,7 @@ public final class TraceWriter {
   /** Writes instant events: phases of the run, and node starts and deaths. */
   private void events() {
     Rows rows = new Rows(5, "run");
-    for (Entry event : picture.history().events()) {
+    for (Entry event : model.history().events()) {
       long at = Math.max(0, event.time());
       String who = event.actor() instanceof Actor.Node(String name) ? name : "run";
       int row = rows.row(who, at, at);

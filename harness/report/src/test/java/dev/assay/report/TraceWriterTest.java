@@ -23,8 +23,8 @@ final class TraceWriterTest {
   void everyOperationFaultAndNodeHasItsSpan() throws IOException {
     ReportInput input = Samples.invalid(2_000);
     JsonNode events = written(input).get("traceEvents");
-    PageModel picture = PageModel.of(input, List.of());
-    assertThat(count(events, 1)).isEqualTo(picture.history().operations().size());
+    PageModel model = PageModel.of(input, List.of());
+    assertThat(count(events, 1)).isEqualTo(model.history().operations().size());
     assertThat(count(events, 2)).isEqualTo(8 + 7);
     assertThat(names(events)).contains("clients", "nodes", "faults", "client 3", "n2", "reset");
     assertThat(events.valueStream())

@@ -6,7 +6,7 @@ import dev.assay.server.broadcast.Configuration;
 import dev.assay.server.client.ClientReply;
 import dev.assay.server.client.ClientRequest;
 import dev.assay.server.tree.Request;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.replication.ReplicationSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedMap;
@@ -56,7 +56,7 @@ public final class MemberChanges {
    * The members in a node's file. Observers with an even number become new servers instead, which
    * only their own file lists, as a voter.
    */
-  static Configuration file(ZabSettings node) {
+  static Configuration file(ReplicationSettings node) {
     Stream<Integer> joining =
         node.observers().stream().filter(each -> each % 2 == 0 && each == node.self());
     return configuration(

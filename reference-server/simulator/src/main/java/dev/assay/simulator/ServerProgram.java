@@ -17,7 +17,7 @@ import dev.assay.server.node.ServerNode;
 import dev.assay.server.node.ServerSettings;
 import dev.assay.server.paxos.Paxos;
 import dev.assay.server.zab.Zab;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -53,7 +53,7 @@ final class ServerProgram implements Program {
 
   private ServerProgram(
       Env env,
-      ZabSettings zab,
+      ReplicationSettings zab,
       int level,
       WorldSettings world,
       Function<Application, Application> observed) {
@@ -98,8 +98,8 @@ final class ServerProgram implements Program {
     Set<Integer> levels = new TreeSet<>();
     return (node, level, env) -> {
       levels.add(level);
-      ZabSettings zab =
-          new ZabSettings(
+      ReplicationSettings zab =
+          new ReplicationSettings(
               node,
               nodes.subList(0, voters),
               nodes.subList(voters, size),

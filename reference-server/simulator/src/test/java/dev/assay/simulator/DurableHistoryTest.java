@@ -3,7 +3,7 @@ package dev.assay.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.server.log.LogEntry;
-import dev.assay.server.log.SnapshotWriter;
+import dev.assay.server.log.SnapshotFileWriter;
 import dev.assay.server.log.Storage;
 import dev.assay.server.log.Zxid;
 import java.util.ArrayList;
@@ -87,7 +87,7 @@ class DurableHistoryTest {
     world.node(1).append(1, 5);
     world.settle();
     Storage storage = world.node(1).storage();
-    SnapshotWriter coming = storage.install(Zxid.of(2, 7));
+    SnapshotFileWriter coming = storage.install(Zxid.of(2, 7));
     assertThat(coming.add(new byte[9], () -> {})).isTrue();
     storage.finish(coming, _ -> {});
     world.settle();

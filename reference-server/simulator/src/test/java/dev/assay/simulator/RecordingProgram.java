@@ -6,7 +6,7 @@ import dev.assay.server.bytes.ByteWriter;
 import dev.assay.server.env.Env;
 import dev.assay.server.env.Event;
 import dev.assay.server.zab.Zab;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.replication.ReplicationSettings;
 import dev.assay.simulator.ServerProgram.ObservedApplication;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -24,7 +24,7 @@ final class RecordingProgram implements Program, AtomicBroadcast.Application {
   private boolean active;
   private long tokens;
 
-  RecordingProgram(ZabSimulation simulation, int node, Env env, ZabSettings settings) {
+  RecordingProgram(ZabSimulation simulation, int node, Env env, ReplicationSettings settings) {
     this.simulation = simulation;
     this.node = node;
     this.incarnation = simulation.nextIncarnation();

@@ -3,7 +3,7 @@ package dev.assay.simulator;
 import dev.assay.core.run.Seed;
 import dev.assay.server.bug.SeededBug;
 import dev.assay.server.log.MemoryBudget;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,7 +59,7 @@ final class ZabSimulation implements Ensemble.Observer {
                   this,
                   node,
                   env,
-                  new ZabSettings(
+                  new ReplicationSettings(
                       node,
                       nodes.subList(0, voting),
                       nodes.subList(voting, size),

@@ -104,7 +104,7 @@ final class EarliestViolation<S, C> {
       }
       try {
         KeyHistory whole = key.get();
-        Decision decision = decide(whole.key(), Shrinker.prefix(model, whole.operations(), end));
+        Decision decision = decide(whole.key(), HistoryShrinker.prefix(model, whole.operations(), end));
         if (decision instanceof Decision.NoOrder why) {
           return Violation.of(whole, why, end);
         }

@@ -46,14 +46,14 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
       long end,
       int invalidKeys,
       Budget budget) {
-    List<OperationRecord> all = Shrinker.prefix(model, key.operations(), end);
-    List<OperationRecord> claimed = List.copyOf(Shrinker.prefix(model, inOrder(shown), end));
+    List<OperationRecord> all = HistoryShrinker.prefix(model, key.operations(), end);
+    List<OperationRecord> claimed = List.copyOf(HistoryShrinker.prefix(model, inOrder(shown), end));
     if (model instanceof RegisterLike<S, C> register) {
       ShrunkRegister<S, C> small = ShrunkRegister.of(register, order, all, claimed, budget);
       return new Explainer<>(guarantee, small.model(), order)
           .explain(key, small.operations(), small.model().loose(), invalidKeys);
     }
-    Shrinker<S, C> shrinker = new Shrinker<>(model, order, budget);
+    HistoryShrinker<S, C> shrinker = new HistoryShrinker<>(model, order, budget);
     List<OperationRecord> small = shrinker.shrink(shrinker.possible(claimed) ? all : claimed);
     Guarantee later = small.size() > SHORT ? later(key, small, invalidKeys, budget) : null;
     return later != null ? later : explain(key, small, Set.of(), invalidKeys);
@@ -70,7 +70,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
       return null;
     }
     ModelFromState<S, C> begun = new ModelFromState<>(model, prelude.state());
-    Shrinker<S, C> shrinker = new Shrinker<>(begun, order, budget);
+    HistoryShrinker<S, C> shrinker = new HistoryShrinker<>(begun, order, budget);
     if (!shrinker.impossible(prelude.after())) {
       return null;
     }

@@ -6,7 +6,7 @@ import dev.assay.checker.Limits;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.linear.Search.SearchResult;
-import dev.assay.checker.linear.Shrinker.Removal;
+import dev.assay.checker.linear.HistoryShrinker.Removal;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.model.RegisterModel;
@@ -44,7 +44,7 @@ class ShrinkerTest {
               new RandomHistories(seed, 5 + round % 26, 4, round % 4, 0.1).generate(0.2));
       if (Search.run(Problem.of(REGISTER, operations, order), budget())
           instanceof SearchResult.Impossible) {
-        List<OperationRecord> small = new Shrinker<>(REGISTER, order, budget()).shrink(operations);
+        List<OperationRecord> small = new HistoryShrinker<>(REGISTER, order, budget()).shrink(operations);
         assertThat(small.size()).as("seed %d", seed).isLessThanOrEqualTo(operations.size());
         if (small.size() <= 9) {
           assertThat(possible(small, sessions)).as("seed %d: %s", seed, small).isFalse();
@@ -94,7 +94,7 @@ class ShrinkerTest {
     }
     history.did(1, "write", 2L).did(1, "write", 4L).did(2, "read", 2L);
     List<OperationRecord> small =
-        new Shrinker<>(REGISTER, Order.REAL_TIME, budget())
+        new HistoryShrinker<>(REGISTER, Order.REAL_TIME, budget())
             .shrink(Operations.pair(history.build()));
     assertThat(small).hasSize(3);
   }

@@ -57,7 +57,7 @@ record ClockLibrary(Path file) implements ClockProbe {
   @Override
   public List<ServerClock> look(FaultyNode node) {
     List<ServerClock> clocks = new ArrayList<>();
-    for (ServerProgram program : node.running().map(ServerProgram::of).orElse(List.of())) {
+    for (ServingProcess program : node.running().map(ServingProcess::of).orElse(List.of())) {
       try {
         look(program).ifPresent(clocks::add);
       } catch (AccessDeniedException _) {
@@ -72,7 +72,7 @@ record ClockLibrary(Path file) implements ClockProbe {
     return clocks;
   }
 
-  private Optional<ServerClock> look(ServerProgram program) throws IOException {
+  private Optional<ServerClock> look(ServingProcess program) throws IOException {
     if (program.isGo()) {
       // Its C code may well call the library, but its own code does not.
       return Optional.of(
@@ -105,7 +105,7 @@ record ClockLibrary(Path file) implements ClockProbe {
   }
 
   /** Reads twice, since the process may be replacing the text. */
-  private static Optional<Setting> setting(ServerProgram program, long start, int length)
+  private static Optional<Setting> setting(ServingProcess program, long start, int length)
       throws IOException {
     try (FileChannel memory = FileChannel.open(program.file("mem"))) {
       Optional<Setting> first = Setting.in(text(memory, start, length));

@@ -260,7 +260,7 @@ final class DamageFaults implements FaultFamily {
     }
 
     FileDamages.State undo() {
-      return disk.calls().mend(fault);
+      return disk.calls().removeDamage(fault);
     }
 
     /**

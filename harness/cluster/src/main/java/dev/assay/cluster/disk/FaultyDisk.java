@@ -67,7 +67,7 @@ final class FaultyDisk implements FuseOperations {
   /** {@code position} is that of the deletion in the journal. */
   private record Hidden(String path, long position) {}
 
-  private interface Deed {
+  private interface FileCall {
     int run() throws IOException;
   }
 
@@ -127,7 +127,7 @@ final class FaultyDisk implements FuseOperations {
   }
 
   /** Wraps a change so that it returns 0 on success. */
-  private static Deed done(FileNames.Change change) {
+  private static FileCall done(FileNames.Change change) {
     return () -> {
       change.run();
       return 0;
@@ -135,16 +135,16 @@ final class FaultyDisk implements FuseOperations {
   }
 
   /** Like {@link #done(FileNames.Change)}, and records the call. */
-  private Deed done(DiskCall call, FileNames.Change change) {
+  private FileCall done(DiskCall call, FileNames.Change change) {
     return done(() -> {
       change.run();
       journal.add(call);
     });
   }
 
-  private synchronized int attempt(Deed deed) {
+  private synchronized int attempt(FileCall work) {
     try {
-      return deed.run();
+      return work.run();
     } catch (NoSuchFileException _) {
       return -errno.enoent();
     } catch (FileAlreadyExistsException _) {
@@ -161,15 +161,15 @@ final class FaultyDisk implements FuseOperations {
   }
 
   /** Applies a change unless the disk refuses it. */
-  private int change(String path, Deed deed) {
+  private int change(String path, FileCall work) {
     int refused =
         path.equals(PROBE_PATH) ? troubles.refusing(Call.WRITE) : troubles.ask(Call.WRITE);
-    return refused != 0 ? -refused : attempt(deed);
+    return refused != 0 ? -refused : attempt(work);
   }
 
   /** Applies a change that a fault may intercept by call and file name. */
-  private int change(String call, String path, Deed deed) {
-    return passes(call, path) ? change(path, deed) : -DiskTroubles.EIO;
+  private int change(String call, String path, FileCall work) {
+    return passes(call, path) ? change(path, work) : -DiskTroubles.EIO;
   }
 
   private boolean passes(String call, String path) {
@@ -205,8 +205,8 @@ final class FaultyDisk implements FuseOperations {
   }
 
   /** Removes a fault's damage. */
-  synchronized FileDamages.State mend(int fault) {
-    return names.mend(fault);
+  synchronized FileDamages.State removeDamage(int fault) {
+    return names.removeDamage(fault);
   }
 
   record Extent(long durable, long settled) {}
@@ -404,7 +404,7 @@ final class FaultyDisk implements FuseOperations {
   @Override
   public int open(String path, FileInfo info) {
     boolean cuts = (info.getFlags() & CREATE_AND_TRUNCATE) != 0;
-    Deed deed =
+    FileCall work =
         () -> {
           FileChannel channel = open(path);
           UnsyncedBlocks file = path.equals(PROBE_PATH) ? new UnsyncedBlocks(0) : numbered(path);
@@ -414,7 +414,7 @@ final class FaultyDisk implements FuseOperations {
           }
           return 0;
         };
-    return cuts ? change(NamedCalls.TRUNCATE, path, deed) : attempt(deed);
+    return cuts ? change(NamedCalls.TRUNCATE, path, work) : attempt(work);
   }
 
   @Override

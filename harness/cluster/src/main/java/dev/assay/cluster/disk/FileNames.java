@@ -74,7 +74,7 @@ final class FileNames {
   }
 
   /** Removes a fault's damage, also from deleted files that may come back. */
-  FileDamages.State mend(int fault) {
+  FileDamages.State removeDamage(int fault) {
     held.values().forEach(file -> file.damages().end(fault));
     return files.values().stream()
         .map(file -> file.damages().end(fault))

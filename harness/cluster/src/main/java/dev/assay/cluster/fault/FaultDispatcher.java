@@ -116,9 +116,9 @@ public final class FaultDispatcher implements AutoCloseable {
             () -> new IllegalArgumentException("unknown kind of action: " + action.kind()));
   }
 
-  private static Evidence evidence(FaultAction action, FaultFamily.Deed deed) {
+  private static Evidence evidence(FaultAction action, FaultFamily.Step step) {
     try {
-      Evidence evidence = deed.of(action);
+      Evidence evidence = step.of(action);
       if (!evidence.proven()) {
         // The history records only a fault's last attempt.
         LOG.info("fault {} ({}) not proven: {}", action.id(), action.kind(), evidence.proof());

@@ -22,7 +22,7 @@ public interface FaultFamily {
   }
 
   /** Injects or heals a fault. */
-  interface Deed {
+  interface Step {
     Evidence of(FaultAction action) throws IOException, InterruptedException;
   }
 }

@@ -295,7 +295,7 @@ public final class LinkFaults implements FaultFamily {
   }
 
   /** Only one proof at a time, so that none disturbs the probes of another. */
-  private synchronized Evidence prove(FaultAction action, Deed proof)
+  private synchronized Evidence prove(FaultAction action, Step proof)
       throws IOException, InterruptedException {
     return proof.of(action);
   }

@@ -132,8 +132,8 @@ public final class NodeFaults implements FaultFamily {
         Deadline.in(patience)
             .poll(() -> named(action).stream().anyMatch(node -> node.running().isPresent()));
     Evidence killed = kill(action, signalled, false);
-    boolean deed = !killed.details().isEmpty();
-    return deed ? killed : Evidence.unproven(killed.proof());
+    boolean signalSent = !killed.details().isEmpty();
+    return signalSent ? killed : Evidence.unproven(killed.proof());
   }
 
   /** Waits a bounded time until all of an action's nodes run; returns those that do not. */

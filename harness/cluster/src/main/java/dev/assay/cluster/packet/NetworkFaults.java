@@ -157,7 +157,7 @@ public final class NetworkFaults implements FaultFamily {
   }
 
   /** Applies one step to the links between nodes and the other to the client links. */
-  private static Evidence both(FaultAction action, Deed between, Deed ofClients)
+  private static Evidence both(FaultAction action, Step between, Step ofClients)
       throws IOException, InterruptedException {
     List<Link> own = action.links().stream().filter(link -> !LinkUse.betweenNodes(link)).toList();
     List<Link> rest = action.links().stream().filter(LinkUse::betweenNodes).toList();
@@ -268,7 +268,7 @@ public final class NetworkFaults implements FaultFamily {
    * Runs a proof once both ends of some link run, since other faults may have killed them. Repeats
    * a failed proof if a node died or restarted during it.
    */
-  private Evidence proveOf(FaultAction action, Deed proof)
+  private Evidence proveOf(FaultAction action, Step proof)
       throws IOException, InterruptedException {
     List<Link> links = action.links();
     Deadline deadline = Deadline.in(ENDS_LIMIT);

@@ -64,18 +64,18 @@ public enum GeneratedModel implements Subject {
     return store.apply(Store.Setup.unused()).plants();
   }
 
-  List<Schedule.Place> places(HistorySettings settings, boolean planted, SplittableRandom random) {
+  List<Interleaving.Place> places(HistorySettings settings, boolean planted, SplittableRandom random) {
     int count = settings.keys() > 0 ? settings.keys() : keys;
     Sessions none = new Sessions(List.of());
     // A server reports the zxid with every response.
     boolean hints = settings.hints() || this == ZNODES;
     boolean zxids = List.of(SET_FULL, TOTAL_QUEUE, PN_COUNTER, UNIQUE_IDS, KAFKA).contains(this);
-    List<Schedule.Place> places = new ArrayList<>();
+    List<Interleaving.Place> places = new ArrayList<>();
     for (int key = 0; key < (inside ? 1 : count); key++) {
       String name = inside || count == 1 ? null : "k" + key;
       Store.Setup setup =
           new Store.Setup(settings, inside ? count : 1, planted, zxids, none, random.split());
-      places.add(new Schedule.Place(name, store.apply(setup), hints));
+      places.add(new Interleaving.Place(name, store.apply(setup), hints));
     }
     return places;
   }

@@ -1,7 +1,7 @@
 package dev.assay.checker.generate;
 
-import dev.assay.checker.generate.Schedule.Place;
-import dev.assay.checker.generate.Schedule.Planting;
+import dev.assay.checker.generate.Interleaving.Place;
+import dev.assay.checker.generate.Interleaving.Planting;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ public final class HistoryGenerator {
     List<Place> places = model.places(settings, !plants.isEmpty(), random);
     Supplier<Place> any = () -> places.get(random.nextInt(places.size()));
     Lines lines = new Lines(sink, new Sessions(List.of()));
-    Schedule schedule = new Schedule(settings, random, places, lines);
+    Interleaving schedule = new Interleaving(settings, random, places, lines);
     Generated made = schedule.run(plantings(model, settings, plants, random, any));
     schedule.finish();
     return new Generated(lines.count(), made.indeterminate(), made.planted());
@@ -101,7 +101,7 @@ public final class HistoryGenerator {
     Place place = new Place(null, service, settings.hints());
     List<Planting> plantings = plantings(workload, settings, plants, random, () -> place);
     Lines lines = new Lines(sink, sessions);
-    Schedule schedule = new Schedule(settings, random, List.of(place), lines);
+    Interleaving schedule = new Interleaving(settings, random, List.of(place), lines);
     Map<String, Object> run = new LinkedHashMap<>();
     run.put("workload", workload.word());
     run.put("kinds", workload.kinds);

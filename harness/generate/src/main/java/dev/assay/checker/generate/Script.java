@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes scripted operations, such as those of a plant, while no other operation is open. */
 final class Script {
-  private final Schedule.Place place;
+  private final Interleaving.Place place;
   private final Lines lines;
   private final IntSupplier processes;
   private final List<Long> untrue = new ArrayList<>();
   private final List<Long> untrueEvents = new ArrayList<>();
 
-  Script(Schedule.Place place, Lines lines, IntSupplier processes) {
+  Script(Interleaving.Place place, Lines lines, IntSupplier processes) {
     this.place = place;
     this.lines = lines;
     this.processes = processes;

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** For each violated guarantee, the explanation and its operations as bars and as a table. */
-record CounterexampleSection(PageModel picture) {
+record CounterexampleSection(PageModel model) {
   private static final String KNOWN = "Known state";
   private static final int SHOWN_GUARANTEES = 5;
   private static final int SHOWN_SENTENCES = 30;
@@ -37,13 +37,13 @@ record CounterexampleSection(PageModel picture) {
   private static final int SHOWN_CONFIGURATIONS = 8;
 
   void write(Html html) {
-    List<Guarantee> broken = picture.input().broken();
+    List<Guarantee> broken = model.input().broken();
     for (Guarantee guarantee : broken.subList(0, Math.min(SHOWN_GUARANTEES, broken.size()))) {
       html.open("article", "class", "counterexample");
       if (broken.size() > 1) {
         heading(html, guarantee);
       }
-      List<String> around = Circumstance.sentences(guarantee, picture.input().history());
+      List<String> around = Circumstance.sentences(guarantee, model.input().history());
       story(html, guarantee, around);
       around.forEach(each -> circumstance(html, Wording.shortened(each, 1000)));
       orders(html, guarantee);
@@ -124,8 +124,8 @@ record CounterexampleSection(PageModel picture) {
       return;
     }
     List<KnownThen> known = guarantee.known();
-    List<Circumstance> around = Circumstance.of(picture.input().history(), guarantee.evidence());
-    new CounterexampleDiagram(operations, known, around, picture.history().end()).write(html);
+    List<Circumstance> around = Circumstance.of(model.input().history(), guarantee.evidence());
+    new CounterexampleDiagram(operations, known, around, model.history().end()).write(html);
     List<Operation> last =
         operations.subList(Math.max(0, operations.size() - SHOWN_OPERATIONS), operations.size());
     html.open("div", "class", "scroll").open("table", "class", "operations");
@@ -145,7 +145,7 @@ record CounterexampleSection(PageModel picture) {
     Set<Long> lines = new HashSet<>();
     guarantee.evidence().forEach(entry -> lines.add(entry.index()));
     List<Operation> found = new ArrayList<>();
-    for (Operation operation : picture.history().operations()) {
+    for (Operation operation : model.history().operations()) {
       if (operation.removeFrom(lines)) {
         found.add(operation);
       }
@@ -178,7 +178,7 @@ record CounterexampleSection(PageModel picture) {
     }
     html.open("td").value(Wording.answered(operation)).close();
     html.number(Wording.at(operation.start()));
-    long end = operation.end(picture.history().end());
+    long end = operation.end(model.history().end());
     String took = event ? "" : Wording.lasting(end - operation.start());
     html.number(operation.completion() == null ? "" : took);
     html.leaf("td", Objects.toString(operation.node(), "")).close();

@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Operations by kind and outcome, inside and outside of faults; leaders; faults by kind. */
-record ExercisedSection(PageModel picture) {
+record ExercisedSection(PageModel model) {
   private static final List<String> HEADINGS =
       List.of("No fault", "During an unproven fault", "During a proven fault");
 
   void write(Html html) {
     html.open("div", "class", "columns");
     operations(html);
-    if (!picture.input().recorded()) {
+    if (!model.input().recorded()) {
       html.open("div");
       faults(html);
       leaders(html);
@@ -41,11 +41,11 @@ record ExercisedSection(PageModel picture) {
       html.leaf("th", "✓ ok", "class", "group").leaf("th", "✕ fail").leaf("th", "? unknown");
     }
     html.close(2).open("tbody");
-    picture.exercised().forEach(tally -> row(html, tally));
+    model.exercised().forEach(tally -> row(html, tally));
     html.close().open("tfoot");
     row(
         html,
-        picture.exercised().stream().reduce(OperationTally.none("all"), OperationTally::plus));
+        model.exercised().stream().reduce(OperationTally.none("all"), OperationTally::plus));
     html.close(3);
   }
 
@@ -72,8 +72,8 @@ record ExercisedSection(PageModel picture) {
 
   private void faults(Html html) {
     Map<String, List<FaultEpisode>> byKind = new TreeMap<>();
-    picture.input().spec().faults().forEach(kind -> byKind.put(kind, new ArrayList<>()));
-    for (FaultEpisode fault : picture.history().faults()) {
+    model.input().spec().faults().forEach(kind -> byKind.put(kind, new ArrayList<>()));
+    for (FaultEpisode fault : model.history().faults()) {
       byKind.computeIfAbsent(fault.kind(), kind -> new ArrayList<>()).add(fault);
     }
     if (byKind.isEmpty()) {
@@ -107,7 +107,7 @@ record ExercisedSection(PageModel picture) {
 
   private void leaders(Html html) {
     String seen =
-        picture.nodes().stream()
+        model.nodes().stream()
             .filter(node -> !node.reigns().isEmpty())
             .map(ExercisedSection::reigns)
             .reduce((a, b) -> a + "; " + b)

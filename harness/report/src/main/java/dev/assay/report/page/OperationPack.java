@@ -45,27 +45,27 @@ public record OperationPack(
   private static final int TEXT_LENGTH = 100;
   private static final long LARGEST_NUMBER = 1L << 50;
 
-  public static OperationPack of(PageModel picture) {
-    return new Packer(picture).pack();
+  public static OperationPack of(PageModel model) {
+    return new Packer(model).pack();
   }
 
   /** Holds the state shared between columns. */
   private static final class Packer {
-    private final PageModel picture;
+    private final PageModel model;
     private final List<Operation> operations;
     private final long end;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final Map<String, Integer> kinds = new LinkedHashMap<>();
     private final Map<String, Integer> dictionary = new LinkedHashMap<>();
 
-    Packer(PageModel picture) {
-      this.picture = picture;
-      this.operations = picture.history().operations();
-      this.end = picture.history().end();
+    Packer(PageModel model) {
+      this.model = model;
+      this.operations = model.history().operations();
+      this.end = model.history().end();
     }
 
     OperationPack pack() {
-      int rows = picture.rows();
+      int rows = model.rows();
       column(operation -> operation.process() % rows);
       differences(operation -> operation.start() / 1000);
       column(operation -> (operation.end(end) - operation.start()) / 1000);
@@ -86,8 +86,8 @@ public record OperationPack(
     }
 
     private List<Integer> flagged() {
-      return IntStream.range(0, picture.flagged().isEmpty() ? 0 : operations.size())
-          .filter(i -> picture.flagged(operations.get(i)))
+      return IntStream.range(0, model.flagged().isEmpty() ? 0 : operations.size())
+          .filter(i -> model.flagged(operations.get(i)))
           .boxed()
           .toList();
     }

@@ -71,27 +71,27 @@ public record PageData(
       long[] fail,
       long[] info) {}
 
-  public static PageData of(PageModel picture, OperationPack pack) {
-    FaultRows faultRows = new FaultRows(picture.history());
+  public static PageData of(PageModel model, OperationPack pack) {
+    FaultRows faultRows = new FaultRows(model.history());
     return new PageData(
-        micros(picture.history().end()),
-        TimelineLayout.of(picture),
+        micros(model.history().end()),
+        TimelineLayout.of(model),
         new Operations(pack.count(), pack.kinds(), pack.flagged()),
-        rows(picture),
+        rows(model),
         faultRows.names().stream().map(Wording::visible).toList(),
-        picture.history().faults().stream().map(fault -> fault(fault, picture, faultRows)).toList(),
-        picture.nodes().stream().map(PageData::node).toList(),
-        picture.marks().stream().map(line -> mark(line, picture.rows())).toList(),
-        bins(picture.bins()));
+        model.history().faults().stream().map(fault -> fault(fault, model, faultRows)).toList(),
+        model.nodes().stream().map(PageData::node).toList(),
+        model.marks().stream().map(line -> mark(line, model.rows())).toList(),
+        bins(model.bins()));
   }
 
   /** The names of the clients' rows, with the node if a row used only one. */
-  private static List<String> rows(PageModel picture) {
-    var nodes = Stream.generate(TreeSet<String>::new).limit(picture.rows()).toList();
-    for (Operation operation : picture.history().operations()) {
+  private static List<String> rows(PageModel model) {
+    var nodes = Stream.generate(TreeSet<String>::new).limit(model.rows()).toList();
+    for (Operation operation : model.history().operations()) {
       String node = operation.node();
       if (node != null && operation.invocation().actor() instanceof Actor.Client(int number)) {
-        nodes.get(number % picture.rows()).add(node);
+        nodes.get(number % model.rows()).add(node);
       }
     }
     List<String> names = new ArrayList<>();
@@ -103,9 +103,9 @@ public record PageData(
     return names;
   }
 
-  private static Fault fault(FaultEpisode fault, PageModel picture, FaultRows rows) {
-    Interval asked = fault.asked(picture.history().end());
-    Interval confirmed = fault.confirmed(picture.history().end());
+  private static Fault fault(FaultEpisode fault, PageModel model, FaultRows rows) {
+    Interval asked = fault.asked(model.history().end());
+    Interval confirmed = fault.confirmed(model.history().end());
     return new Fault(
         fault.id(),
         rows.of(fault),
@@ -172,12 +172,12 @@ public record PageData(
    * shrink when there are many.
    */
   record TimelineLayout(int axis, int faultRow, int nodeRow, int clientRow, int gap, int height) {
-    static TimelineLayout of(PageModel picture) {
-      int clientRow = picture.rows() <= 24 ? 18 : picture.rows() <= 60 ? 11 : 6;
+    static TimelineLayout of(PageModel model) {
+      int clientRow = model.rows() <= 24 ? 18 : model.rows() <= 60 ? 11 : 6;
       int rows =
-          new FaultRows(picture.history()).names().size() * 18
-              + picture.nodes().size() * 20
-              + picture.rows() * clientRow;
+          new FaultRows(model.history()).names().size() * 18
+              + model.nodes().size() * 20
+              + model.rows() * clientRow;
       return new TimelineLayout(28, 18, 20, clientRow, 10, 28 + rows + 2 * 10 + 6);
     }
   }

@@ -74,9 +74,9 @@ public record Section(String id, String title, Consumer<Html> content) {
   }
 
   /** Each guarantee that was checked, worst first. */
-  record GuaranteesSection(PageModel picture) {
+  record GuaranteesSection(PageModel model) {
     void write(Html html) {
-      List<Guarantee> worstFirst = picture.input().guarantees();
+      List<Guarantee> worstFirst = model.input().guarantees();
       if (worstFirst.isEmpty()) {
         html.note("No guarantee was checked.");
         return;
@@ -104,7 +104,7 @@ public record Section(String id, String title, Consumer<Html> content) {
   }
 
   /** The nodes' logs around the violation. */
-  record LogsSection(PageModel picture) {
+  record LogsSection(PageModel model) {
     private static final String ARRIVED =
         "A time says when the line arrived in the log, which is later than it was written if the"
             + " node buffers its output; ≤ marks an upper bound. If the lines have no times, the"
@@ -114,7 +114,7 @@ public record Section(String id, String title, Consumer<Html> content) {
             + " by each node's own clock. A line without a time may have been logged at any time.";
 
     private boolean isStated() {
-      return picture.input().logs().stream()
+      return model.input().logs().stream()
           .flatMap(excerpt -> excerpt.lines().stream())
           .anyMatch(line -> line.timing() == LogExcerpt.Timing.STATED);
     }
@@ -125,7 +125,7 @@ public record Section(String id, String title, Consumer<Html> content) {
               + " (those whose text occurs least often in the logs), and the lines logged closest"
               + " to the violation's start and end. "
               + (isStated() ? STATED : ARRIVED));
-      for (LogExcerpt excerpt : picture.input().logs()) {
+      for (LogExcerpt excerpt : model.input().logs()) {
         html.open("h3").leaf("a", excerpt.file(), "href", excerpt.file()).close();
         html.open("div", "class", "scroll").leaf("pre", text(excerpt.lines()), "class", "log");
         html.close();
@@ -151,21 +151,21 @@ public record Section(String id, String title, Consumer<Html> content) {
   }
 
   /** The run's settings and versions, and the files beside the page. */
-  record DetailsSection(PageModel picture) {
+  record DetailsSection(PageModel model) {
     void write(Html html) {
-      RunSpec spec = picture.input().spec();
+      RunSpec spec = model.input().spec();
       html.open("dl", "class", "details");
-      if (picture.input().recorded()) {
+      if (model.input().recorded()) {
         html.fact("History", spec.system());
         html.fact("Checked as", spec.workload());
-        html.versions(picture.input().versions())
-            .fact("Lines", Wording.count(picture.input().history().size()));
+        html.versions(model.input().versions())
+            .fact("Lines", Wording.count(model.input().history().size()));
         html.close();
         return;
       }
-      html.fact("System", picture.input().system().name());
+      html.fact("System", model.input().system().name());
       html.fact("Cluster", spec.cluster() + ", " + Wording.count(spec.nodes(), "node"));
-      picture
+      model
           .history()
           .groups()
           .forEach((group, nodes) -> html.fact("Group " + group, String.join(", ", nodes)));
@@ -183,16 +183,16 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.fact("Seed", Long.toString(spec.seed()));
       optional(html, "Seeded bug", spec.bug());
       spec.settings().forEach(html::fact);
-      html.versions(picture.input().versions());
-      html.fact("History", Wording.count(picture.input().history().size(), "line"));
-      html.close().related(picture.files());
+      html.versions(model.input().versions());
+      html.fact("History", Wording.count(model.input().history().size(), "line"));
+      html.close().related(model.files());
     }
 
     private String faults() {
-      ReportInput input = picture.input();
+      ReportInput input = model.input();
       String kinds =
           input.spec().faults().isEmpty() ? "none" : String.join(", ", input.faultKinds());
-      if (picture.hasStretches()) {
+      if (model.hasStretches()) {
         return kinds + "; in stretches, timed by the cluster's reactions";
       }
       FaultPolicy policy = input.spec().faultPolicy();
@@ -208,27 +208,27 @@ public record Section(String id, String title, Consumer<Html> content) {
   }
 
   /** Events: leaders, deaths, phases, and client notifications that are evidence. */
-  record EventsSection(PageModel picture) {
+  record EventsSection(PageModel model) {
     private static final int SHOWN = 400;
 
     void write(Html html) {
       List<Entry> ofEvidence =
-          picture.marks().stream()
+          model.marks().stream()
               .filter(
                   mark -> mark.actor() instanceof Actor.Client && mark.type() == EntryType.EVENT)
               .toList();
       List<Entry> events =
-          Stream.concat(picture.history().events().stream(), ofEvidence.stream())
+          Stream.concat(model.history().events().stream(), ofEvidence.stream())
               .filter(event -> !event.f().equals("run"))
               .sorted(Comparator.comparingLong(Entry::index))
               .toList();
-      NearestInTime nearest = picture.nearest();
+      NearestInTime nearest = model.nearest();
       if (events.isEmpty()) {
         html.note("The history has no cluster events.");
       } else {
         // Stretches cause hundreds of elections and restarts.
         boolean folded =
-            picture.hasStretches() && events.stream().noneMatch(EventsSection::unprovoked);
+            model.hasStretches() && events.stream().noneMatch(EventsSection::unprovoked);
         if (folded) {
           html.open("details")
               .leaf("summary", "Show " + Wording.count(Math.min(SHOWN, events.size()), "event"));
@@ -239,7 +239,7 @@ public record Section(String id, String title, Consumer<Html> content) {
         }
       }
       nearest.note(html, events.size() - SHOWN, "event");
-      long ofClients = picture.history().clientEvents() - ofEvidence.size();
+      long ofClients = model.history().clientEvents() - ofEvidence.size();
       if (ofClients > 0) {
         html.note(Wording.count(ofClients, "event") + " from clients omitted; see history.jsonl.");
       }
@@ -307,22 +307,22 @@ public record Section(String id, String title, Consumer<Html> content) {
   }
 
   /** All faults: the request, and the evidence of their effect and of their healing. */
-  record FaultsSection(PageModel picture) {
+  record FaultsSection(PageModel model) {
     private static final int SHOWN = 300;
     private static final int SHOWN_OF_STRETCHES = 200;
 
     void write(Html html) {
       unavailable(html);
-      List<FaultEpisode> faults = picture.history().faults();
+      List<FaultEpisode> faults = model.history().faults();
       if (faults.isEmpty()) {
         html.note("No fault was injected.");
         return;
       }
 
-      NearestInTime nearest = picture.nearest();
-      long runEnd = picture.history().end();
+      NearestInTime nearest = model.nearest();
+      long runEnd = model.history().end();
       Map<Long, FaultStrike> strikes = new HashMap<>();
-      FaultStrike.all(picture.input().history(), picture.evidence())
+      FaultStrike.all(model.input().history(), model.evidence())
           .forEach(strike -> strikes.put(strike.fault(), strike));
       List<FaultEpisode> chained = faults.stream().filter(fault -> fault.stretch() > 0).toList();
       Map<Long, List<FaultEpisode>> stretches = new TreeMap<>();
@@ -364,7 +364,7 @@ public record Section(String id, String title, Consumer<Html> content) {
 
     /** Lists the requested faults that were unavailable, and so untested. */
     private void unavailable(Html html) {
-      Map<String, String> lacking = picture.input().unavailable();
+      Map<String, String> lacking = model.input().unavailable();
       if (lacking.isEmpty()) {
         return;
       }
@@ -376,7 +376,7 @@ public record Section(String id, String title, Consumer<Html> content) {
     }
 
     private void fault(Html html, FaultEpisode fault, @Nullable FaultStrike strike) {
-      long runEnd = picture.history().end();
+      long runEnd = model.history().end();
       Interval asked = fault.asked(runEnd);
       html.open("li", "class", fault.proven() ? "proven" : "unproven");
       html.open("div", "class", "fault-title");
@@ -417,7 +417,7 @@ public record Section(String id, String title, Consumer<Html> content) {
   }
 
   /** Latency and throughput over time, drawn by the script, and as tables. */
-  record LatencySection(PageModel picture) {
+  record LatencySection(PageModel model) {
     void write(Html html) {
       chart(html, "latency", 230, "Latency of successful operations");
       chart(html, "throughput", 170, "Operations per second, by outcome");
@@ -438,7 +438,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.open("div", "class", "scroll").open("table", "class", "tally");
       html.leaf("caption", "Latency over the whole run, by operation type");
       html.headings("", "ok", "p50", "p95", "p99", "max");
-      Map<String, Quantiles> byKind = picture.bins().byKind();
+      Map<String, Quantiles> byKind = model.bins().byKind();
       byKind.forEach((kind, quantiles) -> {
         html.open("tr").leaf("th", kind, "scope", "row").number(Wording.count(quantiles.count()));
         quantiles(html, quantiles);
@@ -448,7 +448,7 @@ public record Section(String id, String title, Consumer<Html> content) {
     }
 
     private void overTime(Html html) {
-      TimeBins bins = picture.bins();
+      TimeBins bins = model.bins();
       html.open("details").leaf("summary", "Latency and throughput over time, as a table");
       html.open("div", "class", "scroll").open("table", "class", "tally");
       String width = Wording.lasting(bins.widthNanos());
@@ -475,7 +475,7 @@ public record Section(String id, String title, Consumer<Html> content) {
   }
 
   /** The messages between nodes around the violation, as space-time diagrams. */
-  record MessagesSection(PageModel picture) {
+  record MessagesSection(PageModel model) {
     /** The most messages in one diagram. */
     private static final int MOST = 36;
 
@@ -484,7 +484,7 @@ public record Section(String id, String title, Consumer<Html> content) {
           "Time runs downwards, with one vertical line per node and one row per event. Row spacing"
               + " is not to scale. Heartbeats are omitted.");
       List<Entry> evidence =
-          picture.input().broken().stream()
+          model.input().broken().stream()
               .map(Guarantee::evidence)
               .filter(lines -> !lines.isEmpty())
               .findFirst()
@@ -497,7 +497,7 @@ public record Section(String id, String title, Consumer<Html> content) {
     /** Draws and returns the messages sent nearest to a line, except those in {@code but}. */
     private Set<NodeMessage> around(Html html, Entry line, String near, Set<NodeMessage> but) {
       List<NodeMessage> within =
-          picture.input().messages().stream()
+          model.input().messages().stream()
               .filter(message -> !but.contains(message))
               .filter(message -> Math.abs(message.sent() - line.time()) <= NodeMessage.NEAR_NANOS)
               .sorted(Comparator.comparingLong(NodeMessage::sent))
@@ -527,12 +527,12 @@ public record Section(String id, String title, Consumer<Html> content) {
               .mapToLong(each -> Objects.requireNonNullElse(each.arrived(), each.sent()))
               .reduce(from, Math::max);
       List<Entry> others =
-          picture.input().history().stream()
+          model.input().history().stream()
               .filter(line -> from <= line.time() && line.time() <= end)
               .filter(line ->
-                  line.actor() instanceof Actor.Node || picture.flagged().contains(line.index()))
+                  line.actor() instanceof Actor.Node || model.flagged().contains(line.index()))
               .toList();
-      List<String> nodes = picture.nodes().stream().map(NodeStory::name).toList();
+      List<String> nodes = model.nodes().stream().map(NodeStory::name).toList();
       html.leaf("h3", "Around " + near + ": " + Wording.at(from) + " to " + Wording.at(end));
       new MessageDiagram(nodes, messages, others).write(html);
     }

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Clients, nodes and faults on one time axis; drawn by the script. */
-record TimelineSection(PageModel picture) {
+record TimelineSection(PageModel model) {
   /** The number of keys suggested in the filter; any other can be typed. */
   private static final int MOST_KEYS = 200;
 
@@ -19,7 +19,7 @@ record TimelineSection(PageModel picture) {
     button(html, "earlier", "←", "Earlier (←)");
     button(html, "later", "→", "Later (→)");
     button(html, "fit", "Whole run", "Show the whole run (0)");
-    if (!picture.flagged().isEmpty()) {
+    if (!model.flagged().isEmpty()) {
       button(html, "unflagged", "▲ Previous", "Previous operation of the counterexample (p)");
       button(html, "flagged", "▼ Next flagged", "Next operation of the counterexample (n)");
     }
@@ -38,26 +38,26 @@ record TimelineSection(PageModel picture) {
   /** The canvas and, below it, a description of the operation selected with n or p. */
   private void stage(Html html) {
     html.open(
-        "div", "class", "stage", "style", "height:" + TimelineLayout.of(picture).height() + "px");
+        "div", "class", "stage", "style", "height:" + TimelineLayout.of(model).height() + "px");
     String label =
         "Timeline of faults, nodes and clients. The tables of this page have the same information.";
     html.open("canvas", "id", "timeline-canvas", "tabindex", "0", "role", "img")
         .with("aria-label", label)
         .close(2);
-    if (!picture.flagged().isEmpty()) {
+    if (!model.flagged().isEmpty()) {
       html.leaf("p", "", "id", "timeline-said", "class", "note said", "aria-live", "polite");
     }
   }
 
   private void filters(Html html) {
     html.open("form", "id", "timeline-filters", "class", "filters", "role", "search");
-    html.choice("kind", "Kind", picture.exercised().stream().map(OperationTally::f));
+    html.choice("kind", "Kind", model.exercised().stream().map(OperationTally::f));
     html.choice("outcome", "Outcome", Stream.of("ok", "fail", "unknown"));
-    html.choice("client", "Client", IntStream.range(0, picture.rows()).mapToObj(Integer::toString));
+    html.choice("client", "Client", IntStream.range(0, model.rows()).mapToObj(Integer::toString));
     html.open("label").leaf("span", "Key");
     html.single("input", "type", "search", "name", "key", "list", "keys", "autocomplete", "off");
     html.close().open("datalist", "id", "keys");
-    picture.history().operations().stream()
+    model.history().operations().stream()
         .map(operation -> operation.invocation().key())
         .filter(Objects::nonNull)
         .distinct()
@@ -88,13 +88,13 @@ record TimelineSection(PageModel picture) {
     key(html, "ok", "ok: took effect");
     key(html, "fail", "fail: had no effect (drawn as a thinner bar)");
     key(html, "info", "unknown outcome (hatched)");
-    if (!picture.flagged().isEmpty()) {
+    if (!model.flagged().isEmpty()) {
       key(html, "flagged", "counterexample");
     }
-    if (!picture.marks().isEmpty()) {
+    if (!model.marks().isEmpty()) {
       key(html, "marked", "event of the counterexample");
     }
-    if (!picture.history().faults().isEmpty()) {
+    if (!model.history().faults().isEmpty()) {
       key(html, "fault", "fault, proven");
       key(html, "hatched", "fault that may be active (starting, healing or unproven)");
     }

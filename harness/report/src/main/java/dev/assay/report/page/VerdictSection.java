@@ -15,24 +15,24 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The verdict in words, how sure it is, and the command that repeats the run. */
-record VerdictSection(PageModel picture) {
+record VerdictSection(PageModel model) {
   void write(Html html) {
     stillBroken(html);
-    Verdict verdict = picture.input().verdict();
-    boolean thin = picture.input().thin();
+    Verdict verdict = model.input().verdict();
+    boolean thin = model.input().thin();
     html.open("div", "class", "verdict " + verdict.word() + (thin ? " thin" : ""));
     VerdictBadge.large(html, verdict);
     html.open("div", "class", "verdict-words");
     html.open("h1");
     html.leaf("strong", Wording.title(verdict), "id", "verdict-word");
     html.text(" ").leaf("span", (thin ? "but coverage is thin; " : "") + headline(verdict)).close();
-    html.leaf("p", picture.input().reason(), "class", "reason");
-    picture.input().worthText().ifPresent(text -> html.leaf("p", text, "class", "worth"));
+    html.leaf("p", model.input().reason(), "class", "reason");
+    model.input().worthText().ifPresent(text -> html.leaf("p", text, "class", "worth"));
     if (verdict == Verdict.INVALID) {
       guarantees(html);
     }
-    picture.input().paceText().ifPresent(text -> html.leaf("p", text, "class", "pace"));
-    String bug = picture.input().spec().bug();
+    model.input().paceText().ifPresent(text -> html.leaf("p", text, "class", "pace"));
+    String bug = model.input().spec().bug();
     if (!bug.isEmpty()) {
       html.leaf("p", "The seeded bug “" + bug + "” was enabled.", "class", "seeded");
     }
@@ -42,7 +42,7 @@ record VerdictSection(PageModel picture) {
   }
 
   private void stillBroken(Html html) {
-    for (StillBroken each : picture.input().stillBroken()) {
+    for (StillBroken each : model.input().stillBroken()) {
       html.open("div", "class", "still-broken", "role", "alert");
       html.open("p").leaf("b", "Still broken:").text(" " + each.text()).close();
       html.open("p").text("To heal it: ").leaf("code", each.heal()).close(2);
@@ -51,7 +51,7 @@ record VerdictSection(PageModel picture) {
 
   /** Explains each violated guarantee, since its name alone may mean little to the reader. */
   private void guarantees(Html html) {
-    for (Guarantee guarantee : picture.input().broken()) {
+    for (Guarantee guarantee : model.input().broken()) {
       String words = meaning(guarantee.name());
       if (!words.isEmpty()) {
         html.open("p", "class", "promise").leaf("b", "Guarantee “" + guarantee.name() + "”:");
@@ -61,13 +61,13 @@ record VerdictSection(PageModel picture) {
   }
 
   private String headline(Verdict verdict) {
-    List<Guarantee> guarantees = picture.input().guarantees();
+    List<Guarantee> guarantees = model.input().guarantees();
     return switch (verdict) {
       case VALID ->
           guarantees.size() == 1
               ? "the only checked guarantee held"
               : "all " + guarantees.size() + " checked guarantees held";
-      case INVALID -> broken(picture.input().broken());
+      case INVALID -> broken(model.input().broken());
       case UNKNOWN -> "no violation was found, but the run is inconclusive";
     };
   }
@@ -92,27 +92,27 @@ record VerdictSection(PageModel picture) {
   }
 
   private void facts(Html html) {
-    RunHistory history = picture.history();
+    RunHistory history = model.history();
     long proven = history.faults().stream().filter(FaultEpisode::proven).count();
     html.open("dl", "class", "facts");
-    html.fact("Exit code", picture.exitCode() + (history.interrupted() ? " (interrupted)" : ""));
-    if (picture.input().recorded()) {
+    html.fact("Exit code", model.exitCode() + (history.interrupted() ? " (interrupted)" : ""));
+    if (model.input().recorded()) {
       operations(html);
-      Map<String, String> said = picture.input().spec().settings();
+      Map<String, String> said = model.input().spec().settings();
       if (!said.containsKey(RecordedInput.TIMES)) {
         html.fact("Recorded over", Wording.lasting(history.end()));
       }
       said.forEach((heading, text) -> html.fact(heading, text));
     } else {
-      html.fact("Seed", Long.toString(picture.input().spec().seed()));
+      html.fact("Seed", Long.toString(model.input().spec().seed()));
       operations(html);
       html.fact("Faults proven", proven + " of " + history.faults().size());
-      if (!picture.leaders().isEmpty()) {
-        html.fact("Leaders seen", String.join(", ", picture.leaders()));
+      if (!model.leaders().isEmpty()) {
+        html.fact("Leaders seen", String.join(", ", model.leaders()));
       }
       html.fact("Ran for", Wording.lasting(history.end()));
     }
-    SystemLabel system = picture.input().system();
+    SystemLabel system = model.input().system();
     if (!system.version().isEmpty()) {
       html.fact(system.name(), system.version());
     }
@@ -122,13 +122,13 @@ record VerdictSection(PageModel picture) {
   }
 
   private void operations(Html html) {
-    long failed = picture.exercised().stream().mapToLong(kind -> kind.total().fail()).sum();
-    String all = Wording.count(picture.history().operations().size());
+    long failed = model.exercised().stream().mapToLong(kind -> kind.total().fail()).sum();
+    String all = Wording.count(model.history().operations().size());
     html.fact("Operations", failed == 0 ? all : all + " (" + Wording.count(failed) + " failed)");
   }
 
   private void version(Html html, String name, String said) {
-    String version = picture.input().versions().get(name);
+    String version = model.input().versions().get(name);
     if (version != null) {
       html.fact(said, version);
     }
@@ -137,7 +137,7 @@ record VerdictSection(PageModel picture) {
   private void repeat(Html html) {
     html.open("div", "class", "repeat");
     html.leaf("span", "Repeat this run", "class", "repeat-title");
-    html.command(picture.input().repeatCommand(), "id", "repeat-command", "tabindex", "0");
+    html.command(model.input().repeatCommand(), "id", "repeat-command", "tabindex", "0");
     html.leaf("button", "Copy", "type", "button", "id", "repeat-copy", "class", "waiting");
     html.close();
   }

@@ -30,7 +30,7 @@ public final class FaultyOpening extends Opening {
     }
     env.trace("started-empty", 0);
     FaultyOpening opening = new FaultyOpening(env, segmentBytes, budget, bugs);
-    History empty = LogRecovery.history(env.disk(), 0, budget.historyBytes(), opening.checks());
+    NodeHistory empty = LogRecovery.history(env.disk(), 0, budget.historyBytes(), opening.checks());
     return opening.take(new Recovered(0, List.of(), empty, LogState.EMPTY, List.of(), 0, 0, 0));
   }
 

@@ -42,13 +42,13 @@ final class FaultyStorage extends Storage {
   }
 
   @Override
-  boolean hasPiece(SnapshotWriter own) {
+  boolean hasPiece(SnapshotFileWriter own) {
     return !bugs.contains(SeededBug.SNAPSHOT_DELAYS_LOG) && super.hasPiece(own);
   }
 
   /** With {@code SNAPSHOT_NOT_SAVED}, the snapshot never gets its final name. */
   @Override
-  public void finish(SnapshotWriter whole, Consumer<Iterator<byte[]>> done) {
+  public void finish(SnapshotFileWriter whole, Consumer<Iterator<byte[]>> done) {
     if (bugs.contains(SeededBug.SNAPSHOT_NOT_SAVED)) {
       whole.whenSynced(() -> {
         cancelInstall();

@@ -3,7 +3,7 @@ package dev.assay.server.paxos;
 import dev.assay.server.bug.SeededBug;
 import dev.assay.server.env.Env;
 import dev.assay.server.log.Storage;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
 final class FaultyPaxos extends Paxos {
   final SortedMap<Integer, List<Message.Open>> promisesOfAnyNumber = new TreeMap<>();
 
-  FaultyPaxos(Env env, ZabSettings settings, Application application) {
+  FaultyPaxos(Env env, ReplicationSettings settings, Application application) {
     super(env, settings, application);
   }
 

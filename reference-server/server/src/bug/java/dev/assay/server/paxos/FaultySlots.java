@@ -2,16 +2,16 @@ package dev.assay.server.paxos;
 
 import dev.assay.server.bug.SeededBug;
 import dev.assay.server.log.Storage;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.replication.ReplicationSettings;
 
 /** An acceptor and learner with seeded bugs. */
 final class FaultySlots extends Slots {
-  private final ZabSettings settings;
+  private final ReplicationSettings settings;
 
   /** A promise that is not persisted. */
   private long said;
 
-  FaultySlots(Storage.Opened opened, ZabSettings settings, Shown shown) {
+  FaultySlots(Storage.Opened opened, ReplicationSettings settings, Shown shown) {
     super(opened, settings.budget(), shown);
     this.settings = settings;
   }

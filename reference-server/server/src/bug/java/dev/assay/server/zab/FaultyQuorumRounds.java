@@ -1,6 +1,7 @@
 package dev.assay.server.zab;
 
 import dev.assay.server.bug.SeededBug;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -50,7 +51,7 @@ final class FaultyQuorumRounds extends QuorumRounds {
     if (!FaultyZab.has(zab, SeededBug.LEASE_BY_WALL_CLOCK)) {
       return false;
     }
-    ZabSettings settings = zab.settings();
+    ReplicationSettings settings = zab.settings();
     long leaseMillis = (long) settings.tickMillis() * settings.syncLimit() * 3 / 5;
     long youngest = zab.env().wallMillis() - leaseMillis;
     long granted =

@@ -4,6 +4,7 @@ import dev.assay.server.bug.SeededBug;
 import dev.assay.server.env.Env;
 import dev.assay.server.log.FaultyOpening;
 import dev.assay.server.log.Storage;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +14,7 @@ final class FaultyZab extends Zab {
   private final Set<SeededBug> bugs;
   private boolean alone;
 
-  FaultyZab(Env env, ZabSettings settings, Application application) {
+  FaultyZab(Env env, ReplicationSettings settings, Application application) {
     super(env, settings, application);
     this.bugs = settings.bugs();
   }
@@ -25,7 +26,7 @@ final class FaultyZab extends Zab {
   @Override
   void refuse(String damage) {
     if (bugs.contains(SeededBug.CORRUPT_AS_EMPTY)) {
-      ZabSettings all = settings();
+      ReplicationSettings all = settings();
       begin(FaultyOpening.openEmpty(env(), all.segmentBytes(), all.budget(), bugs));
     } else {
       super.refuse(damage);
@@ -40,10 +41,10 @@ final class FaultyZab extends Zab {
 
   /** With {@code OTHERS_IGNORED}, a restarted node has no peers. */
   @Override
-  ZabSettings settings() {
-    ZabSettings all = super.settings();
+  ReplicationSettings settings() {
+    ReplicationSettings all = super.settings();
     return alone
-        ? new ZabSettings(
+        ? new ReplicationSettings(
             all.self(),
             List.of(all.self()),
             List.of(),

@@ -16,7 +16,7 @@ final class LogRecovery {
   private LogState standing = LogState.EMPTY;
   private final List<Long> snapshots = new ArrayList<>();
   private long snapshot;
-  private History history;
+  private NodeHistory history;
   private long size;
   private long torn;
   private long committed;
@@ -37,8 +37,8 @@ final class LogRecovery {
     return recovery.result();
   }
 
-  static History history(ReadableDisk disk, long base, long memoryBytes, Checks checks) {
-    return new History(base, !checks.order(), memoryBytes, new PayloadReader(disk, checks));
+  static NodeHistory history(ReadableDisk disk, long base, long memoryBytes, Checks checks) {
+    return new NodeHistory(base, !checks.order(), memoryBytes, new PayloadReader(disk, checks));
   }
 
   private void readSnapshot() throws CorruptionException {
@@ -142,7 +142,7 @@ final class LogRecovery {
     expectPossibleEpochs(name);
     switch (record) {
       case LogRecord.Entry entry -> {
-        if (!History.follows(before, entry.zxid(), !checks.order())) {
+        if (!NodeHistory.follows(before, entry.zxid(), !checks.order())) {
           throw new CorruptionException(
               "%s: zxid 0x%x is out of order after 0x%x".formatted(name, entry.zxid(), before));
         }

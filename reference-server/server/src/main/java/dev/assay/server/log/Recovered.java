@@ -16,7 +16,7 @@ import java.util.List;
 record Recovered(
     long snapshot,
     List<Long> snapshots,
-    History history,
+    NodeHistory history,
     LogState standing,
     List<Wal.Segment> segments,
     long size,

@@ -17,7 +17,7 @@ public class Storage {
   private final Env env;
   private final MemoryBudget budget;
   private final Wal wal;
-  private final History history;
+  private final NodeHistory history;
   private final Checks checks;
 
   /** The snapshots on disk. */
@@ -27,8 +27,8 @@ public class Storage {
   private long applied;
   private long committed;
   private long recordedCommit;
-  private @Nullable SnapshotWriter writer;
-  private @Nullable SnapshotWriter installation;
+  private @Nullable SnapshotFileWriter writer;
+  private @Nullable SnapshotFileWriter installation;
   private LongSupplier needed = () -> Long.MAX_VALUE;
 
   Storage(Env env, MemoryBudget budget, Checks checks, Wal wal, Recovered recovered) {
@@ -65,7 +65,7 @@ public class Storage {
     return SnapshotFile.chunks(env.disk(), file, checks);
   }
 
-  public History history() {
+  public NodeHistory history() {
     return history;
   }
 
@@ -169,8 +169,8 @@ public class Storage {
 
   /** Writes a snapshot piece by piece, then drops the log that the previous snapshot covers. */
   public void snapshot(long zxid, Iterator<byte[]> chunks) {
-    SnapshotWriter own =
-        new SnapshotWriter(snapshotDisk(), "incomplete.own", zxid, budget.pieceBytes());
+    SnapshotFileWriter own =
+        new SnapshotFileWriter(snapshotDisk(), "incomplete.own", zxid, budget.pieceBytes());
     writer = own;
     wal.whenDurable(() -> writeOn(own, chunks));
   }
@@ -180,7 +180,7 @@ public class Storage {
   }
 
   @SuppressWarnings("ReferenceEquality") // This very writer: it may have been given up.
-  private void writeOn(SnapshotWriter own, Iterator<byte[]> chunks) {
+  private void writeOn(SnapshotFileWriter own, Iterator<byte[]> chunks) {
     if (writer != own) {
       return;
     }
@@ -195,11 +195,11 @@ public class Storage {
   }
 
   /** Whether to sync before writing more. */
-  boolean hasPiece(SnapshotWriter own) {
+  boolean hasPiece(SnapshotFileWriter own) {
     return own.hasPiece();
   }
 
-  private void written(SnapshotWriter own) {
+  private void written(SnapshotFileWriter own) {
     writer = null;
     long zxid = own.zxid();
     long before = Objects.requireNonNullElse(snapshots.lower(zxid), 0L);
@@ -220,9 +220,9 @@ public class Storage {
   }
 
   /** Starts receiving a leader's snapshot. The node's data is unchanged until it is complete. */
-  public SnapshotWriter install(long zxid) {
+  public SnapshotFileWriter install(long zxid) {
     installation =
-        new SnapshotWriter(env.snapshotDisk(), "incomplete.leader", zxid, budget.pieceBytes());
+        new SnapshotFileWriter(env.snapshotDisk(), "incomplete.leader", zxid, budget.pieceBytes());
     return installation;
   }
 
@@ -231,13 +231,13 @@ public class Storage {
    * disk, to {@code done}. The file is durable before the log refers to it; until then the old log
    * stays, with all entries acknowledged from it.
    */
-  public void finish(SnapshotWriter whole, Consumer<Iterator<byte[]>> done) {
+  public void finish(SnapshotFileWriter whole, Consumer<Iterator<byte[]>> done) {
     whole.finish(() -> installed(whole, done));
   }
 
   /** Adopts a leader's snapshot as this node's own, keeping the log entries after it. */
   @SuppressWarnings("ReferenceEquality") // This very one: it may have been given up.
-  public void adopt(SnapshotWriter whole, Consumer<Iterator<byte[]>> done) {
+  public void adopt(SnapshotFileWriter whole, Consumer<Iterator<byte[]>> done) {
     wal.whenDurable(() -> {
       if (installation == whole) {
         // This node's own snapshot is older, and may be about to get the same name.
@@ -263,7 +263,7 @@ public class Storage {
     installation = null;
   }
 
-  private void installed(SnapshotWriter leaders, Consumer<Iterator<byte[]>> done) {
+  private void installed(SnapshotFileWriter leaders, Consumer<Iterator<byte[]>> done) {
     installation = null;
     // This node's own snapshot is older, and would retain a state that is no longer needed.
     writer = null;
@@ -289,8 +289,8 @@ public class Storage {
       release();
       return;
     }
-    SnapshotWriter own = writer;
-    SnapshotWriter leaders = installation;
+    SnapshotFileWriter own = writer;
+    SnapshotFileWriter leaders = installation;
     if (own != null) {
       own.synced(token);
     }

@@ -1,9 +1,9 @@
 package dev.assay.server.paxos;
 
 import dev.assay.server.env.Env;
-import dev.assay.server.log.SnapshotWriter;
-import dev.assay.server.zab.Timers;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.log.SnapshotFileWriter;
+import dev.assay.server.replication.Timers;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,7 @@ final class Following implements Role {
   /** The requested slot, until it or a snapshot arrives. */
   private long asked = UNKNOWN;
 
-  private @Nullable SnapshotWriter incoming;
+  private @Nullable SnapshotFileWriter incoming;
   private final ArrayDeque<Message.BarrierDone> barriers = new ArrayDeque<>();
 
   Following(Paxos paxos, int leader, long number) {
@@ -84,7 +84,7 @@ final class Following implements Role {
     if (!installing()) {
       paxos.recordChosen();
     }
-    ZabSettings settings = paxos.settings();
+    ReplicationSettings settings = paxos.settings();
     boolean waiting = link != NO_LINK && incoming == null;
     long ticks = waiting ? settings.syncLimit() : settings.initLimit();
     boolean late =
@@ -229,7 +229,7 @@ final class Following implements Role {
 
   private void install(Message.Snapshot piece) {
     Shown shown = new Shown(piece.slot(), piece.position());
-    SnapshotWriter begun = incoming;
+    SnapshotFileWriter begun = incoming;
     if (begun == null) {
       begun = slots.install(shown);
       incoming = begun;

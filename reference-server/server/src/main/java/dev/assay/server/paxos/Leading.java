@@ -3,8 +3,8 @@ package dev.assay.server.paxos;
 import dev.assay.server.broadcast.AtomicBroadcast.Followers;
 import dev.assay.server.broadcast.Members;
 import dev.assay.server.env.Env;
-import dev.assay.server.zab.Timers;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.replication.Timers;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,7 +26,7 @@ class Leading implements Role {
 
   private final Paxos paxos;
   private final Env env;
-  private final ZabSettings settings;
+  private final ReplicationSettings settings;
   private final Slots slots;
   private final Timers timers;
   private final Rounds rounds;

@@ -1,7 +1,7 @@
 package dev.assay.server.paxos;
 
 import dev.assay.server.env.Env;
-import dev.assay.server.zab.Timers;
+import dev.assay.server.replication.Timers;
 import java.util.TreeMap;
 
 /**

@@ -8,7 +8,7 @@ import dev.assay.server.env.Env;
 import dev.assay.server.env.Event;
 import dev.assay.server.log.CorruptionException;
 import dev.assay.server.log.Storage;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** One Multi-Paxos node: the state shared by all roles, and the transitions between them. */
 public class Paxos implements AtomicBroadcast, Members.Host {
   private final Env env;
-  private ZabSettings settings;
+  private ReplicationSettings settings;
   private final Members members;
   private final Application application;
   private final HistoryGuard guard;
@@ -38,7 +38,7 @@ public class Paxos implements AtomicBroadcast, Members.Host {
   private long activeNumber;
   private boolean active;
 
-  Paxos(Env env, ZabSettings settings, Application application) {
+  Paxos(Env env, ReplicationSettings settings, Application application) {
     this.env = env;
     this.settings = settings;
     this.application = application;
@@ -50,7 +50,7 @@ public class Paxos implements AtomicBroadcast, Members.Host {
   }
 
   /** Creates an unstarted node with the enabled seeded bugs. */
-  public static Paxos of(Env env, ZabSettings settings, Application application) {
+  public static Paxos of(Env env, ReplicationSettings settings, Application application) {
     return settings.bugs().isEmpty()
         ? new Paxos(env, settings, application)
         : new FaultyPaxos(env, settings, application);
@@ -250,7 +250,7 @@ public class Paxos implements AtomicBroadcast, Members.Host {
     return env;
   }
 
-  ZabSettings settings() {
+  ReplicationSettings settings() {
     return settings;
   }
 

@@ -2,7 +2,7 @@ package dev.assay.server.paxos;
 
 import dev.assay.server.log.LogEntry;
 import dev.assay.server.log.MemoryBudget;
-import dev.assay.server.log.SnapshotWriter;
+import dev.assay.server.log.SnapshotFileWriter;
 import dev.assay.server.log.Storage;
 import dev.assay.server.log.Zxid;
 import java.util.ArrayList;
@@ -253,14 +253,14 @@ class Slots {
   }
 
   /** Starts receiving a leader's snapshot. */
-  SnapshotWriter install(Shown shown) {
-    SnapshotWriter begun = storage.install(coveredBy(shown.slot()));
+  SnapshotFileWriter install(Shown shown) {
+    SnapshotFileWriter begun = storage.install(coveredBy(shown.slot()));
     var _ = begun.add(shown.toBytes(), () -> {});
     return begun;
   }
 
   /** Adopts a fully received snapshot; its decisions count as known once it is durable. */
-  void adopt(SnapshotWriter whole, Shown shown, Consumer<Iterator<byte[]>> done) {
+  void adopt(SnapshotFileWriter whole, Shown shown, Consumer<Iterator<byte[]>> done) {
     storage.adopt(
         whole,
         chunks -> {

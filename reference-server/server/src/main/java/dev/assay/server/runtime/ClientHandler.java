@@ -41,7 +41,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
   private static final RareLog COMPLAINTS = new RareLog(LOG);
 
   private final ClientCodec codec = new ClientCodec();
-  private final Clients.Connection receiver;
+  private final ClientChannels.Connection receiver;
   private final Channel channel;
   private final NodeLoop loop;
   private final Inbox in;
@@ -67,7 +67,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
 
   /** {@code all} is shared by all clients; {@code view} collects statistics for operators. */
   ClientHandler(
-      Clients.Connection receiver,
+      ClientChannels.Connection receiver,
       Channel channel,
       NodeLoop loop,
       RequestMemory all,

@@ -43,7 +43,7 @@ record Monitor(
     DataDirectory.Folders folders,
     NodeLoop loop,
     Node node,
-    Clients clients,
+    ClientChannels clients,
     Standing standing) {
   private static final long ANSWER_SECONDS = 10;
   private static final String NOT_SERVING =

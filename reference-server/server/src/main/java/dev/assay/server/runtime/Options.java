@@ -17,7 +17,7 @@ final class Options {
         --data DIR             The data directory (dataDir). Required unless the file sets it.
         --id N                 The N of this node's server.N line. Default: DIR/myid, else 1.
         --heap SIZE            The maximum heap size, such as 4g. Default: the JVM's.
-      Clients:
+      ClientChannels:
         --port PORT            The client port; 0 picks a free one. Default: 2181.
         --host HOST            The address to listen on; 0.0.0.0 means all. Default: 127.0.0.1.
       Other settings:

@@ -13,7 +13,7 @@ import dev.assay.server.node.ServerNode;
 import dev.assay.server.paxos.Paxos;
 import dev.assay.server.runtime.Hello.Purpose;
 import dev.assay.server.zab.Zab;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.replication.ReplicationSettings;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -63,7 +63,7 @@ public final class ServerProcess implements AutoCloseable {
   private final FileDisk snapshotDisk;
   private final PeerLinks links;
   private final Datagrams datagrams;
-  private final Clients clients;
+  private final ClientChannels clients;
   private final Node node;
   private final Standing standing;
   private final Monitor monitor;
@@ -91,7 +91,7 @@ public final class ServerProcess implements AutoCloseable {
     long maxUnsent = Math.max(MIN_UNSENT_BYTES, backlogLimit);
     links = new PeerLinks(peers(config, Purpose.LINK, Peer::quorum), maxUnsent, this::deliver);
     datagrams = new Datagrams(peers(config, Purpose.DATAGRAMS, Peer::election));
-    clients = new Clients(config.limits(), network, this::deliver, this::told);
+    clients = new ClientChannels(config.limits(), network, this::deliver, this::told);
     node = factory.apply(new Machine());
     standing = new Standing(links, datagrams, observer);
     monitor = new Monitor(config, data.folders(), loop, node, clients, standing);
@@ -149,8 +149,8 @@ public final class ServerProcess implements AutoCloseable {
 
   private static Node core(Env env, ServerConfig config) {
     ServerConfig.Limits limits = config.limits();
-    ZabSettings zab =
-        new ZabSettings(
+    ReplicationSettings zab =
+        new ReplicationSettings(
             config.node(),
             config.peers().isEmpty() ? List.of(config.node()) : config.members(false),
             config.members(true),

@@ -140,7 +140,7 @@ public record State(
 
   /** The expired containers and TTL nodes. */
   public List<String> over(long nowMillis) {
-    return tree.passing().stream().filter(path -> tree.existing(path).over(nowMillis)).toList();
+    return tree.expiring().stream().filter(path -> tree.existing(path).over(nowMillis)).toList();
   }
 
   /** The violated invariants of this state at its position, one sentence each. Walks it all. */

@@ -48,7 +48,7 @@ final class StateCheck {
         path,
         " has a wrong child count");
     require(
-        node.passing() == state.tree().passing().contains(path),
+        node.expires() == state.tree().expiring().contains(path),
         path,
         " has a type that disagrees with the index of container and TTL znodes");
     if (node.ephemeral()) {

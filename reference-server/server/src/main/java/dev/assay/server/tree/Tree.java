@@ -17,13 +17,13 @@ import org.pcollections.TreePSet;
  * parts. In path order, a parent precedes its children.
  *
  * @param nodes in the form of {@link PackedZnode}
- * @param passing the containers and TTL nodes
+ * @param expiring the containers and TTL nodes
  * @param footprint the sum of the {@link #cost} of all nodes
  * @param hasQuotas whether the quota znode has children; saves each write a lookup
  */
 record Tree(
     TreePMap<String, Object> nodes,
-    TreePSet<String> passing,
+    TreePSet<String> expiring,
     long footprint,
     Imports imports,
     boolean hasQuotas) {
@@ -91,14 +91,14 @@ record Tree(
     String above = ZnodePath.parent(path);
     return new Tree(
         nodes.plus(above, pack(parent)).plus(path, pack(node)),
-        node.passing() ? passing.plus(path) : passing,
+        node.expires() ? expiring.plus(path) : expiring,
         footprint + cost(path, node),
         imports,
         hasQuotas || above.equals(ZnodePath.QUOTA));
   }
 
   Tree with(Imports changed) {
-    return new Tree(nodes, passing, footprint, changed, hasQuotas);
+    return new Tree(nodes, expiring, footprint, changed, hasQuotas);
   }
 
   /** Removes a node without children. */
@@ -108,7 +108,7 @@ record Tree(
     Znode node = existing(path);
     return new Tree(
         nodes.minus(path).plus(above, pack(parent)),
-        node.passing() ? passing.minus(path) : passing,
+        node.expires() ? expiring.minus(path) : expiring,
         footprint - cost(path, node),
         imports.afterDeleting(path),
         above.equals(ZnodePath.QUOTA) ? parent.children() > 0 : hasQuotas);
@@ -122,7 +122,7 @@ record Tree(
   Tree replaced(String path, Znode node, long before) {
     return new Tree(
         nodes.plus(path, pack(node)),
-        passing,
+        expiring,
         footprint + cost(path, node) - before,
         imports,
         hasQuotas);
@@ -165,14 +165,14 @@ record Tree(
   static final class Builder {
     private final TreeMap<String, Object> nodes = new TreeMap<>();
     private final TreeMap<String, int[]> children = new TreeMap<>();
-    private TreePSet<String> passing = TreePSet.empty();
+    private TreePSet<String> expiring = TreePSet.empty();
     private long footprint;
 
     /** Adds a node; its child count is recomputed. */
     void add(String path, Znode node) {
       nodes.put(path, pack(node));
       footprint += cost(path, node);
-      passing = node.passing() ? passing.plus(path) : passing;
+      expiring = node.expires() ? expiring.plus(path) : expiring;
       if (!path.equals(ZnodePath.ROOT)) {
         children.computeIfAbsent(ZnodePath.parent(path), _ -> new int[1])[0]++;
       }
@@ -191,7 +191,7 @@ record Tree(
       });
       return new Tree(
           TreePMap.fromSortedMap(nodes),
-          passing,
+          expiring,
           footprint,
           Imports.NONE,
           children.containsKey(ZnodePath.QUOTA));

@@ -81,7 +81,7 @@ public record Znode(
         && ctime <= mtime
         && 0 <= creations
         && creations <= Edit.MAX_SEQUENCE << 20
-        && (!passing() || ephemeralOwner == CONTAINER || (ephemeralOwner & TTL) == TTL);
+        && (!expires() || ephemeralOwner == CONTAINER || (ephemeralOwner & TTL) == TTL);
   }
 
   Znode ownedBy(long owner) {
@@ -145,13 +145,13 @@ public record Znode(
   }
 
   /** Whether it is a container or a TTL node. */
-  boolean passing() {
+  boolean expires() {
     return ephemeralOwner < 0;
   }
 
   /** Whether it is a childless container or TTL node that is due for deletion. */
   boolean over(long nowMillis) {
-    return passing()
+    return expires()
         && children == 0
         && (ephemeralOwner == CONTAINER
             ? creations > 0

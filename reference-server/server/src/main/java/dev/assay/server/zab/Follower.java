@@ -1,8 +1,9 @@
 package dev.assay.server.zab;
 
 import dev.assay.server.log.LogEntry;
-import dev.assay.server.log.SnapshotWriter;
+import dev.assay.server.log.SnapshotFileWriter;
 import dev.assay.server.log.Storage;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ class Follower extends Role {
   /** Messages that wait while the disk catches up with a snapshot. */
   private final ArrayDeque<Message> inbox = new ArrayDeque<>();
 
-  private @Nullable SnapshotWriter incoming;
+  private @Nullable SnapshotFileWriter incoming;
   private boolean busy;
 
   /** A follower's progress, in order. */
@@ -60,7 +61,7 @@ class Follower extends Role {
 
   private void giveUpOnSilence() {
     storage.recordCommit();
-    ZabSettings settings = zab.settings();
+    ReplicationSettings settings = zab.settings();
     boolean serving = stage == Stage.BROADCAST;
     long limit = (serving ? settings.syncLimit() : settings.initLimit()) * settings.tickNanos();
     // A large snapshot takes time, so after discovery only silence counts.
@@ -233,7 +234,7 @@ class Follower extends Role {
   }
 
   void takeChunk(Message.SnapshotChunk chunk) {
-    SnapshotWriter begun = incoming;
+    SnapshotFileWriter begun = incoming;
     if (begun == null) {
       unexpected(chunk);
     } else {
@@ -242,7 +243,7 @@ class Follower extends Role {
   }
 
   void install() {
-    SnapshotWriter whole = incoming;
+    SnapshotFileWriter whole = incoming;
     if (stage != Stage.SYNCHRONISATION || whole == null) {
       unexpected(new Message.SnapshotEnd());
       return;

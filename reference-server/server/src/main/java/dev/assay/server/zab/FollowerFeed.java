@@ -1,6 +1,6 @@
 package dev.assay.server.zab;
 
-import dev.assay.server.log.History;
+import dev.assay.server.log.NodeHistory;
 import dev.assay.server.log.LogEntry;
 import dev.assay.server.log.MemoryBudget;
 import java.util.ArrayDeque;
@@ -18,7 +18,7 @@ import java.util.Iterator;
 class FollowerFeed {
   private final Leader leader;
   private final Learner learner;
-  private final History history;
+  private final NodeHistory history;
   private final MemoryBudget budget;
   private final long epoch;
   private final ArrayDeque<Mark> marks = new ArrayDeque<>();

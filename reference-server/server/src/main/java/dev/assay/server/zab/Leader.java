@@ -6,13 +6,14 @@ import dev.assay.server.broadcast.Configuration;
 import dev.assay.server.log.LogEntry;
 import dev.assay.server.log.Storage;
 import dev.assay.server.log.Zxid;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Phases 1 to 3 at the leader. */
 class Leader extends Role {
-  private final ZabSettings settings;
+  private final ReplicationSettings settings;
   private final Storage storage;
   final long begun;
   private final Learners learners;

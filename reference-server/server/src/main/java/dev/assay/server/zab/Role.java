@@ -1,6 +1,7 @@
 package dev.assay.server.zab;
 
 import dev.assay.server.env.Env;
+import dev.assay.server.replication.Timers;
 
 /**
  * A node's role: {@link Election}, {@link Follower} or {@link Leader}. This base class is the role

@@ -9,6 +9,7 @@ import dev.assay.server.env.Event;
 import dev.assay.server.log.CorruptionException;
 import dev.assay.server.log.LogEntry;
 import dev.assay.server.log.Storage;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** One ZAB node: the state shared by all roles, and the transitions between them. */
 public class Zab implements AtomicBroadcast, Members.Host {
   private final Env env;
-  private ZabSettings settings;
+  private ReplicationSettings settings;
   private final Members members;
   private final Application application;
   private final HistoryGuard guard;
@@ -39,7 +40,7 @@ public class Zab implements AtomicBroadcast, Members.Host {
 
   private boolean delivering;
 
-  Zab(Env env, ZabSettings settings, Application application) {
+  Zab(Env env, ReplicationSettings settings, Application application) {
     this.env = env;
     this.settings = settings;
     this.application = application;
@@ -52,7 +53,7 @@ public class Zab implements AtomicBroadcast, Members.Host {
   }
 
   /** Creates an unstarted node with the enabled seeded bugs. */
-  public static Zab of(Env env, ZabSettings settings, Application application) {
+  public static Zab of(Env env, ReplicationSettings settings, Application application) {
     return settings.bugs().isEmpty()
         ? new Zab(env, settings, application)
         : new FaultyZab(env, settings, application);
@@ -239,7 +240,7 @@ public class Zab implements AtomicBroadcast, Members.Host {
     return env;
   }
 
-  ZabSettings settings() {
+  ReplicationSettings settings() {
     return settings;
   }
 

@@ -7,7 +7,7 @@ import dev.assay.server.env.Disk;
 import dev.assay.server.env.Env;
 import dev.assay.server.env.Event;
 import dev.assay.server.log.MemoryBudget;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.replication.ReplicationSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ final class PaxosNode implements Env, Disk, AtomicBroadcast.Application {
     paxos =
         Paxos.of(
             this,
-            new ZabSettings(
+            new ReplicationSettings(
                 1,
                 List.of(1, 2, 3),
                 List.of(),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.assay.server.env.Event;
 import dev.assay.server.log.MemoryBudget;
 import dev.assay.server.zab.Zab;
-import dev.assay.server.zab.ZabSettings;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -193,8 +193,8 @@ final class PaxosTest {
     PaxosNode node = PaxosNode.fresh();
     PaxosNode other = new PaxosNode(node.files, 1000);
     assertThat(other.halts).isEmpty();
-    ZabSettings settings =
-        new ZabSettings(
+    ReplicationSettings settings =
+        new ReplicationSettings(
             1, List.of(1), List.of(), 200, 10, 5, 9, 200, new MemoryBudget(1, 1, 1), Set.of());
     Zab.of(other, settings, other).start();
     assertThat(other.halts).hasSize(1);

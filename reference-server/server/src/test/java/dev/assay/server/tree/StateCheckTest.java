@@ -50,7 +50,7 @@ final class StateCheckTest {
     return state.with(
         new Tree(
             state.tree().nodes().minus(path),
-            state.tree().passing(),
+            state.tree().expiring(),
             state.tree().footprint() - Tree.cost(path, state.tree().existing(path)),
             Imports.NONE,
             state.tree().hasQuotas()),

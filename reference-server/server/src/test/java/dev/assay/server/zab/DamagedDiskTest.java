@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.server.bug.SeededBug;
 import dev.assay.server.log.Zxid;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -89,8 +90,8 @@ class DamagedDiskTest {
 
   private static String adviceAmong(Integer... voters) {
     ScriptedEnv env = damaged(disk(1000), "log.0000000002", 60);
-    ZabSettings settings =
-        new ZabSettings(
+    ReplicationSettings settings =
+        new ReplicationSettings(
             1,
             List.of(voters),
             List.of(),

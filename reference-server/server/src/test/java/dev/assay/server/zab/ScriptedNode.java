@@ -3,6 +3,7 @@ package dev.assay.server.zab;
 import dev.assay.server.broadcast.AtomicBroadcast;
 import dev.assay.server.bug.SeededBug;
 import dev.assay.server.env.Event;
+import dev.assay.server.replication.ReplicationSettings;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -32,7 +33,7 @@ final class ScriptedNode implements AtomicBroadcast.Application {
     this.zab =
         Zab.of(
             env,
-            new ZabSettings(
+            new ReplicationSettings(
                 self,
                 List.of(1, 2, 3),
                 List.of(4),

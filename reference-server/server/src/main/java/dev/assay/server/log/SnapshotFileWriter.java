@@ -4,7 +4,7 @@ import dev.assay.server.env.Disk;
 import org.jspecify.annotations.Nullable;
 
 /** Streams this node's or a leader's snapshot to disk: pieces, sync, rename, directory sync. */
-public final class SnapshotWriter {
+public final class SnapshotFileWriter {
   private static final long NONE = -1;
   private final Disk disk;
   private final String temporary;
@@ -16,7 +16,7 @@ public final class SnapshotWriter {
   private long token = NONE;
   private @Nullable Runnable then;
 
-  SnapshotWriter(Disk disk, String temporary, long zxid, int pieceBytes) {
+  SnapshotFileWriter(Disk disk, String temporary, long zxid, int pieceBytes) {
     this.disk = disk;
     this.temporary = temporary;
     this.zxid = zxid;

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Remove an operation that changes the state, if {@link Removal} allows it.
  * </ul>
  */
-record Shrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
+record HistoryShrinker<S, C>(Model<S, C> model, Order order, Budget budget) {
 
   /** Returns a small impossible subset of these operations, which must be impossible. */
   List<OperationRecord> shrink(List<OperationRecord> operations) {

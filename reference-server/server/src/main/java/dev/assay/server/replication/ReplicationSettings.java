@@ -1,4 +1,4 @@
-package dev.assay.server.zab;
+package dev.assay.server.replication;
 
 import dev.assay.server.broadcast.Configuration;
 import dev.assay.server.bug.SeededBug;
@@ -20,7 +20,7 @@ import java.util.Set;
  * @param segmentBytes size at which the log begins a new segment
  * @param budget the memory for its log and its followers
  */
-public record ZabSettings(
+public record ReplicationSettings(
     int self,
     List<Integer> voters,
     List<Integer> observers,
@@ -31,7 +31,7 @@ public record ZabSettings(
     long segmentBytes,
     MemoryBudget budget,
     Set<SeededBug> bugs) {
-  public ZabSettings {
+  public ReplicationSettings {
     voters = voters.stream().sorted().toList();
     observers = observers.stream().sorted().toList();
     if (voters.contains(self) == observers.contains(self)
@@ -50,12 +50,12 @@ public record ZabSettings(
   }
 
   /** These settings with other members. A node that is not among them follows like an observer. */
-  public ZabSettings with(Configuration members) {
+  public ReplicationSettings with(Configuration members) {
     List<Integer> others = new ArrayList<>(members.observers());
     if (!members.servers().containsKey(self)) {
       others.add(self);
     }
-    return new ZabSettings(
+    return new ReplicationSettings(
         self,
         members.voters(),
         others,

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * committed and covered by the snapshot. The newest payloads are kept in memory, up to a byte
  * limit; older ones are read back from the log on demand.
  */
-public final class History {
+public final class NodeHistory {
   private final List<KeptEntry> entries = new ArrayList<>();
   private final boolean holes;
   private final long memoryBytes;
@@ -27,7 +27,7 @@ public final class History {
    * Creates an empty history that keeps {@code memoryBytes} in memory and reads the rest through
    * {@code recall}. Only seeded bugs allow {@code holes}.
    */
-  History(long base, boolean holes, long memoryBytes, PayloadReader recall) {
+  NodeHistory(long base, boolean holes, long memoryBytes, PayloadReader recall) {
     this.base = base;
     this.holes = holes;
     this.memoryBytes = memoryBytes;

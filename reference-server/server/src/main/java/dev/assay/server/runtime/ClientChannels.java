@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The client connections. Used only on the loop thread, where it also delivers events. */
-final class Clients {
-  private static final Logger LOG = LoggerFactory.getLogger(Clients.class);
+final class ClientChannels {
+  private static final Logger LOG = LoggerFactory.getLogger(ClientChannels.class);
   private static final RareLog COMPLAINTS = new RareLog(LOG);
   private static final long CLOSE_MILLIS = 5_000;
   private static final long MOST_BYTES = Runtime.getRuntime().maxMemory() / 16;
@@ -42,7 +42,7 @@ final class Clients {
   private long wordBytes;
 
   /** {@code events} runs on the loop thread; {@code words} may answer asynchronously. */
-  Clients(
+  ClientChannels(
       ServerConfig.Limits limits,
       Network network,
       Consumer<Event> events,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * operation takes effect or completes. A plant that is due runs as soon as no operation is open. A
  * session expires only after a silence longer than its timeout, and is notified at once.
  */
-final class Schedule {
+final class Interleaving {
   private static final int STEPS_FOR_AN_EXPIRY = 400;
 
   private final HistorySettings settings;
@@ -29,7 +29,7 @@ final class Schedule {
   private int ended;
   private int lost;
 
-  Schedule(HistorySettings settings, SplittableRandom random, List<Place> places, Lines lines) {
+  Interleaving(HistorySettings settings, SplittableRandom random, List<Place> places, Lines lines) {
     this.settings = settings;
     this.random = random;
     this.places = List.copyOf(places);

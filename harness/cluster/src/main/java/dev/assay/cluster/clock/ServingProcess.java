@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * A process that serves for a node: it listens on a port, or is a worker that such a process has
  * forked. A wrapper script and the tools that it runs are none.
  */
-record ServerProgram(long pid, Path executable) {
+record ServingProcess(long pid, Path executable) {
   /** Bounds the work for a server with a process per connection. */
   private static final int MOST = 256;
 
@@ -39,7 +39,7 @@ record ServerProgram(long pid, Path executable) {
   private static final int SECTION_SIZE = 0x20;
   private static final int MOST_NAME_BYTES = 64 << 10;
 
-  static List<ServerProgram> of(Life life) {
+  static List<ServingProcess> of(Life life) {
     Map<Long, List<Long>> children =
         ProcessTable.all().stream()
             .collect(
@@ -57,7 +57,7 @@ record ServerProgram(long pid, Path executable) {
         .toList();
   }
 
-  private Stream<ServerProgram> withWorkers(Map<Long, List<Long>> children) {
+  private Stream<ServingProcess> withWorkers(Map<Long, List<Long>> children) {
     return family(List.of(pid), children).stream()
         .flatMap(each -> find(each).stream())
         .filter(each -> each.executable.equals(executable));
@@ -87,10 +87,10 @@ record ServerProgram(long pid, Path executable) {
     }
   }
 
-  private static Optional<ServerProgram> find(long pid) {
+  private static Optional<ServingProcess> find(long pid) {
     try {
       return Optional.of(
-          new ServerProgram(pid, Files.readSymbolicLink(Path.of("/proc", "" + pid, "exe"))));
+          new ServingProcess(pid, Files.readSymbolicLink(Path.of("/proc", "" + pid, "exe"))));
     } catch (IOException _) {
       return Optional.empty();
     }

@@ -1,4 +1,4 @@
-package dev.assay.server.zab;
+package dev.assay.server.replication;
 
 import dev.assay.server.env.Env;
 import java.util.TreeMap;
