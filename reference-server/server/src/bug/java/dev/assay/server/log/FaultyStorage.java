@@ -24,6 +24,10 @@ final class FaultyStorage extends Storage {
     this.bugs = bugs;
   }
 
+  /** A bug must show in what clients see, instead of stopping a node. */
+  @Override
+  public void require(boolean holds, String broken, long one, long other) {}
+
   @Override
   void release() {
     if (!bugs.contains(SeededBug.HISTORY_IN_MEMORY)) {

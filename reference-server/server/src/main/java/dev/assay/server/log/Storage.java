@@ -65,6 +65,18 @@ public class Storage {
     return SnapshotFile.chunks(env.disk(), file, checks);
   }
 
+  /**
+   * Stops the node if an invariant of the log or of the protocol does not hold: it could otherwise
+   * spread a wrong history.
+   *
+   * @param broken a format for the two numbers, which describes the violation
+   */
+  public void require(boolean holds, String broken, long one, long other) {
+    if (!holds) {
+      throw new IllegalStateException("invariant violated: " + broken.formatted(one, other));
+    }
+  }
+
   public NodeHistory history() {
     return history;
   }
@@ -136,15 +148,21 @@ public class Storage {
 
   /** Discards all entries after a zxid. */
   public void truncate(long zxid) {
+    long base = history.base();
+    require(zxid >= base, "truncation to 0x%x, but a snapshot covers 0x%x", zxid, base);
     history.truncate(zxid);
     wal.append(new LogRecord.Truncate(zxid));
   }
 
+  /** Promises to follow no leader of an earlier epoch, or with a lower proposal number. */
   public void acceptEpoch(long epoch) {
+    require(epoch >= acceptedEpoch(), "promise for epoch %d after %d", epoch, acceptedEpoch());
     wal.append(new LogRecord.Epochs(epoch, currentEpoch()));
   }
 
   public void enterEpoch(long epoch) {
+    require(epoch >= currentEpoch(), "entering epoch %d after %d", epoch, currentEpoch());
+    require(epoch <= acceptedEpoch(), "entering epoch %d, but promised %d", epoch, acceptedEpoch());
     wal.append(new LogRecord.Epochs(acceptedEpoch(), epoch));
   }
 
@@ -169,6 +187,8 @@ public class Storage {
 
   /** Writes a snapshot piece by piece, then drops the log that the previous snapshot covers. */
   public void snapshot(long zxid, Iterator<byte[]> chunks) {
+    long last = history.last();
+    require(zxid <= last, "snapshot at 0x%x, but the log ends at 0x%x", zxid, last);
     SnapshotFileWriter own =
         new SnapshotFileWriter(snapshotDisk(), "incomplete.own", zxid, budget.pieceBytes());
     writer = own;

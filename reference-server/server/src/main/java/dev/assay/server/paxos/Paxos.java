@@ -399,14 +399,16 @@ public class Paxos implements AtomicBroadcast, Members.Host {
   void learn(long number, long through) {
     Slots own = slots();
     while (own.chosen() < through && own.learnNext(number)) {
-      byte[] value = own.value(own.chosen());
+      long slot = own.chosen();
+      own.storage().require(slot > position, "applying slot %d after %d", slot, position);
+      byte[] value = own.value(slot);
       if (value == null) {
-        throw new IllegalStateException("the log has no slot " + own.chosen());
+        throw new IllegalStateException("the log has no slot " + slot);
       }
       appliedSinceSnapshot++;
       appliedBytes += value.length;
       if (value.length > 0) {
-        position = own.chosen();
+        position = slot;
         application.deliver(position, value);
       }
     }

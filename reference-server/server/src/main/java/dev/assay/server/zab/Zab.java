@@ -9,6 +9,7 @@ import dev.assay.server.env.Event;
 import dev.assay.server.log.CorruptionException;
 import dev.assay.server.log.LogEntry;
 import dev.assay.server.log.Storage;
+import dev.assay.server.log.Zxid;
 import dev.assay.server.replication.ReplicationSettings;
 import java.util.Iterator;
 import java.util.List;
@@ -401,6 +402,8 @@ public class Zab implements AtomicBroadcast, Members.Host {
   }
 
   void activate(boolean leader, long epoch) {
+    long current = storage().currentEpoch();
+    storage().require(epoch == current, "serving in epoch %d, but entered %d", epoch, current);
     active = true;
     guard.joined();
     activeEpoch = epoch;
@@ -410,6 +413,8 @@ public class Zab implements AtomicBroadcast, Members.Host {
 
   /** Delivers what is committed, in order. */
   void commitThrough(long zxid) {
+    long last = storage().history().last();
+    storage().require(zxid <= last, "commit of 0x%x, but the log ends at 0x%x", zxid, last);
     committed = Math.max(committed, zxid);
     if (delivering) {
       return;
@@ -417,7 +422,9 @@ public class Zab implements AtomicBroadcast, Members.Host {
     delivering = true;
     while (mayDeliver()) {
       LogEntry entry = storage().history().next(applied);
-      applied = entry.zxid();
+      long next = entry.zxid();
+      storage().require(Zxid.follows(applied, next), "applying 0x%x after 0x%x", next, applied);
+      applied = next;
       appliedSinceSnapshot++;
       appliedBytes += entry.payload().length;
       application.deliver(entry.zxid(), entry.payload());
