@@ -123,7 +123,12 @@ public final class Samples {
             .event(1, new Actor.Node(bad), "died", Map.of("provoked", false, "detail", bad))
             .event(2, new Actor.Node(bad), bad, Map.of(bad, bad))
             .nemesis(3, EntryType.INVOKE, bad, 1, Map.of("fault", 0L, "phase", "begin"))
-            .nemesis(4, EntryType.INFO, bad, 1, Map.of("fault", 0L, "phase", "begin", "proof", bad, "proven", true))
+            .nemesis(
+                4,
+                EntryType.INFO,
+                bad,
+                1,
+                Map.of("fault", 0L, "phase", "begin", "proof", bad, "proven", true))
             .invoke(5, 0, bad, 2, bad)
             .complete(6, EntryType.OK, 0, bad, 2, List.of(bad, Map.of(bad, bad)))
             .invoke(7, 1, "read", 3, null)

@@ -72,7 +72,8 @@ public final class FaultWindows {
 
   /** Whether this completion shows that the fault was not applied. An error is inconclusive. */
   public static boolean nothingDone(Entry answer) {
-    return Boolean.FALSE.equals(Events.fields(answer).get(FaultFields.APPLIED)) && answer.error() == null;
+    return Boolean.FALSE.equals(Events.fields(answer).get(FaultFields.APPLIED))
+        && answer.error() == null;
   }
 
   /** The operation's greatest exposure between its invocation and completion. */

@@ -230,7 +230,9 @@ public final class RecordedFault {
     if (ended != null && Events.fields(ended).get(Events.BYPASS) instanceof String path) {
       return path;
     }
-    return begun != null && Events.fields(begun).get(FaultFields.PROOF) instanceof String text ? text : "";
+    return begun != null && Events.fields(begun).get(FaultFields.PROOF) instanceof String text
+        ? text
+        : "";
   }
 
   /** Whether the cluster reported the fault as applied. */

@@ -118,10 +118,7 @@ public enum FaultKind {
       on(PROCESS).action("pause").effect(STOPS).hits(LEADER)),
   POWER_LOSS(
       "Kill nodes during an fsync, and discard some or all of their unsynced writes",
-      on(PROCESS)
-          .effect(STOPS)
-          .draws(Parameters::powerLoss)
-          .with(RESTARTS, TRIGGERED, IN_DISK)),
+      on(PROCESS).effect(STOPS).draws(Parameters::powerLoss).with(RESTARTS, TRIGGERED, IN_DISK)),
   UPGRADE(
       "Upgrade the nodes to the next version of the server, one node at a time",
       on(PROCESS).effect(UNSETTLES).leastNodes(3).hits(EACH).with(RESTARTS, ONCE, ALL_ONLY)),

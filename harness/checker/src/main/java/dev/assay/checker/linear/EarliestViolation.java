@@ -104,7 +104,8 @@ final class EarliestViolation<S, C> {
       }
       try {
         KeyHistory whole = key.get();
-        Decision decision = decide(whole.key(), HistoryShrinker.prefix(model, whole.operations(), end));
+        Decision decision =
+            decide(whole.key(), HistoryShrinker.prefix(model, whole.operations(), end));
         if (decision instanceof Decision.NoOrder why) {
           return Violation.of(whole, why, end);
         }
@@ -119,8 +120,7 @@ final class EarliestViolation<S, C> {
     /** Null if there is a legal order. */
     private @Nullable Decision decide(@Nullable String name, List<OperationRecord> prefix) {
       KeyHistory history = new KeyHistory(name, KeyHistory.held(model, prefix));
-      Budget searches =
-          searched ? budget : budget.turn(history.configurations(GROWTH));
+      Budget searches = searched ? budget : budget.turn(history.configurations(GROWTH));
       Decision decision =
           prefix.isEmpty()
               ? null

@@ -41,11 +41,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
    * @param end the index up to which they have none; later operations only help name the anomaly
    */
   Guarantee explain(
-      KeyHistory key,
-      List<OperationRecord> shown,
-      long end,
-      int invalidKeys,
-      Budget budget) {
+      KeyHistory key, List<OperationRecord> shown, long end, int invalidKeys, Budget budget) {
     List<OperationRecord> all = HistoryShrinker.prefix(model, key.operations(), end);
     List<OperationRecord> claimed = List.copyOf(HistoryShrinker.prefix(model, inOrder(shown), end));
     if (model instanceof RegisterLike<S, C> register) {
@@ -61,10 +57,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
 
   /** Explains from the last moment with only one possible state; null if there is none. */
   private @Nullable Guarantee later(
-      KeyHistory key,
-      List<OperationRecord> impossible,
-      int invalidKeys,
-      Budget budget) {
+      KeyHistory key, List<OperationRecord> impossible, int invalidKeys, Budget budget) {
     Prelude<S> prelude = order == Order.REAL_TIME ? Prelude.of(model, impossible) : null;
     if (prelude == null) {
       return null;
@@ -82,10 +75,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
   }
 
   private Guarantee explain(
-      KeyHistory key,
-      List<OperationRecord> small,
-      Set<OperationRecord> loose,
-      int invalidKeys) {
+      KeyHistory key, List<OperationRecord> small, Set<OperationRecord> loose, int invalidKeys) {
     List<NamedOperation<C>> shown = named(small);
     RegisterAnomalies.Shape shape = shape(key, shown);
     String anomaly = shape == null ? "non-" + guarantee : shape.anomaly();
@@ -133,8 +123,7 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
     return shown;
   }
 
-  private RegisterAnomalies.@Nullable Shape shape(
-      KeyHistory key, List<NamedOperation<C>> shown) {
+  private RegisterAnomalies.@Nullable Shape shape(KeyHistory key, List<NamedOperation<C>> shown) {
     return model instanceof RegisterLike<S, C> register
         ? new RegisterAnomalies<>(register, order, key.operations(), shown).recognise()
         : null;

@@ -1,30 +1,10 @@
 package dev.assay.checker.linear;
 
-import dev.assay.checker.Checker;
-import dev.assay.checker.Limits;
-import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.history.ReadHistory;
-import dev.assay.checker.linear.Decider.Decision;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.model.RegisterLike;
-import dev.assay.checker.verdict.Checks;
-import dev.assay.checker.verdict.Earliest;
-import dev.assay.checker.verdict.Explanation;
-import dev.assay.checker.verdict.Guarantee;
-import dev.assay.checker.verdict.Verdict;
-import dev.assay.checker.verdict.Words;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.SequencedMap;
-import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on one object. */

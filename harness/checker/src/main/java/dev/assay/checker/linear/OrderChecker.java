@@ -8,7 +8,6 @@ import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.linear.Decider.Decision;
 import dev.assay.checker.linear.EarliestViolation.Violation;
 import dev.assay.checker.model.Model;
-import dev.assay.checker.model.RegisterLike;
 import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Explanation;
@@ -19,11 +18,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -262,5 +259,4 @@ public final class OrderChecker<S, C> implements Checker {
           reason.invalid(name, "non-" + name, "Not " + name + ": ");
     };
   }
-
 }

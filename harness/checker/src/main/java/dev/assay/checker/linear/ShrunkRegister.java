@@ -61,7 +61,8 @@ record ShrunkRegister<S, C>(TrustingRegister<S, C> model, List<OperationRecord> 
     }
     Set<OperationRecord> stay = new HashSet<>(shown);
     List<OperationRecord> left = all.stream().filter(each -> !stay.contains(each)).toList();
-    HistoryShrinker<S, TrustingRegister.Call<C>> shrinker = new HistoryShrinker<>(model, order, budget);
+    HistoryShrinker<S, TrustingRegister.Call<C>> shrinker =
+        new HistoryShrinker<>(model, order, budget);
     return new Removal<>(model, order, shown, model::interpret).mayRemove(left)
             && !shrinker.possible(shown)
         ? new ShrunkRegister<>(model, shown)
@@ -69,7 +70,8 @@ record ShrunkRegister<S, C>(TrustingRegister<S, C> model, List<OperationRecord> 
   }
 
   private ShrunkRegister<S, C> shrunk(Order order, Budget budget) {
-    return new ShrunkRegister<>(model, new HistoryShrinker<>(model, order, budget).shrink(operations));
+    return new ShrunkRegister<>(
+        model, new HistoryShrinker<>(model, order, budget).shrink(operations));
   }
 
   /** Loosens one more operation if that shrinks the counterexample; null if none does. */
@@ -81,7 +83,8 @@ record ShrunkRegister<S, C>(TrustingRegister<S, C> model, List<OperationRecord> 
             .toList();
     for (OperationRecord operation : latestFirst) {
       TrustingRegister<S, C> looser = model.with(operation);
-      if (!budget.timeIsUp() && new HistoryShrinker<>(looser, order, budget).impossible(operations)) {
+      if (!budget.timeIsUp()
+          && new HistoryShrinker<>(looser, order, budget).impossible(operations)) {
         ShrunkRegister<S, C> best = new ShrunkRegister<>(looser, operations).shrunk(order, budget);
         if (best.operations().size() < operations.size()) {
           return best;

@@ -19,8 +19,7 @@ final class Subhistory<S, C> {
   private @Nullable Problem problem;
 
   /** {@code budget} covers all deciders together; {@code searches} limits the slow ones. */
-  Subhistory(
-      KeyHistory key, Model<S, C> model, Order order, Budget budget, Budget searches) {
+  Subhistory(KeyHistory key, Model<S, C> model, Order order, Budget budget, Budget searches) {
     this.key = key;
     this.model = model;
     this.order = order;

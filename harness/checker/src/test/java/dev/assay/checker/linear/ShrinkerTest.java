@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.linear.Search.SearchResult;
 import dev.assay.checker.linear.HistoryShrinker.Removal;
+import dev.assay.checker.linear.Search.SearchResult;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.model.RegisterModel;
@@ -44,7 +44,8 @@ class ShrinkerTest {
               new RandomHistories(seed, 5 + round % 26, 4, round % 4, 0.1).generate(0.2));
       if (Search.run(Problem.of(REGISTER, operations, order), budget())
           instanceof SearchResult.Impossible) {
-        List<OperationRecord> small = new HistoryShrinker<>(REGISTER, order, budget()).shrink(operations);
+        List<OperationRecord> small =
+            new HistoryShrinker<>(REGISTER, order, budget()).shrink(operations);
         assertThat(small.size()).as("seed %d", seed).isLessThanOrEqualTo(operations.size());
         if (small.size() <= 9) {
           assertThat(possible(small, sessions)).as("seed %d: %s", seed, small).isFalse();

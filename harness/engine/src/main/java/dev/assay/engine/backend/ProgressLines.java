@@ -59,7 +59,8 @@ final class ProgressLines implements HistorySink {
     if (entry.actor() instanceof Actor.Nemesis
         && entry.type() == EntryType.INFO
         && fields.get(FaultFields.FAULT) instanceof Long fault) {
-      if (FaultFields.BEGIN.equals(fields.get(FaultFields.PHASE)) && Boolean.TRUE.equals(fields.get(FaultFields.APPLIED))) {
+      if (FaultFields.BEGIN.equals(fields.get(FaultFields.PHASE))
+          && Boolean.TRUE.equals(fields.get(FaultFields.APPLIED))) {
         hit.put(fault, Events.texts(fields, FaultFields.NODES));
       } else {
         hit.remove(fault);

@@ -64,7 +64,8 @@ public enum GeneratedModel implements Subject {
     return store.apply(Store.Setup.unused()).plants();
   }
 
-  List<Interleaving.Place> places(HistorySettings settings, boolean planted, SplittableRandom random) {
+  List<Interleaving.Place> places(
+      HistorySettings settings, boolean planted, SplittableRandom random) {
     int count = settings.keys() > 0 ? settings.keys() : keys;
     Sessions none = new Sessions(List.of());
     // A server reports the zxid with every response.

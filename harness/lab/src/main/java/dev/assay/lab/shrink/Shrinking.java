@@ -1,7 +1,7 @@
 package dev.assay.lab.shrink;
 
-import dev.assay.engine.RunListener;
 import dev.assay.engine.Backend;
+import dev.assay.engine.RunListener;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.lab.Trials;
 import java.io.IOException;

@@ -3,7 +3,6 @@ package dev.assay.report.history;
 import dev.assay.checker.exercise.FaultWindows;
 import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Words;

@@ -11,7 +11,6 @@ import dev.assay.checker.judge.OperationTally;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 

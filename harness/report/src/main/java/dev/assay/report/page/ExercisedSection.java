@@ -43,9 +43,7 @@ record ExercisedSection(PageModel model) {
     html.close(2).open("tbody");
     model.exercised().forEach(tally -> row(html, tally));
     html.close().open("tfoot");
-    row(
-        html,
-        model.exercised().stream().reduce(OperationTally.none("all"), OperationTally::plus));
+    row(html, model.exercised().stream().reduce(OperationTally.none("all"), OperationTally::plus));
     html.close(3);
   }
 

@@ -181,7 +181,6 @@ class ReplyMemory {
     return accounts.computeIfAbsent(connection.id, _ -> new Account(connection));
   }
 
-  @SuppressWarnings("ReferenceEquality") // Only the very same array takes no more memory.
   /** An estimate of what a read would return now, without executing it. */
   private static ReplySize expected(ReadRequest read, State state) {
     if (read instanceof ReadRequest.Several several) {
@@ -196,6 +195,7 @@ class ReplyMemory {
     return ReplySize.copied(list && stat != null ? (long) NAME_BYTES * stat.numChildren() : 0);
   }
 
+  @SuppressWarnings("ReferenceEquality") // Only the very same array takes no more memory.
   private @Nullable Shared find(ReplySize size) {
     for (Shared each : shared.getOrDefault(size.position(), List.of())) {
       if (each.data == size.data()) {

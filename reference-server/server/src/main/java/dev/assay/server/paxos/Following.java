@@ -2,8 +2,8 @@ package dev.assay.server.paxos;
 
 import dev.assay.server.env.Env;
 import dev.assay.server.log.SnapshotFileWriter;
-import dev.assay.server.replication.Timers;
 import dev.assay.server.replication.ReplicationSettings;
+import dev.assay.server.replication.Timers;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.assay.server.zab;
 
-import dev.assay.server.log.NodeHistory;
 import dev.assay.server.log.LogEntry;
 import dev.assay.server.log.MemoryBudget;
+import dev.assay.server.log.NodeHistory;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Iterator;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.assay.server.env.Event;
 import dev.assay.server.log.MemoryBudget;
-import dev.assay.server.zab.Zab;
 import dev.assay.server.replication.ReplicationSettings;
+import dev.assay.server.zab.Zab;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** ClientChannels that ask for more than a server's heap of 96 MB holds. */
+/** Clients that ask for more than a server's heap of 96 MB holds. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SmallHeapIT {
   private static final byte[] LARGE = new byte[1_000_000];

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** ClientChannels and servers prove who they are, or are turned away. */
+/** Clients and servers prove who they are, or are turned away. */
 @Tag("simulation")
 class TlsIT {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();

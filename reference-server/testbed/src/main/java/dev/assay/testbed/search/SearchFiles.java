@@ -2,8 +2,8 @@ package dev.assay.testbed.search;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.OutputException;
-import dev.assay.engine.Versions;
 import dev.assay.engine.Backend;
+import dev.assay.engine.Versions;
 import dev.assay.lab.PartFile;
 import dev.assay.lab.ResultFiles;
 import dev.assay.report.suite.HuntPage;
