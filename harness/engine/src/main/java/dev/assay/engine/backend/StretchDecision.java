@@ -5,6 +5,7 @@ import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.Workload;
+import dev.assay.engine.Backend;
 import dev.assay.nemesis.Stretches;
 import java.util.List;
 import java.util.Optional;
