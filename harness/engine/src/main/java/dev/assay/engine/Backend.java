@@ -68,6 +68,11 @@ public interface Backend {
 
   boolean supports(Feature feature);
 
+  /** Which of a run's settings rules out stretches here, as a reason; empty if none does. */
+  default Optional<String> againstStretches(RunSpec spec) {
+    return Optional.empty();
+  }
+
   /** This backend as an optional interface that it implements, or else {@code usual}. */
   default <T> T as(Class<T> type, T usual) {
     return type.isInstance(this) ? type.cast(this) : usual;

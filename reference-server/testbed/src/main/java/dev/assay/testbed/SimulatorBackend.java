@@ -66,6 +66,11 @@ public final class SimulatorBackend implements Backend, SuiteSizing, Shrinking {
   }
 
   @Override
+  public Optional<String> againstStretches(RunSpec spec) {
+    return FaultPlans.againstStretches(spec);
+  }
+
+  @Override
   public boolean deterministic() {
     return true;
   }

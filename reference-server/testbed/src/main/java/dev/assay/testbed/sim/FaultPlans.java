@@ -1,5 +1,9 @@
 package dev.assay.testbed.sim;
 
+import java.util.Map;
+import java.util.Optional;
+import dev.assay.testbed.RingRuns;
+import dev.assay.simulator.WorldSettings;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
@@ -21,6 +25,12 @@ public final class FaultPlans {
   private static final long CORE_DEADLINE = 10_000;
 
   private static final long CORE_SPAN = CORE_DEADLINE + 2_000;
+
+  private static final int LEAST_VOTERS = 3;
+
+  /** The settings that shape the timed plan. */
+  private static final List<String> TIMING =
+      List.of(RandomSimulation.SCHEDULE, RandomSimulation.FAULT_MILLIS, RandomSimulation.MOMENTS);
 
   private FaultPlans() {}
 
@@ -66,6 +76,25 @@ public final class FaultPlans {
               seed.fork(CORE)));
     }
     return List.copyOf(plan);
+  }
+
+  /** Why a run with these settings cannot have stretches; empty if it can. */
+  public static Optional<String> againstStretches(RunSpec spec) {
+    Map<String, String> settings = spec.settings();
+    if (RingRuns.ensembles(settings) > 0) {
+      return Optional.of("a simulated ring does not support them");
+    }
+    if (RandomSimulation.reconfigures(settings)) {
+      return Optional.of("they need fixed voters, and " + WorldSettings.RECONFIG + " changes them");
+    }
+    long observers = RandomSimulation.number(spec, WorldSettings.OBSERVERS, 0);
+    if (observers > 0 && spec.nodes() - observers < LEAST_VOTERS) {
+      return Optional.of("they need at least " + LEAST_VOTERS + " nodes that are not observers");
+    }
+    return TIMING.stream()
+        .filter(settings::containsKey)
+        .findFirst()
+        .map(setting -> "the simulator's setting " + setting + " selects a timed plan");
   }
 
   private static long faultMillis(RunSpec spec, long limit) {

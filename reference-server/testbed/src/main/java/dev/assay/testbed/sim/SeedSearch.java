@@ -1,5 +1,15 @@
 package dev.assay.testbed.sim;
 
+import java.util.Optional;
+import dev.assay.core.run.Seed;
+import dev.assay.core.run.FaultPolicy;
+import dev.assay.engine.backend.FittedRun;
+import dev.assay.nemesis.FaultFit;
+import dev.assay.nemesis.FaultKinds;
+import dev.assay.nemesis.Stretches;
+import dev.assay.simulator.SimCluster;
+import dev.assay.testbed.SimulatorBackend;
+import dev.assay.workloads.Workloads;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
@@ -29,8 +39,34 @@ public record SeedSearch(String workload, String bug, Map<String, String> settin
   private static final long PROGRESS_NANOS = 5_000_000_000L;
   private static final int MOST_KEPT = 200;
 
+  /** One in this many seeds has stretches, if its run can have them. */
+  private static final int STRETCH_SHARE = 4;
+
+  /** Time for about one round of all chains, at the reference server's election time. */
+  private static final long STRETCH_RUN_MILLIS = 90_000;
+
   public RunSpec spec(long seed) {
-    return RandomSimulation.draw(seed, workload, bug, settings);
+    RunSpec timed = RandomSimulation.draw(seed, workload, bug, settings);
+    boolean chosen = new Seed(seed).fork("stretches").random().nextInt(STRETCH_SHARE) == 0;
+    return chosen ? withStretches(timed).orElse(timed) : timed;
+  }
+
+  /** The run that {@code assay run} makes of the same world and all kinds that stretches use. */
+  Optional<RunSpec> withStretches(RunSpec timed) {
+    List<String> kinds =
+        Stretches.usable(FaultKinds.expand(List.of("all"), timed.nodes(), SimCluster.ACTIONS));
+    Map<String, String> world = new TreeMap<>(timed.settings());
+    world.remove(RandomSimulation.FAULT_MILLIS);
+    world.putAll(settings);
+    FittedRun fitted =
+        FittedRun.of(
+            new SimulatorBackend(),
+            Workloads.named(timed.workload()),
+            FaultFit.NONE,
+            timed.withSettings(world).withFaults(kinds).withTimeLimitMillis(STRETCH_RUN_MILLIS),
+            kinds,
+            FaultPolicy.DEFAULT);
+    return Optional.of(fitted.spec()).filter(_ -> !fitted.stretches().kinds().isEmpty());
   }
 
   public String replay(long seed) {

@@ -1,5 +1,6 @@
 package dev.assay.testbed.sim;
 
+import java.util.Map;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.core.run.RunSpec;
@@ -16,13 +17,15 @@ import java.util.zip.CRC32C;
 final class Fingerprint {
   private Fingerprint() {}
 
-  /** Two runs of each workload; no two have the same seed. */
+  /** Two runs of each workload; no two have the same seed. One more has stretches. */
   static List<RunSpec> runs() {
     List<RunSpec> runs = new ArrayList<>();
     for (String name : Workloads.names()) {
       runs.add(RandomSimulation.draw(100 + runs.size(), name, ""));
       runs.add(RandomSimulation.draw(100 + runs.size(), name, ""));
     }
+    RunSpec timed = RandomSimulation.draw(2, "register", "");
+    runs.add(new SeedSearch("", "", Map.of()).withStretches(timed).orElseThrow());
     return runs;
   }
 

@@ -1,0 +1,181 @@
+package dev.assay.testbed.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.fault.FaultFields;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.fault.Stretch;
+import dev.assay.core.run.RunSpec;
+import dev.assay.engine.RunResult;
+import dev.assay.engine.TestDefinition;
+import dev.assay.engine.define.RecordedRun;
+import dev.assay.engine.define.RunRequest;
+import dev.assay.lab.Trials;
+import dev.assay.lab.shrink.ShrinkRuns;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The default mode of a run, on the reference server in the simulator. */
+class SimulatedStretchesTest {
+  private static final int SEEDS = Integer.getInteger("assay.stretchSeeds", 6);
+
+  @TempDir private Path out;
+
+  private static RunRequest request() {
+    RunRequest request = new RunRequest();
+    request.cluster = RandomSimulation.CLUSTER;
+    request.seed = 1L;
+    request.concurrency = 6;
+    request.rate = 50.0;
+    request.timeLimit = Duration.ofSeconds(30);
+    return request;
+  }
+
+  private static RunRequest request(String bug) {
+    RunRequest request = request();
+    request.bug = bug;
+    request.workloads = List.of("register");
+    request.faults = List.of("mixed");
+    return request;
+  }
+
+  private static TestDefinition test(RunRequest request) throws IOException {
+    return request.tests().getFirst();
+  }
+
+  private static List<String> stretchKinds(RunRequest request) throws IOException {
+    return test(request).spec().faultPolicy().swarm();
+  }
+
+  /** The event at which the stretches end. */
+  private static Entry pace(Simulation.Result result) {
+    return result.history().stream()
+        .filter(entry -> entry.f().equals(Events.PACE))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void assertReplayedExactly(RunResult run) throws IOException, InterruptedException {
+    RunRequest replay = new RunRequest();
+    replay.from = run.files().folder();
+    RunResult again = test(replay).run(out, _ -> {});
+    assertThat(again.files().folder()).isNotEqualTo(run.files().folder());
+    assertThat(again.files().history()).hasSameBinaryContentAs(run.files().history());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"faultMillis=9000", "observers=1", "reconfigEnabled=true", "ensembles=2"})
+  void aDefaultRunHasStretchesUnlessASettingRulesThemOut(String setting) throws IOException {
+    RunRequest request = request();
+    assertThat(stretchKinds(request)).isNotEmpty();
+    String[] pair = setting.split("=", 2);
+    request.settings = Map.of(pair[0], pair[1]);
+    assertThat(stretchKinds(request)).isEmpty();
+  }
+
+  @Test
+  void aSeededBugKeepsItsTimedPlanUnlessFaultsAreGiven() throws IOException {
+    RunRequest request = request();
+    request.bug = "quorum-short";
+    assertThat(stretchKinds(request)).isEmpty();
+    assertThat(stretchKinds(request("quorum-short"))).isNotEmpty();
+  }
+
+  @Test
+  void someSeedsOfSimulateHaveStretchesAndTheCommandThatARunPrintsRepeatsThem() throws IOException {
+    SeedSearch search = new SeedSearch("register", "", Map.of());
+    List<RunSpec> changed =
+        LongStream.rangeClosed(1, 100)
+            .mapToObj(search::spec)
+            .filter(spec -> !spec.equals(RandomSimulation.draw(spec.seed(), "register", "")))
+            .toList();
+    assertThat(changed)
+        .hasSizeBetween(10, 35)
+        .noneMatch(spec -> spec.faultPolicy().swarm().isEmpty());
+    RunSpec spec = changed.getFirst();
+    RunRequest same = request();
+    same.seed = spec.seed();
+    same.nodes = spec.nodes();
+    same.faults = spec.faults();
+    same.concurrency = spec.concurrency();
+    same.rate = spec.rate();
+    same.timeLimit = Duration.ofMillis(spec.timeLimitMillis());
+    same.settings = spec.settings();
+    assertThat(test(same).spec()).isEqualTo(spec);
+  }
+
+  @ParameterizedTest
+  @Tag("simulation")
+  @ValueSource(strings = {
+"sync-skipped","sync-no-quorum","quorum-short","no-trunc","election-ignores-history","follower-applies-proposals"})
+  void stretchesAloneExposeASeededBug(String bug) throws IOException {
+    RunSpec spec = test(request(bug)).spec();
+    Simulation.Result result = Simulation.run(spec, FaultPlans.of(spec), Simulation.Inside.IGNORED);
+    assertThat(result.judgement().verdict()).isEqualTo(Verdict.INVALID);
+    long end = pace(result).time();
+    assertThat(RunResult.evidence(result.judgement()))
+        .isNotEmpty()
+        .allMatch(entry -> entry.time() <= end);
+  }
+
+  @ParameterizedTest
+  @Tag("simulation")
+  @ValueSource(strings = {"zab", "paxos"})
+  void theCorrectServerIsValidAndEveryFaultOfAStretchIsProven(String broadcast) {
+    List<String> workloads = List.of("register", "set", "counter");
+    SeedSearch search = new SeedSearch("", "", Map.of("broadcast", broadcast));
+    LongStream.iterate(1, seed -> seed + 1)
+        .limit(10L * SEEDS)
+        .mapToObj(seed ->
+            RandomSimulation.draw(seed, workloads.get((int) seed % 3), "", search.settings()))
+        .flatMap(timed -> search.withStretches(timed).stream())
+        .limit(SEEDS)
+        .map(Simulation::run)
+        .forEach(SimulatedStretchesTest::assertValid);
+  }
+
+  private static void assertValid(Simulation.Result result) {
+    String seed = "seed " + result.spec().seed() + ": " + result.judgement().reason();
+    assertThat(result.invariants()).as(seed).isEmpty();
+    assertThat(result.judgement().verdict()).as(seed).isEqualTo(Verdict.VALID);
+    assertThat(Stretch.of(result.plan())).as(seed).hasSizeGreaterThan(5);
+    long end = pace(result).time();
+    assertThat(result.history())
+        .as(seed)
+        .filteredOn(entry -> entry.time() <= end)
+        .noneMatch(entry ->
+            entry.value() instanceof Map<?, ?> fields
+                && Objects.equals(fields.get(FaultFields.PROVEN), false));
+  }
+
+  @Test
+  @Tag("simulation")
+  void aViolationIsExplainedReplayedAndShrunk() throws IOException, InterruptedException {
+    RunResult run = test(request("sync-skipped")).run(out, _ -> {});
+    assertThat(run.judgement().verdict()).isEqualTo(Verdict.INVALID);
+    assertThat(run.files().messages()).isNotEmptyFile();
+    assertReplayedExactly(run);
+
+    RecordedRun recorded = RecordedRun.read(run.files().folder());
+    ShrinkRuns.Shrunk shrunk =
+        SimulatedShrinker.recorded(recorded, new Trials(1, Trials.UNLIMITED), out, _ -> {});
+    assertThat(shrunk.original().stretches()).hasSizeGreaterThan(3);
+    assertThat(shrunk.smallest().stretches()).hasSizeLessThanOrEqualTo(1);
+    RunResult small = Objects.requireNonNull(shrunk.run());
+    assertThat(ShrinkRuns.anomaly(RecordedRun.read(small.files().folder())))
+        .isEqualTo(shrunk.anomaly());
+    assertReplayedExactly(small);
+  }
+}
