@@ -58,6 +58,7 @@ public record StretchDecision(List<String> kinds, String reason, boolean expecte
     } else {
       reason =
           ofClients(workload, spec)
+              .or(() -> hosting.againstStretches(spec))
               .or(() -> ofKinds(prepared, kinds))
               .or(() -> ofTimedPlan(origin, spec, allowed, prepared))
               .orElse("");
