@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * The simulated network: directed host pairs that may be cut, held, slow or lossy. Datagrams may be lost,
- * duplicated or reordered. A connection is reliable and ordered, and any loss ends it.
+ * The simulated network: directed host pairs that may be cut, held, slow or lossy. Datagrams may be
+ * lost, duplicated or reordered. A connection is reliable and ordered, and any loss ends it.
  */
 final class Network {
   private final World world;

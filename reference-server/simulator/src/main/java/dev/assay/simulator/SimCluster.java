@@ -1,10 +1,10 @@
 package dev.assay.simulator;
 
-import dev.assay.core.fault.Traffic;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.PlanStep;
+import dev.assay.core.fault.Traffic;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Coordination;
 import dev.assay.server.broadcast.AtomicBroadcast;
@@ -242,7 +242,8 @@ public final class SimCluster implements Cluster, Coordination.Factory {
           (node, seen) ->
               seen.expect(
                   down.down(node),
-                  "%s is down, and has lost its %d unsynced bytes".formatted(node, lost.get(node))));
+                  "%s is down, and has lost its %d unsynced bytes"
+                      .formatted(node, lost.get(node))));
     }
 
     /** Pauses the running nodes, and polls until all requested ones are paused. */

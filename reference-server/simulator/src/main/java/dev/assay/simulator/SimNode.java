@@ -232,7 +232,8 @@ final class SimNode implements Env {
 
   private Network.Receiver linkReceiver(long link) {
     return receiver(
-        parcel -> new Event.LinkMessage(link, ((MessageRecorder.Parcel) parcel).arrive(world.now())),
+        parcel ->
+            new Event.LinkMessage(link, ((MessageRecorder.Parcel) parcel).arrive(world.now())),
         new Event.LinkDown(link));
   }
 

@@ -31,10 +31,16 @@ public record FittedRun(RunSpec spec, StretchDecision stretches) {
     return with(stretches.kinds().isEmpty() ? timed : calm, stretches);
   }
 
-  /** A run that repeats one whose stretches used these kinds, perhaps with other options. */
+  /**
+   * A run that repeats an earlier one, perhaps with other options. Without any, it keeps even
+   * stretches that were shrunk to kinds from which none could be drawn.
+   */
   public static FittedRun repeating(
-      Backend hosting, Workload workload, RunSpec spec, List<String> kinds) {
-    return with(spec, StretchDecision.of(Origin.RESERVED, hosting, workload, spec, kinds));
+      Backend hosting, Workload workload, RunSpec spec, RunSpec earlier) {
+    List<String> kinds = earlier.faultPolicy().swarm();
+    boolean same = spec.withFaultPolicy(spec.faultPolicy().withSwarm(kinds)).equals(earlier);
+    Origin origin = same ? Origin.WRITTEN : Origin.RESERVED;
+    return with(spec, StretchDecision.of(origin, hosting, workload, spec, kinds));
   }
 
   private static FittedRun with(RunSpec spec, StretchDecision stretches) {

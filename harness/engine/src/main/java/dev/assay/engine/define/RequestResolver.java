@@ -223,7 +223,7 @@ final class RequestResolver {
       FaultPolicy same =
           new FaultPolicy(earlier.duration(), earlier.interval(), means.usual().keepsData())
               .steadyIf(earlier.steady() || request.faultTimes.steady());
-      return FittedRun.repeating(hosting, workload, spec.withFaultPolicy(same), earlier.swarm());
+      return FittedRun.repeating(hosting, workload, spec.withFaultPolicy(same), base);
     }
     FaultPolicy asked =
         earlier.swarm().isEmpty() ? request.faultTimes.over(earlier) : request.faultTimes;

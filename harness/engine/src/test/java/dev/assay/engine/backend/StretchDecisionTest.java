@@ -131,9 +131,11 @@ class StretchDecisionTest {
     RunSpec spec = RunRequest.DEFAULTS.withFaults(List.of()).withTimeLimitMillis(1_000);
     List<String> kinds = words("bit-flip clock-jump delay power-loss");
 
-    assertThat(FittedRun.repeating(Backends.PROCESS, REGISTER, spec, kinds).stretches().kinds())
+    RunSpec earlier =
+        spec.withSeed(spec.seed() + 1).withFaultPolicy(FaultPolicy.DEFAULT.withSwarm(kinds));
+    assertThat(FittedRun.repeating(Backends.PROCESS, REGISTER, spec, earlier).stretches().kinds())
         .containsExactly("power-loss");
-    assertThat(FittedRun.repeating(Backends.PROCESS, Workloads.named("lock"), spec, kinds).spec())
+    assertThat(FittedRun.repeating(Backends.PROCESS, Workloads.named("lock"), spec, earlier).spec())
         .isEqualTo(spec);
   }
 

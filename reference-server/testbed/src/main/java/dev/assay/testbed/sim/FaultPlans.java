@@ -1,9 +1,5 @@
 package dev.assay.testbed.sim;
 
-import java.util.Map;
-import java.util.Optional;
-import dev.assay.testbed.RingRuns;
-import dev.assay.simulator.WorldSettings;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
@@ -12,9 +8,13 @@ import dev.assay.core.run.Seed;
 import dev.assay.engine.WrittenPlan;
 import dev.assay.nemesis.RandomPlan;
 import dev.assay.simulator.SimCluster;
+import dev.assay.simulator.WorldSettings;
+import dev.assay.testbed.RingRuns;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Derives the fault plan of a simulated run from its seed. */
@@ -102,6 +102,10 @@ public final class FaultPlans {
   }
 
   private static List<String> moments(RunSpec spec) {
+    if (!spec.faultPolicy().swarm().isEmpty()) {
+      // The few faults after the stretches would mostly wait in vain.
+      return List.of();
+    }
     String some = spec.settings().get(RandomSimulation.MOMENTS);
     if (some == null && RandomSimulation.reconfigures(spec.settings())) {
       // Half of the triggered faults strike during a change.

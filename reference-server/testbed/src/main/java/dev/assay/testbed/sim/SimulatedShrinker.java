@@ -1,8 +1,6 @@
 package dev.assay.testbed.sim;
 
-import dev.assay.lab.RunFindings;
 import dev.assay.checker.exercise.SuspectStretches;
-import dev.assay.lab.shrink.StretchShrinker;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.Arguments;
@@ -12,11 +10,13 @@ import dev.assay.engine.RunResult;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.engine.define.TestSetup;
+import dev.assay.lab.RunFindings;
 import dev.assay.lab.Trials;
 import dev.assay.lab.shrink.ShrinkCandidate;
 import dev.assay.lab.shrink.ShrinkRuns;
 import dev.assay.lab.shrink.ShrinkRuns.Shrunk;
 import dev.assay.lab.shrink.Shrinker;
+import dev.assay.lab.shrink.StretchShrinker;
 import dev.assay.simulator.WorldSettings;
 import java.io.IOException;
 import java.nio.file.Path;

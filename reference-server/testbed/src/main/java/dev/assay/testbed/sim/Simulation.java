@@ -25,9 +25,9 @@ import dev.assay.server.bug.SeededBug;
 import dev.assay.simulator.Ensemble;
 import dev.assay.simulator.Invariants;
 import dev.assay.simulator.MemberChanges;
+import dev.assay.simulator.MessageRecorder;
 import dev.assay.simulator.SimCluster;
 import dev.assay.simulator.SimRing;
-import dev.assay.simulator.MessageRecorder;
 import dev.assay.simulator.World;
 import dev.assay.simulator.WorldSettings;
 import dev.assay.testbed.RingRuns;
@@ -52,6 +52,9 @@ public final class Simulation implements Stage {
 
   /** On a slow disk, recovery may take this many syncs longer. */
   private static final long RECOVERY_SYNCS = 80;
+
+  /** The last stretch may overrun, and the timed faults after it still need their time. */
+  private static final long GRACE_MILLIS = 30_000;
 
   /** No run outlasts its time limit by this much simulated time. */
   private static final long OVERTIME_NANOS = 300_000_000_000L;
@@ -147,14 +150,16 @@ public final class Simulation implements Stage {
       return recorded;
     }
     List<PlannedFault> seeded = FaultPlans.of(spec);
-    Simulation trial = new Simulation(spec, seeded, Inside.IGNORED, MessageRecorder.none(), _ -> {});
+    Simulation trial =
+        new Simulation(spec, seeded, Inside.IGNORED, MessageRecorder.none(), _ -> {});
     return trial.play(_ -> {}).equals(recorded) ? seeded : recorded;
   }
 
   /** Runs in memory, and prints each event of the world as a line. */
   public static Result traced(RunSpec spec, Consumer<String> lines) {
     Consumer<World> tracing = world -> world.traceTo(lines);
-    return new Simulation(spec, FaultPlans.of(spec), Inside.WATCHED, MessageRecorder.none(), tracing)
+    return new Simulation(
+            spec, FaultPlans.of(spec), Inside.WATCHED, MessageRecorder.none(), tracing)
         .result();
   }
 
@@ -204,7 +209,8 @@ public final class Simulation implements Stage {
     long syncMicros = RandomSimulation.number(spec, WorldSettings.SYNC_MICROS, 0);
     long recovery = RECOVERY_MILLIS + RECOVERY_SYNCS * syncMicros / 1_000;
     Client.Factory clients = (_, node) -> workload.client(sessions.open(node), "run");
-    RunnerSettings settings = RunnerSettings.of(spec.timeLimitMillis(), recovery);
+    long grace = spec.faultPolicy().swarm().isEmpty() ? 0 : GRACE_MILLIS;
+    RunnerSettings settings = RunnerSettings.of(spec.timeLimitMillis(), grace, recovery, -1);
     return new Parts(world, cluster, workload, clients, settings, false);
   }
 

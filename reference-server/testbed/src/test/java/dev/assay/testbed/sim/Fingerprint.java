@@ -1,6 +1,5 @@
 package dev.assay.testbed.sim;
 
-import java.util.Map;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.core.run.RunSpec;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.CRC32C;
 
 /** What must be equal whenever and wherever a run is repeated, in one line. */

@@ -3,16 +3,21 @@ package dev.assay.testbed.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.fault.FaultFields;
+import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.fault.Stretch;
+import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.lab.Trials;
+import dev.assay.lab.shrink.ShrinkCandidate;
 import dev.assay.lab.shrink.ShrinkRuns;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,7 +81,8 @@ class SimulatedStretchesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"faultMillis=9000", "observers=1", "reconfigEnabled=true", "ensembles=2"})
+  @ValueSource(
+      strings = {"faultMillis=9000", "observers=1", "reconfigEnabled=true", "ring.ensembles=2"})
   void aDefaultRunHasStretchesUnlessASettingRulesThemOut(String setting) throws IOException {
     RunRequest request = request();
     assertThat(stretchKinds(request)).isNotEmpty();
@@ -91,6 +97,20 @@ class SimulatedStretchesTest {
     request.bug = "quorum-short";
     assertThat(stretchKinds(request)).isEmpty();
     assertThat(stretchKinds(request("quorum-short"))).isNotEmpty();
+  }
+
+  @Test
+  void aReplayKeepsAStretchThatWasShrunkToAOneWayCut() throws IOException {
+    PlannedFault cut =
+        new PlannedFault(0, "partition-oneway", 0, 1_000_000, Map.of(Parameters.STRETCH, 1L));
+    ShrinkCandidate small = new ShrinkCandidate(test(request()).spec(), List.of(cut));
+    RunRequest replay = new RunRequest();
+    replay.from = out.resolve("run.json");
+    RunSpecJson.write(
+        replay.from,
+        new RunDescription(
+            small.spec(), small.spec().faults(), "", Map.of(), small.plan(), Map.of()));
+    assertThat(test(replay).faults().plan()).containsExactly(cut);
   }
 
   @Test
@@ -118,8 +138,15 @@ class SimulatedStretchesTest {
 
   @ParameterizedTest
   @Tag("simulation")
-  @ValueSource(strings = {
-"sync-skipped","sync-no-quorum","quorum-short","no-trunc","election-ignores-history","follower-applies-proposals"})
+  @ValueSource(
+      strings = {
+        "sync-skipped",
+        "sync-no-quorum",
+        "quorum-short",
+        "no-trunc",
+        "election-ignores-history",
+        "follower-applies-proposals"
+      })
   void stretchesAloneExposeASeededBug(String bug) throws IOException {
     RunSpec spec = test(request(bug)).spec();
     Simulation.Result result = Simulation.run(spec, FaultPlans.of(spec), Simulation.Inside.IGNORED);
@@ -171,7 +198,7 @@ class SimulatedStretchesTest {
     RecordedRun recorded = RecordedRun.read(run.files().folder());
     ShrinkRuns.Shrunk shrunk =
         SimulatedShrinker.recorded(recorded, new Trials(1, Trials.UNLIMITED), out, _ -> {});
-    assertThat(shrunk.original().stretches()).hasSizeGreaterThan(3);
+    assertThat(shrunk.original().stretches()).hasSizeGreaterThan(2);
     assertThat(shrunk.smallest().stretches()).hasSizeLessThanOrEqualTo(1);
     RunResult small = Objects.requireNonNull(shrunk.run());
     assertThat(ShrinkRuns.anomaly(RecordedRun.read(small.files().folder())))

@@ -53,7 +53,8 @@ class SimulationTest {
         .isNotEmpty()
         .allSatisfy(message -> {
           assertThat(message.sent()).isBetween(middle - reach, middle + reach);
-          assertThat(message.arrived() == MessageRecorder.NEVER || message.arrived() > message.sent())
+          assertThat(
+                  message.arrived() == MessageRecorder.NEVER || message.arrived() > message.sent())
               .isTrue();
           assertThat(message.text()).doesNotContain("PING", "PONG");
         });
