@@ -338,6 +338,17 @@ class StretchesInARunTest {
   }
 
   @Test
+  void withoutAddedReadsOneClientPerNodeKeepsWritingAtALimitedRate() {
+    Trial trial = new Trial(3);
+    trial.workload = new GetsAndPuts(Optional.empty());
+    trial.clients = 3;
+    trial.rate = 20;
+    trial.run().assertValid();
+
+    assertThat(trial.obstacle()).isEmpty();
+  }
+
+  @Test
   void aStaleReadIsCaughtWhateverItsName() {
     Trial trial = new Trial(3);
     trial.workload = new GetsAndPuts(Optional.of("get"));

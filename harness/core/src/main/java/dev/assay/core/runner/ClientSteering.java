@@ -375,7 +375,7 @@ final class ClientSteering implements Generator {
     if (mix == Cue.Kind.IDLE || !(known || (called && rollCall && redirects))) {
       return null;
     }
-    if ((!slot.started || (called && takeTurn(context))) && canRead() && mix == Cue.Kind.USUAL) {
+    if (canRead() && (!slot.started || (called && takeTurn(context))) && mix == Cue.Kind.USUAL) {
       // Starts the client now rather than at the moment when it is needed.
       return new Operation(keyRead, lastWritten, null);
     }
