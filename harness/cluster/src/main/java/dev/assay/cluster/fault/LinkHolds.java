@@ -33,6 +33,7 @@ import org.slf4j.LoggerFactory;
 public abstract class LinkHolds implements Traffic {
   private static final Logger LOG = LoggerFactory.getLogger(LinkHolds.class);
   private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration TRIAL_LIMIT = Duration.ofSeconds(3);
   private static final Duration RESEND = Duration.ofMillis(100);
 
   private final Map<Integer, Hold> holds = new ConcurrentHashMap<>();
@@ -51,7 +52,7 @@ public abstract class LinkHolds implements Traffic {
   private boolean observing;
 
   /** Where a hold's test message on a link is. */
-  protected enum Position {
+  public enum Position {
     UNSEEN,
     HELD,
     ARRIVED,
@@ -62,14 +63,18 @@ public abstract class LinkHolds implements Traffic {
   /** Starts or stops observing. May block. */
   protected abstract void observe(boolean on) throws IOException, InterruptedException;
 
-  protected abstract void begin(Hold hold, List<Link> links);
+  protected abstract void begin(Hold hold, List<Link> links)
+      throws IOException, InterruptedException;
 
-  protected abstract Hold.Outcome end(Hold hold, List<Link> links);
+  protected abstract Hold.Outcome end(Hold hold, List<Link> links)
+      throws IOException, InterruptedException;
 
-  /** Sends the hold's test message; repeated while that is not seen. */
-  protected abstract void send(Hold hold, Link link) throws IOException;
+  /** Sends the hold's test message on each link; repeated while that is not seen. */
+  protected abstract void send(Hold hold, List<Link> links)
+      throws IOException, InterruptedException;
 
-  protected abstract Position find(Hold hold, Link link);
+  protected abstract Map<Link, Position> find(Hold hold, List<Link> links)
+      throws IOException, InterruptedException;
 
   /** Adds to an injection's evidence whether the servers depend on these links. */
   protected abstract Evidence requireUsed(Evidence probes, List<Link> links);
@@ -126,10 +131,8 @@ public abstract class LinkHolds implements Traffic {
         holds.computeIfAbsent(
             action.id(), id -> new Hold(tokens.incrementAndGet(), id, has(action, OVERTAKE)));
     begin(hold, links);
-    for (Link link : links) {
-      send(hold, link);
-    }
-    Map<Link, Position> seen = await(hold, links, Position.HELD);
+    send(hold, links);
+    Map<Link, Position> seen = await(hold, links, Position.HELD, LIMIT);
     int held = Collections.frequency(seen.values(), Position.HELD);
     String proof =
         "%d of %d test messages on the links (%s) are held, and %d arrived%s"
@@ -150,7 +153,7 @@ public abstract class LinkHolds implements Traffic {
     }
     List<Link> links = action.links();
     Hold.Outcome outcome = end(hold, links);
-    Map<Link, Position> seen = await(hold, links, Position.ARRIVED);
+    Map<Link, Position> seen = await(hold, links, Position.ARRIVED, LIMIT);
     int arrived = Collections.frequency(seen.values(), Position.ARRIVED);
     String proof =
         "%d of %d test messages on the links (%s) arrived%s; %s"
@@ -176,6 +179,14 @@ public abstract class LinkHolds implements Traffic {
             outcome.duplicated()));
   }
 
+  /** Those of the links on which a test message does not arrive, although no hold stops it. */
+  protected final List<Link> blocked(List<Link> links) throws IOException, InterruptedException {
+    Hold none = new Hold(tokens.incrementAndGet(), 0, false);
+    send(none, links);
+    Map<Link, Position> seen = await(none, links, Position.ARRIVED, TRIAL_LIMIT);
+    return links.stream().filter(link -> seen.get(link) == Position.UNSEEN).toList();
+  }
+
   private static String describe(Hold.Outcome outcome) {
     return "%d messages of the servers were held, and %d are now released"
             .formatted(outcome.held(), outcome.delivered())
@@ -193,23 +204,21 @@ public abstract class LinkHolds implements Traffic {
   }
 
   /** Waits until each testable link's message is at the goal, or has arrived. */
-  private Map<Link, Position> await(Hold hold, List<Link> links, Position goal)
+  private Map<Link, Position> await(Hold hold, List<Link> links, Position goal, Duration limit)
       throws IOException, InterruptedException {
     Map<Link, Position> seen = new HashMap<>();
     List<Link> pending = new ArrayList<>(Set.copyOf(links));
-    Deadline deadline = Deadline.in(LIMIT);
+    Deadline deadline = Deadline.in(limit);
     Deadline.Condition settled =
         () -> {
-          pending.forEach(link -> seen.put(link, find(hold, link)));
+          seen.putAll(find(hold, pending));
           seen.values().removeIf(Position.UNTESTABLE::equals);
           pending.removeIf(
               link -> seen.getOrDefault(link, goal) == goal || seen.get(link) == Position.ARRIVED);
           return pending.isEmpty();
         };
     while (!Deadline.in(RESEND).poll(settled) && !deadline.passed()) {
-      for (Link link : pending) {
-        send(hold, link);
-      }
+      send(hold, pending);
     }
     return seen;
   }

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /** Holds on the proxy's links between nodes. The search for a bypass runs in the background. */
 final class ProxyHolds extends LinkHolds {
@@ -102,7 +103,13 @@ final class ProxyHolds extends LinkHolds {
   }
 
   @Override
-  protected void send(Hold hold, Link link) throws IOException {
+  protected void send(Hold hold, List<Link> links) throws IOException {
+    for (Link link : links) {
+      send(hold, link);
+    }
+  }
+
+  private void send(Hold hold, Link link) throws IOException {
     Sent sent = new Sent(hold, link);
     if (!underWay.containsKey(sent)) {
       HoldProbe free = spare(link).poll();
@@ -113,7 +120,11 @@ final class ProxyHolds extends LinkHolds {
   }
 
   @Override
-  protected Position find(Hold hold, Link link) {
+  protected Map<Link, Position> find(Hold hold, List<Link> links) {
+    return links.stream().collect(Collectors.toMap(link -> link, link -> find(hold, link)));
+  }
+
+  private Position find(Hold hold, Link link) {
     Sent sent = new Sent(hold, link);
     HoldProbe probe = underWay.get(sent);
     if (probe != null && probe.receive()) {

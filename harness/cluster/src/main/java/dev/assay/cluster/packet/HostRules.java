@@ -27,6 +27,7 @@ record HostRules(HostStack.Access access, List<SocketGroup> groups, boolean narr
   /** The low byte of the mark of a packet that iptables must queue. Firewalls use higher bits. */
   static final String QUEUE_MARK = "0xa5";
 
+  private static final String MARK = "meta mark set meta mark & 0xffffff00 | " + QUEUE_MARK;
   private static final String SYN = "tcp flags & (syn | ack) == syn";
   private static final String CONNECTION = "ip saddr . tcp sport . tcp dport";
   private static final String PROBES =
@@ -142,8 +143,10 @@ record HostRules(HostStack.Access access, List<SocketGroup> groups, boolean narr
               "ip protocol tcp meta length > " + PacketRules.LONGEST_EMPTY + " counter drop",
               "ip protocol != tcp counter drop");
       case LOSE -> List.of("numgen random mod 100 < " + rule.number() + " counter drop");
-      case QUEUE -> List.of("meta mark set meta mark & 0xffffff00 | " + QUEUE_MARK);
-      case QUEUE_TESTS, PASS_LOOPBACK -> throw new IllegalArgumentException("hosts have no holds");
+      case QUEUE -> List.of(MARK);
+      case QUEUE_TESTS -> List.of("udp dport " + PacketRules.HOLD_PORT + " " + MARK + " accept");
+      // The chain input has accepted these packets.
+      case PASS_LOOPBACK -> List.of();
     };
   }
 

@@ -1,11 +1,14 @@
 package dev.assay.cluster.packet;
 
+import dev.assay.cluster.linux.KernelText;
 import dev.assay.cluster.linux.OpenSocket;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.SocketGroup;
 import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.packet.NetworkStack.Stopped;
+import dev.assay.core.fault.ActionKind;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -33,11 +37,16 @@ public final class HostStack extends LocalStack {
   /** The kernel limits the size of a filter of {@code ss}. */
   private static final int SOCKETS_PER_FILTER = 100;
 
+  private static final Pattern RANGE = Pattern.compile("(\\d+)[-\\s](\\d+)");
+
   /** Null between runs, and if no rule can be set. */
   private @Nullable HostRules table;
 
   /** The node's processes; null if its sockets are not among theirs. */
   private @Nullable Supplier<List<ProcessState>> owners;
+
+  /** Why no packet can be queued, or empty. */
+  private String queuesLack = "";
 
   private List<PacketRule> active = List.of();
   private List<PacketRule> queues = List.of();
@@ -63,6 +72,7 @@ public final class HostStack extends LocalStack {
       Supplier<List<ProcessState>> processes)
       throws IOException, InterruptedException {
     owners = processes;
+    queuesLack = filter.capabilities().lacking().getOrDefault(ActionKind.DELAY, "");
     if (filter.lack().isEmpty()) {
       List<SocketGroup> groups =
           filter.group().stream()
@@ -96,6 +106,54 @@ public final class HostStack extends LocalStack {
     filter(pid, active);
     return "the server on port %d runs as another user or outside Assay's cgroup, so %s"
         .formatted(port, BROAD);
+  }
+
+  /** The gates of the links to this host's node, in every run. */
+  public NodeGates gates() {
+    return gates;
+  }
+
+  @Override
+  void requireHolds() throws IOException {
+    String why = holdsLack();
+    if (!why.isEmpty()) {
+      throw new IOException(why);
+    }
+  }
+
+  private synchronized String holdsLack() throws IOException {
+    if (!queuesLack.isEmpty()) {
+      return queuesLack;
+    }
+    if (table == null) {
+      return "the run is ending";
+    }
+    if (!table.narrow()) {
+      return "packet rules cannot select the node by its cgroup, so they would hold other programs'"
+                 + " traffic";
+    }
+    return portsLack(
+        KernelText.read(Path.of("/proc/sys/net/ipv4/ip_local_port_range")),
+        KernelText.read(Path.of("/proc/sys/net/ipv4/ip_local_reserved_ports")));
+  }
+
+  /** A gate takes a connection from a probe's port for a probe, and would not hold it. */
+  static String portsLack(String ephemeral, String reserved) {
+    int first = PacketRules.FIRST_PROBE_PORT;
+    int last = PacketRules.HOLD_PORT;
+    if (ranges(ephemeral).noneMatch(range -> range[0] <= last && range[1] >= first)
+        || ranges(reserved).anyMatch(range -> range[0] <= first && range[1] >= last)) {
+      return "";
+    }
+    return "the node's connections may get the ports of Assay's probes: add %d-%d to net.ipv4.ip_local_reserved_ports"
+        .formatted(first, last);
+  }
+
+  private static Stream<int[]> ranges(String text) {
+    return RANGE
+        .matcher(text)
+        .results()
+        .map(it -> new int[] {Integer.parseInt(it.group(1)), Integer.parseInt(it.group(2))});
   }
 
   @Override
@@ -142,6 +200,7 @@ public final class HostStack extends LocalStack {
       queue(List.of());
     } finally {
       release();
+      gates.reset();
     }
   }
 

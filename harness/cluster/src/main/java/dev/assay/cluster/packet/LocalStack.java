@@ -22,14 +22,10 @@ class LocalStack implements NetworkStack {
   /** The process whose namespace has the iptables chain. */
   private long chained;
 
-  private String address = "";
-  private Map<Integer, PacketGate> gates = Map.of();
+  final LocalGates gates = new LocalGates(this::shaper, this::requireHolds);
 
-  /** Sets the node's address and its gates by queue, for the next {@link #apply}. */
-  final synchronized void gates(String own, Map<Integer, PacketGate> now) {
-    address = own;
-    gates = Map.copyOf(now);
-  }
+  /** Throws if it is known, before a rule is set, that the node's links cannot be held. */
+  void requireHolds() throws IOException {}
 
   /** Does not wait for an {@link #apply}. */
   final Optional<TrafficShaper> shaper() {
@@ -48,7 +44,7 @@ class LocalStack implements NetworkStack {
     }
     if (shaper != null) {
       shapes.forEach(shaper::shape);
-      shaper.observe(address, gates);
+      gates.attach(shaper);
     }
     filter(pid, rules);
     if (!holds) {

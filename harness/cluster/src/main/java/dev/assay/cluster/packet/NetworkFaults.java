@@ -52,17 +52,17 @@ public final class NetworkFaults implements FaultFamily {
   private final @Nullable PacketHolds holds;
 
   /**
-   * {@code kinds} are the faults that this machine supports. Holds need {@code ownNamespaces}:
-   * local ones that Assay has made.
+   * {@code kinds} are the faults that this machine supports. Holds need {@code queues}: the nodes
+   * are on hosts, or in namespaces that Assay has made.
    */
   public NetworkFaults(
-      NodeNetworks network, LinkFaults clients, Set<ActionKind> kinds, boolean ownNamespaces) {
+      NodeNetworks network, LinkFaults clients, Set<ActionKind> kinds, boolean queues) {
     this.network = network;
     this.clients = clients;
     this.quality = new LinkQuality(network);
     this.traffic = new NodeTraffic(network);
     this.kinds = Set.copyOf(kinds);
-    this.holds = ownNamespaces ? new PacketHolds(network, traffic) : null;
+    this.holds = queues ? new PacketHolds(network, traffic) : null;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.assay.cluster.packet;
 
 import dev.assay.cluster.linux.ProcessTable;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A node with an IPv4 address in a network namespace of its own. Called from any thread. */
@@ -18,6 +19,11 @@ public interface NetworkedNode {
   /** Access to its namespace. Called once. */
   default NetworkStack stack() {
     return new LocalStack();
+  }
+
+  /** The gates of the links to it, if its {@link #stack} is on another machine. */
+  default Optional<NodeGates> remoteGates() {
+    return Optional.empty();
   }
 
   /** Whether the process of a {@link #namespace} has exited; an engine reports that later. */

@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,27 +57,38 @@ public final class NodeNetworks implements AutoCloseable {
     applyAll();
   }
 
-  /** Leads all packets between nodes through these gates; with none, ends that. */
-  synchronized void observe(Map<Link, PacketGate> gates) throws IOException, InterruptedException {
-    for (String name : nodes.keySet()) {
-      Map<Integer, PacketGate> own = new TreeMap<>();
-      gates.forEach((link, gate) -> {
-        if (link.to().equals(name)) {
-          own.put(rules.queue(link.from()), gate);
-        }
-      });
-      ((LocalStack) stack(name)).gates(node(name).address(), own);
+  /** Begins or ends leading all packets between nodes through their gates. */
+  synchronized void observe(boolean on) throws IOException, InterruptedException {
+    Parallel.each(nodes.keySet(), on ? this::openGates : name -> gates(name).close());
+    rules.observe(on);
+    try {
+      applyAll();
+    } catch (IOException e) {
+      throw on ? new IOException("it needs packet queues (NFQUEUE): " + e.getMessage(), e) : e;
     }
-    rules.observe(!gates.isEmpty());
-    applyAll();
   }
 
-  /** The shaper of a local node's current namespace, once that has its rules. Does not block. */
-  Optional<TrafficShaper> shaper(String name) {
+  private void openGates(String name) throws IOException {
+    Map<String, Integer> queues = new TreeMap<>();
+    addresses().forEach((from, address) -> queues.put(address, rules.queue(from)));
+    queues.remove(node(name).address());
+    try {
+      gates(name).open(node(name).address(), queues);
+    } catch (IOException e) {
+      throw new IOException("on the host of " + name + ", " + e.getMessage(), e);
+    }
+  }
+
+  NodeGates gates(String name) {
+    return node(name).remoteGates().orElseGet(() -> ((LocalStack) stack(name)).gates);
+  }
+
+  /** Whether an observed node's current namespace has its rules and queues. Does not block. */
+  boolean hasQueues(String name) {
     long pid = node(name).namespace().orElse(0);
-    return ((LocalStack) stack(name))
-        .shaper()
-        .filter(shaper -> shaper.pid() == pid && Objects.equals(ruled.get(name), pid));
+    return Objects.equals(ruled.get(name), pid)
+        && (!(stack(name) instanceof LocalStack local)
+            || local.shaper().filter(shaper -> shaper.pid() == pid).isPresent());
   }
 
   /** Those of the links that are not cut. */

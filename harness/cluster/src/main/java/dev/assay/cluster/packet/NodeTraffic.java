@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which links the servers themselves have used. A fault of a link that is silent at the moment is
@@ -22,7 +24,7 @@ final class NodeTraffic {
   private final Set<Long> probed = new HashSet<>();
 
   /** Once there are gates, the tests of holds may touch any namespace at any time. */
-  private volatile Map<Link, PacketGate> gates = Map.of();
+  private volatile @Nullable Predicate<Link> seenAtGate;
 
   private boolean sawTcp;
 
@@ -39,7 +41,7 @@ final class NodeTraffic {
         .lives()
         .forEach((node, pid) -> {
           try {
-            observe(node, pid, probed.add(pid) && gates.isEmpty());
+            observe(node, pid, probed.add(pid) && seenAtGate == null);
           } catch (IOException _) {
             // The node was killed meanwhile; its peers still show their side.
           }
@@ -79,18 +81,21 @@ final class NodeTraffic {
     }
   }
 
-  /** From now on, also counts the packets that these gates see. */
-  void include(Map<Link, PacketGate> all) {
+  /** From now on, also counts the links on which a gate has seen a server's packet. */
+  void include(Predicate<Link> seen) {
     observe();
-    gates = all;
+    seenAtGate = seen;
   }
 
   Evidence requireUsed(Evidence probes, List<Link> cut) {
-    gates.forEach((link, gate) -> {
-      if (gate.used()) {
-        used.add(link);
-      }
-    });
+    Predicate<Link> seen = seenAtGate;
+    if (seen != null) {
+      Set<String> names = network.addresses().keySet();
+      names.stream()
+          .flatMap(from -> names.stream().map(to -> new Link(from, to)))
+          .filter(seen)
+          .forEach(used::add);
+    }
     return LinkUse.requireUsed(probes, cut, used, used::contains);
   }
 }

@@ -1,102 +1,138 @@
 package dev.assay.cluster.packet;
 
+import dev.assay.cluster.Parallel;
+import dev.assay.cluster.fault.EvidenceText;
 import dev.assay.cluster.fault.LinkHolds;
 import dev.assay.cluster.proxy.Hold;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction.Link;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Holds between the network namespaces of this machine, with a {@link PacketGate} per link. */
+/**
+ * Holds between network namespaces or hosts. Each link has a {@link PacketGate} at its receiver.
+ */
 final class PacketHolds extends LinkHolds {
   private final NodeNetworks network;
   private final NodeTraffic traffic;
-  private final Map<Link, PacketGate> gates = new HashMap<>();
+  private final Map<String, String> addresses;
+  private final Map<String, GateMeter> meters = new TreeMap<>();
+  private final List<RemoteMeter> remote = new ArrayList<>();
+  private final List<Link> all = new ArrayList<>();
 
   PacketHolds(NodeNetworks network, NodeTraffic traffic) {
     this.network = network;
     this.traffic = traffic;
-    Set<String> names = network.addresses().keySet();
-    names.forEach(from -> names.forEach(to -> gates.put(new Link(from, to), new PacketGate())));
-    names.forEach(name -> gates.remove(new Link(name, name)));
+    this.addresses = network.addresses();
+    for (String name : addresses.keySet()) {
+      NodeGates own = network.gates(name);
+      if (own instanceof GateMeter local) {
+        meters.put(name, local);
+      } else {
+        remote.add(new RemoteMeter(own));
+        meters.put(name, remote.getLast());
+      }
+      addresses.keySet().forEach(to -> all.add(new Link(name, to)));
+    }
+    all.removeIf(link -> link.from().equals(link.to()));
   }
 
   @Override
   protected void observe(boolean on) throws IOException, InterruptedException {
     if (!on) {
-      network.observe(Map.of());
+      network.observe(false);
       return;
     }
-    traffic.include(gates);
-    gates.values().forEach(PacketGate::resetCounts);
+    traffic.include(link -> count(link).used());
     try {
-      network.observe(gates);
+      network.observe(true);
+      remote.forEach(RemoteMeter::follow);
+      // Between hosts, a firewall may drop the test messages.
+      List<Link> blocked = remote.isEmpty() ? List.of() : blocked(all);
+      if (!blocked.isEmpty()) {
+        throw new IOException(
+            "test messages to UDP port %d do not arrive on the links (%s): open it in the firewall"
+                .formatted(PacketRules.HOLD_PORT, EvidenceText.links(blocked)));
+      }
     } catch (IOException e) {
-      network.observe(Map.of());
-      throw new IOException("it needs packet queues (NFQUEUE): " + e.getMessage(), e);
+      network.observe(false);
+      throw e;
     }
   }
 
   @Override
   public void lag(long nanos) {
-    gates.values().forEach(gate -> gate.lag(nanos));
-    network
-        .addresses()
-        .keySet()
-        .forEach(name -> network.shaper(name).ifPresent(TrafficShaper::advance));
+    meters.values().forEach(meter -> meter.lag(nanos));
   }
 
   @Override
   public long sent(Link link) {
-    return gates.containsKey(link) ? gate(link).sent() : 0;
+    return count(link).sent();
   }
 
   @Override
   public long delivered(Link link) {
-    return gates.containsKey(link) ? gate(link).delivered() : 0;
+    return count(link).delivered();
+  }
+
+  private NodeGates.Count count(Link link) {
+    GateMeter meter = meters.get(link.to());
+    String sender = addresses.get(link.from());
+    return meter == null || sender == null ? NodeGates.Count.NONE : meter.count(sender);
   }
 
   @Override
-  protected void begin(Hold hold, List<Link> links) {
-    links.forEach(link -> gate(link).begin(hold));
-    links.forEach(link -> gate(new Link(link.to(), link.from())).beginReverse(hold));
+  protected void begin(Hold hold, List<Link> links) throws IOException, InterruptedException {
+    var _ =
+        ask(
+            ends(links),
+            node -> {
+              network.gates(node).begin(hold, peers(node, links));
+              return true;
+            });
   }
 
   @Override
-  protected Hold.Outcome end(Hold hold, List<Link> links) {
-    Hold.Outcome outcome = Hold.Outcome.NONE;
+  protected Hold.Outcome end(Hold hold, List<Link> links) throws IOException, InterruptedException {
+    return ask(ends(links), node -> network.gates(node).end(hold, peers(node, links))).stream()
+        .reduce(Hold.Outcome.NONE, Hold.Outcome::plus);
+  }
+
+  @Override
+  protected void send(Hold hold, List<Link> links) throws IOException, InterruptedException {
+    List<Link> testable = links.stream().filter(this::testable).toList();
+    var _ =
+        ask(
+            testable.stream().map(Link::from).distinct().toList(),
+            node -> {
+              network.gates(node).send(hold, peers(node, testable).receivers());
+              return true;
+            });
+  }
+
+  @Override
+  protected Map<Link, Position> find(Hold hold, List<Link> links)
+      throws IOException, InterruptedException {
+    List<String> receivers = links.stream().map(Link::to).distinct().toList();
+    List<Map<String, Position>> answers =
+        ask(receivers, node -> network.gates(node).find(hold, peers(node, links).senders()));
+    Map<Link, Position> found = new HashMap<>();
     for (Link link : links) {
-      outcome = outcome.plus(gate(link).end(hold));
+      Position at = answers.get(receivers.indexOf(link.to())).get(address(link.from()));
+      found.put(
+          link,
+          at == Position.UNSEEN && !testable(link)
+              ? Position.UNTESTABLE
+              : Objects.requireNonNull(at));
     }
-    links.forEach(link -> gate(new Link(link.to(), link.from())).endReverse(hold));
-    return outcome;
-  }
-
-  @Override
-  protected void send(Hold hold, Link link) {
-    if (sockets(link.to()).isPresent()) {
-      sockets(link.from())
-          .ifPresent(from -> from.send(network.node(link.to()).address(), hold.token()));
-    }
-  }
-
-  @Override
-  protected Position find(Hold hold, Link link) {
-
-    String from = network.node(link.from()).address();
-    if (sockets(link.to()).filter(to -> to.arrived(from, hold.token())).isPresent()) {
-      return Position.ARRIVED;
-    }
-    if (gate(link).keepsTestOf(hold)) {
-      return Position.HELD;
-    }
-    return network.shaper(link.from()).isPresent() && network.shaper(link.to()).isPresent()
-        ? Position.UNSEEN
-        : Position.UNTESTABLE;
+    return found;
   }
 
   @Override
@@ -104,15 +140,34 @@ final class PacketHolds extends LinkHolds {
     return traffic.requireUsed(probes, links);
   }
 
-  private Optional<GateSockets> sockets(String node) {
-    return network.shaper(node).flatMap(TrafficShaper::sockets);
+  /** Asks hosts all at once. Local gates answer sooner than another thread would start. */
+  private <R> List<R> ask(Collection<String> nodes, Parallel.Query<String, R> query)
+      throws IOException, InterruptedException {
+    if (!remote.isEmpty()) {
+      return Parallel.map(nodes, query);
+    }
+    List<R> answers = new ArrayList<>();
+    for (String node : nodes) {
+      answers.add(query.of(node));
+    }
+    return answers;
   }
 
-  private PacketGate gate(Link link) {
-    PacketGate gate = gates.get(link);
-    if (gate == null) {
-      throw new IllegalArgumentException("no such link: " + link);
-    }
-    return gate;
+  private boolean testable(Link link) {
+    return network.hasQueues(link.from()) && network.hasQueues(link.to());
+  }
+
+  private static List<String> ends(List<Link> links) {
+    return links.stream().flatMap(link -> Stream.of(link.to(), link.from())).distinct().toList();
+  }
+
+  private NodeGates.Peers peers(String node, List<Link> links) {
+    return new NodeGates.Peers(
+        links.stream().filter(it -> it.to().equals(node)).map(it -> address(it.from())).toList(),
+        links.stream().filter(it -> it.from().equals(node)).map(it -> address(it.to())).toList());
+  }
+
+  private String address(String node) {
+    return network.node(node).address();
   }
 }

@@ -3,6 +3,7 @@ package dev.assay.cluster.ssh;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.packet.HostStack;
 import dev.assay.cluster.packet.NetworkStack;
+import dev.assay.cluster.packet.NodeGates;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -92,6 +93,7 @@ public final class AgentMain {
     Agent agent = new Agent(directory, stack, channel.remote(HarnessCalls.class));
     channel.serve(AgentCalls.class, agent);
     channel.serve(NetworkStack.class, stack);
+    channel.serve(NodeGates.class, stack.gates());
     Runtime.getRuntime().addShutdownHook(new Thread(() -> shutDown(channel, agent)));
     out.write(GREETING.getBytes(StandardCharsets.UTF_8));
     channel.start();

@@ -90,7 +90,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     ofNodes.removeAll(LinkFaults.KINDS);
     this.network = new NodeNetworks(nodes);
     NetworkFaults links =
-        new NetworkFaults(network, new LinkFaults(proxy()), LinkFaults.KINDS, false);
+        new NetworkFaults(network, new LinkFaults(proxy()), LinkFaults.KINDS, true);
     dispatcher.add(List.of(new HostFaults(nodes, ofNodes), links));
   }
 

@@ -5,6 +5,7 @@ import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.linux.Libraries;
 import dev.assay.cluster.packet.NetworkStack;
+import dev.assay.cluster.packet.NodeGates;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.JvmFlags;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
@@ -50,6 +51,7 @@ final class HostConnection {
   final RpcChannel channel;
   final AgentCalls agent;
   final NetworkStack stack;
+  final NodeGates gates;
   final long pid;
   final AgentCalls.Facts facts;
 
@@ -100,6 +102,7 @@ final class HostConnection {
           new RpcChannel(process.getInputStream(), process.getOutputStream(), RpcChannel.SILENCE);
       this.agent = channel.remote(AgentCalls.class);
       this.stack = channel.remote(NetworkStack.class);
+      this.gates = channel.remote(NodeGates.class);
       channel.start();
       this.pid = agent.pid();
       this.facts = agent.examine(survey.noRoot());

@@ -5,6 +5,7 @@ import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.node.PlannedNode;
 import dev.assay.cluster.packet.NetworkStack;
 import dev.assay.cluster.packet.NetworkedNode;
+import dev.assay.cluster.packet.NodeGates;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.Cluster.NodeStatus;
@@ -147,6 +148,11 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
   @Override
   public NetworkStack stack() {
     return host.stack;
+  }
+
+  @Override
+  public Optional<NodeGates> remoteGates() {
+    return Optional.of(host.gates);
   }
 
   /** The host's namespace outlasts the node's processes. */

@@ -86,8 +86,7 @@ abstract class RealBackend implements Backend {
   public final boolean supports(Feature feature) {
     return switch (feature) {
       case SCHEDULES, EARLY_STOP -> true;
-      case EXPLORATION -> !outlivesRuns();
-      case STRETCHES -> !outlivesRuns() && !(this instanceof HostsBackend);
+      case EXPLORATION, STRETCHES -> !outlivesRuns();
     };
   }
 
