@@ -172,7 +172,7 @@ final class RpcChannel {
           arguments, at -> JSON.treeToValue(request.body().get(at), JSON.constructType(types[at])));
       Object result = handler.method().invoke(handler.target(), arguments);
       send(new Message(request.id(), "", JSON.valueToTree(result), ""));
-    } catch (ReflectiveOperationException | RuntimeException e) {
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       Throwable cause = e instanceof InvocationTargetException call ? call.getTargetException() : e;
       boolean plain =
           cause.getClass() == IOException.class || cause instanceof EnvironmentException;
