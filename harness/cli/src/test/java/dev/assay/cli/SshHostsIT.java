@@ -3,6 +3,8 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.checker.exercise.StretchPace;
+import dev.assay.checker.history.History;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.linux.Privileges;
@@ -187,10 +189,40 @@ final class SshHostsIT {
     assertValid(THREE + "--system zookeeper --workload set --time-limit 10s");
   }
 
+  /** Asserts that the latest run had holds, and that its stretches did not end early. */
+  private StretchPace assertStretches() throws IOException {
+    History history = History.read(latest("history.jsonl"));
+    StretchPace pace = StretchPace.of(history.entries()).orElseThrow();
+    assertThat(pace.obstacle()).isEmpty();
+    assertThat(latest("history.jsonl"))
+        .content()
+        .containsPattern("[1-9]\\d* messages of the servers were held")
+        .doesNotContain("\"proven\":false");
+    return pace;
+  }
+
   @Test
-  void aDescribedServerIsValid() throws Exception {
+  void aDefaultRunHasStretchesAndLeavesNothingBehind() throws Exception {
+    var _ = assay(0, "run " + THREE + "--time-limit 20s");
+    assertThat(assertStretches().elections()).isPositive();
+    assertHealed("h1", "h2", "h3");
+  }
+
+  @Test
+  void aDescribedServerIsValidUnderTheOverlappingFaultsOfAStretch() throws Exception {
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");
-    assertValid(THREE + description("etcd") + "--time-limit 10s");
+    Files.writeString(
+        folder.resolve("s"),
+        """
+        millis=1000
+        partition-one 10 50 stretch=1 roles=leader hold=true await=lag+writes:2
+        pause 20 10 stretch=1 roles=leader until=leader+writes:1
+        power-loss 40 10 stretch=1 roles=f1 sudden=true
+        kill 70 10 stretch=1 roles=leader await=settle+messages:2 until=leader
+        """);
+    assertThat(assay(0, "run " + THREE + description("etcd") + "--schedule s"))
+        .contains("proven (kill, partition-one, pause, power-loss)");
+    assertThat(assertStretches().elections()).isGreaterThanOrEqualTo(2);
   }
 
   @Test
@@ -349,9 +381,12 @@ final class SshHostsIT {
   }
 
   @Test
-  void aHostIsHealedEvenIfItsAgentIsKilled() throws Exception {
-    Process run = during("", "partition-one 500 300000 roles=n3");
+  void aHoldSparesOtherProgramsAndEndsEvenIfTheAgentIsKilled() throws Exception {
+    String minutes = "time:9999+".repeat(9) + "time:9999";
+    Process run = during("", "partition-one 10 10 stretch=1 roles=n3 hold=true until=" + minutes);
     try {
+      Objects.requireNonNull(bystanders).assertFasterThan(DELAY_MILLIS);
+      assertThat(hosts().leftovers("h3")).contains("inet assay", "NFQUEUE");
       var _ =
           hosts()
               .on(

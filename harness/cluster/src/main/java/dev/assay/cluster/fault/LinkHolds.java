@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public abstract class LinkHolds implements Traffic {
   private static final Logger LOG = LoggerFactory.getLogger(LinkHolds.class);
   private static final Duration LIMIT = Duration.ofSeconds(10);
-  private static final Duration TRIAL_LIMIT = Duration.ofSeconds(3);
+  private static final Duration TRIAL_LIMIT = Duration.ofSeconds(5);
   private static final Duration RESEND = Duration.ofMillis(100);
 
   private final Map<Integer, Hold> holds = new ConcurrentHashMap<>();

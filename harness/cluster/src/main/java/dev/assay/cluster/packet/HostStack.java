@@ -130,7 +130,7 @@ public final class HostStack extends LocalStack {
     }
     if (!table.narrow()) {
       return "packet rules cannot select the node by its cgroup, so they would hold other programs'"
-                 + " traffic";
+          + " traffic";
     }
     return portsLack(
         KernelText.read(Path.of("/proc/sys/net/ipv4/ip_local_port_range")),
