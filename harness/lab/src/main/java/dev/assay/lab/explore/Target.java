@@ -128,8 +128,10 @@ public record Target(
     return can(FaultKind.DISK_SLOW);
   }
 
+  /** The script of a computed state names no workload. */
   private boolean suitsStates(String workload) {
-    return catalog.named(workload).abilities().contains(Workload.Ability.CRASH_STATES);
+    return !workload.isEmpty()
+        && catalog.named(workload).abilities().contains(Workload.Ability.CRASH_STATES);
   }
 
   /** The workload of the first scripts: if possible, one that suits crash states. */

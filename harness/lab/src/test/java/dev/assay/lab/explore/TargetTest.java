@@ -58,6 +58,7 @@ class TargetTest {
     assertThat(target.workloads())
         .filteredOn(name -> target.records(Script.of(name)))
         .containsExactly("crashed2");
+    assertThat(target.records(Script.of(""))).isFalse();
     assertThat(target.run(Script.of("crashed2").work(1), 1).spec().workload())
         .isEqualTo("crashed2");
     assertThat(target.limits()).noneMatch(note -> note.contains("stretches"));
