@@ -1,6 +1,7 @@
 package dev.assay.simulator;
 
 import dev.assay.server.broadcast.AtomicBroadcast;
+import dev.assay.server.bug.SeededBug;
 import dev.assay.server.env.Env;
 import dev.assay.server.env.Event;
 import dev.assay.server.log.CorruptionException;
@@ -65,7 +66,8 @@ final class StoringProgram implements Program {
   @Override
   public void start() {
     try {
-      storage = Storage.open(env, segmentBytes, BUDGET, Set.of()).storage();
+      // Any seeded bug turns off the storage's own checks, so that the tests can violate them.
+      storage = Storage.open(env, segmentBytes, BUDGET, Set.of(SeededBug.SYNC_SKIPPED)).storage();
     } catch (CorruptionException damaged) {
       env.halt(damaged.toString());
     }
