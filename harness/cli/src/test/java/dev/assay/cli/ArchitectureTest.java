@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,21 @@ final class ArchitectureTest {
   }
 
   @Test
+  void noFilesImportEachOtherInACircle() {
+    ImportGraph graph = ImportGraph.ofMainFiles(tree);
+    assertThat(graph.imports().get(Main.class.getName())).anyMatch(graph.imports()::containsKey);
+    assertThat(graph.circles()).isEmpty();
+  }
+
+  @Test
+  void aCircleOfThreeImportsIsFound() {
+    Map<String, Set<String>> imports =
+        Map.of("a", Set.of("b"), "b", Set.of("c"), "c", Set.of("d"), "d", Set.of("b"));
+    assertThat(new ImportGraph(new TreeMap<>(imports)).circles())
+        .containsExactly(List.of("b", "c", "d"));
+  }
+
+  @Test
   void theServersStateMachineKnowsItsProtocolOnlyAsABroadcast() {
     noClasses()
         .that()
@@ -161,7 +177,8 @@ final class ArchitectureTest {
             SERVER + "tree..", SERVER + "client..", SERVER + "broadcast..", SERVER + "node..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage(SERVER + "zab..", SERVER + "paxos..", SERVER + "replication..", SERVER + "log..")
+        .resideInAnyPackage(
+            SERVER + "zab..", SERVER + "paxos..", SERVER + "replication..", SERVER + "log..")
         .check(server());
   }
 
