@@ -76,7 +76,7 @@ public record RunnerBench(int clients, long millis, int rounds, long seed) {
     long cpu = Rounds.processCpu();
     try (HistoryWriter writer = HistoryWriter.create(file);
         Stage stage = new MemoryStage(spec)) {
-      var _ = Run.drive(stage, spec, List.of(), false, writer);
+      var _ = stage.drive(spec, spec.faults(), List.of(), false, writer);
     }
     cpu = Rounds.processCpu() - cpu;
     List<Entry> history = History.read(file).entries();

@@ -9,36 +9,19 @@ import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.disk.NodeDisk;
-import dev.assay.core.fault.FailoverFaults;
-import dev.assay.core.fault.PlanStep;
-import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.fault.Stretch;
-import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
-import dev.assay.core.run.Seed;
 import dev.assay.core.run.TimeRange;
-import dev.assay.core.runner.Runner;
-import dev.assay.core.runner.Runner.RunParts;
-import dev.assay.core.spi.Cluster;
-import dev.assay.core.spi.Driver;
-import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.backend.Recording;
-import dev.assay.engine.backend.Stage;
 import dev.assay.engine.backend.StretchDecision;
 import dev.assay.engine.backend.StretchDecision.Origin;
-import dev.assay.nemesis.ClientLines;
 import dev.assay.nemesis.FaultKinds;
-import dev.assay.nemesis.MinorityFaults;
-import dev.assay.nemesis.PlannedNemesis;
-import dev.assay.nemesis.Shortlist;
-import dev.assay.nemesis.Stretches;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -104,54 +87,6 @@ public final class Run {
       }
       throw failed;
     }
-  }
-
-  /**
-   * Runs the workload and the plan on a stage, and returns the plan with the faults that the run
-   * drew or added. With {@code replay}, the plan comes from an earlier run and no new faults are
-   * added.
-   */
-  public static List<PlannedFault> drive(
-      Stage stage, RunSpec spec, List<PlannedFault> plan, boolean replay, HistorySink sink)
-      throws IOException, InterruptedException {
-    return drive(stage, spec, spec.faults(), plan, replay, sink);
-  }
-
-  /** The same for faults that the user asked for with these {@code words}. */
-  public static List<PlannedFault> drive(
-      Stage stage,
-      RunSpec spec,
-      List<String> words,
-      List<PlannedFault> plan,
-      boolean replay,
-      HistorySink sink)
-      throws IOException, InterruptedException {
-    Stage.Parts parts = stage.parts();
-    Driver driver = parts.driver();
-    Cluster cluster = parts.cluster();
-    ClientLines lines = new ClientLines(stage.observing(sink), driver);
-    boolean stepwise = PlanStep.isStepwise(plan);
-    Nemesis nemesis =
-        new PlannedNemesis(cluster, driver, plan, lines, Shortlist.implied(words, spec.faults()));
-    Duration limit = Duration.ofMillis(spec.timeLimitMillis());
-    FailoverFaults failover =
-        stepwise || !parts.steers()
-            ? null
-            : replay
-                ? MinorityFaults.NONE
-                : MinorityFaults.of(spec.faults(), spec.nodeNames(), limit);
-    Runner runner =
-        new Runner(
-            new RunParts(
-                spec, plan, driver, cluster, nemesis, parts.workload(), parts.clients(), lines),
-            parts.settings(),
-            failover);
-    List<String> swarm = spec.faultPolicy().swarm();
-    if (!replay && !swarm.isEmpty()) {
-      runner.drawFrom(new Stretches(swarm, cluster.voters().size(), new Seed(spec.seed())));
-    }
-    stage.execute(runner);
-    return runner.plan();
   }
 
   /** Checks a history with its workload's checkers. */

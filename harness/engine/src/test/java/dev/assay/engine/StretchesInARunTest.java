@@ -95,9 +95,9 @@ class StretchesInARunTest {
       boolean replay = !plan.isEmpty();
       try {
         plan =
-            Run.drive(
-                this,
+            drive(
                 spec,
+                spec.faults(),
                 replay ? plan : backend.plan(spec, NodeGroups.of(cluster.nodes())),
                 replay,
                 history::add);

@@ -10,7 +10,6 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.SystemLabel;
 import dev.assay.engine.RepeatCommand;
-import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
@@ -35,7 +34,7 @@ public record Recording(
     try (HistoryWriter writer = HistoryWriter.create(files.history());
         Stage stage = opener.open()) {
       List<PlannedFault> all =
-          Run.drive(stage, spec, run.faultWords(), run.plan(), test.faults().fixed(), writer);
+          stage.drive(spec, run.faultWords(), run.plan(), test.faults().fixed(), writer);
       if (!all.equals(run.plan())) {
         RunSpecJson.write(files.run(), run.withPlan(all));
       }

@@ -242,7 +242,7 @@ public final class Simulation implements Stage {
 
   private List<PlannedFault> play(HistorySink sink) {
     try {
-      return Run.drive(this, spec, plan, !drawsStretches(spec, plan), sink);
+      return drive(spec, spec.faults(), plan, !drawsStretches(spec, plan), sink);
     } catch (IOException | InterruptedException impossible) {
       throw new AssertionError("unexpected I/O error or interrupt in a simulated run", impossible);
     }
