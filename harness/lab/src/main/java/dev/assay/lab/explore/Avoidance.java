@@ -97,14 +97,20 @@ final class Avoidance {
       } else if (each.faults().isEmpty()) {
         workloads.addAll(each.workloads());
       } else if (Collections.disjoint(faults, each.faults())) {
-        List<String> choices = choices(each.faults(), faults);
-        if (!choices.isEmpty()) {
-          faults.add(choices.get(random.nextInt(choices.size())));
-        }
+        // A fault that other findings also need is more likely their cause.
+        List<String> choices = new ArrayList<>(choices(each.faults(), faults));
+        Collections.shuffle(choices, random);
+        choices.stream()
+            .max(Comparator.comparingLong(fault -> needing(fault, triggers)))
+            .ifPresent(faults::add);
       }
     }
     return new Omission(
         faults, sites, workloads.containsAll(target.workloads()) ? Set.of() : workloads);
+  }
+
+  private static long needing(String fault, List<Trigger> triggers) {
+    return triggers.stream().filter(each -> each.faults().contains(fault)).count();
   }
 
   /** A destructive fault is the likeliest cause, and protocol bugs can be found without it. */

@@ -1,7 +1,6 @@
 package dev.assay.lab.explore;
 
 import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Purpose;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,11 +26,7 @@ record CrashSite(String fault, String call) {
     if (job.state() != null) {
       return of(job.state());
     }
-    return job.features().stream()
-        .findFirst()
-        .filter(_ -> job.purpose() == Purpose.CRASH)
-        .map(feature -> feature.split("@", 2))
-        .map(parts -> at(Crash.valueOf(parts[0]).family(), parts[1]));
+    return Optional.ofNullable(job.aim()).map(aim -> at(aim.crash().family(), aim.point().key()));
   }
 
   /** A power loss also does what a kill does. */

@@ -194,8 +194,8 @@ public final class ExploreFiles {
         .toString();
   }
 
-  private List<String> notes(Target target, Frontier frontier) {
-    List<String> notes = new ArrayList<>(frontier.states.notes());
+  private List<String> notes(Target target, Sources sources) {
+    List<String> notes = new ArrayList<>(sources.states.notes());
     if (!hasRoom()) {
       notes.add(
           "The recordings have reached %d GiB, so no further ones were kept."
@@ -210,7 +210,7 @@ public final class ExploreFiles {
   ExploreTable write(
       Target target,
       List<ExploreTable.Finding> findings,
-      Frontier frontier,
+      Sources sources,
       List<ExploreTable.Trial> trials) {
     String command = again + " --seed " + head.seed();
     ExploreTable table =
@@ -218,11 +218,11 @@ public final class ExploreFiles {
             target.place().system(),
             head.seed(),
             command,
-            notes(target, frontier),
+            notes(target, sources),
             findings,
-            frontier.table(),
-            frontier.templates(),
-            frontier.roleSequences(),
+            sources.crashes.table(),
+            sources.coverage.templates(),
+            sources.coverage.roleSequences(),
             trials);
     for (ExploreTable.Finding each : findings) {
       String comment =

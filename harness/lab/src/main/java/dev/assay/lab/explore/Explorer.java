@@ -50,13 +50,12 @@ public final class Explorer {
   private final Target target;
   private final Seed seed;
   private final ExploreFiles files;
-  private final Frontier frontier;
+  private final Sources sources;
   private final WaiverCheck waivers;
   private final Findings findings;
-  private final TrialDurations durations = new TrialDurations();
   private final List<ExploreTable.Trial> trials = new ArrayList<>();
   private long started;
-  private final TrialChooser chooser;
+  private final TrialScheduler scheduler;
   private final Map<Integer, List<Entry>> crashes = new HashMap<>();
   private int errors;
   private Stopwatch written = new Stopwatch();
@@ -84,8 +83,8 @@ public final class Explorer {
     this.files = files;
     this.waivers = new WaiverCheck(waivers, target.place().system());
     this.findings = new Findings(this.waivers);
-    this.frontier = new Frontier(target, shard);
-    this.chooser = new TrialChooser(frontier, findings);
+    this.sources = new Sources(target, shard, findings);
+    this.scheduler = new TrialScheduler(target, sources, findings);
     files.readJournal(outcome -> {
       start(outcome.job());
       var _ = record(outcome);
@@ -107,7 +106,7 @@ public final class Explorer {
       Listener listener,
       Watcher watcher)
       throws IOException, InterruptedException {
-    var runner = new TrialRunner(target, files, frontier.states, waivers, listener, watcher);
+    var runner = new TrialRunner(target, files, sources.states, waivers, listener, watcher);
     return search(
         loop,
         startup,
@@ -128,7 +127,7 @@ public final class Explorer {
       throws IOException, InterruptedException {
     between = new Stopwatch();
     long before = trials.isEmpty() ? 0 : trials.getLast().endMillis();
-    TimeBudget budget = new TimeBudget(loop, startup, durations, progress);
+    TimeBudget budget = new TimeBudget(loop, startup, scheduler.durations, progress);
     try {
       loop.run(
           () -> next(budget, lanes, mostFindings),
@@ -151,7 +150,7 @@ public final class Explorer {
     Job job =
         started >= MOST_TRIALS
             ? null
-            : chooser.next(budget, lanes, mostFindings, own.fork("choice").random());
+            : scheduler.next(budget, lanes, mostFindings, own.fork("choice").random());
     if (job == null) {
       return null;
     }
@@ -162,9 +161,7 @@ public final class Explorer {
 
   private void start(Job job) {
     started++;
-    chooser.started(job);
-    frontier.started(job);
-    findings.started(job);
+    scheduler.started(job);
   }
 
   /**
@@ -199,7 +196,7 @@ public final class Explorer {
       throw new UncheckedIOException(new NotStartedException(outcome.reason() + hint));
     }
     files.append(record(outcome));
-    Set<String> evidence = new HashSet<>(frontier.states.recordings());
+    Set<String> evidence = new HashSet<>(sources.states.recordings());
     for (Finding each : findings.all()) {
       evidence.addAll(List.of(each.first.folder(), each.smallest.folder()));
     }
@@ -223,22 +220,17 @@ public final class Explorer {
 
   /** Records an outcome, and returns it reduced to its new coverage. */
   private Outcome record(Outcome outcome) {
-    Outcome news = outcome.with(frontier.ended(outcome), outcome.endMillis());
-    findings.ended(outcome);
-    frontier.states.dropRepeats(findings::knows);
-    chooser.ended(outcome);
-    durations.ended(outcome);
+    Outcome news = outcome.with(scheduler.ended(outcome), outcome.endMillis());
     if (!news.seen().states().isEmpty()) {
       files.keepRecording(outcome.folder(), target.place().nodeNames());
     }
-    String purpose = outcome.job().purpose().name().toLowerCase(Locale.ROOT);
     trials.add(
         new ExploreTable.Trial(
-            purpose,
+            outcome.job().purpose().word(),
             isWaived(outcome) ? Status.WAIVED : outcome.status(),
             outcome.proven(),
             outcome.endMillis(),
-            frontier.coverage(),
+            sources.coverage.size(),
             outcome.ownMillis()));
     return news;
   }
@@ -251,7 +243,7 @@ public final class Explorer {
   private ExploreTable write() {
     written = new Stopwatch();
     List<ExploreTable.Finding> found = findings.all().stream().map(this::describe).toList();
-    return files.write(target, found, frontier, List.copyOf(trials));
+    return files.write(target, found, sources, List.copyOf(trials));
   }
 
   private static String progress(Finding finding) {

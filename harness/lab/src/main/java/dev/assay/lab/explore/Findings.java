@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Collects invalid trials with the same signature into findings, confirms each finding by a replay,
  * and shrinks it. Journals refer to findings by number, so an old journal must keep its numbers.
  */
-final class Findings {
+final class Findings implements TrialSource {
   static final int MOST_REPLAYS = 3;
   static final int STATE_REPLAYS = 5;
   static final int MOST = 100;
@@ -155,12 +155,8 @@ final class Findings {
 
     /** A crash state has missed its deadline alone before it became a finding. */
     private Job replayJob() {
-      return new Job(
-          Purpose.REPLAY,
-          replay(),
-          first.missedDeadline() && !ofState() ? List.of(Job.ALONE) : List.of(),
-          number,
-          first.job().state());
+      boolean alone = first.missedDeadline() && !ofState();
+      return new Job(Purpose.REPLAY, replay(), number, alone, first.job().state(), null);
     }
 
     /** Each suspect alone, and then each half. */
@@ -254,14 +250,25 @@ final class Findings {
             .filter(each -> each.confirmed)
             .flatMap(each ->
                 each.smaller().stream()
-                    .map(script -> new Job(Purpose.SHRINK, script, List.of(), each.number)));
-    return Stream.concat(replays, smaller).findFirst();
+                    .map(
+                        script -> new Job(Purpose.SHRINK, script, each.number, false, null, null)));
+    return firstOfState().or(() -> Stream.concat(replays, smaller).findFirst());
   }
 
-  /** The first replay of a crash state, or with {@code all} any that it still needs. */
-  Optional<Job> nextQuick(boolean all) {
+  @Override
+  public @Nullable Job next(Turn turn) {
+    return next().orElse(null);
+  }
+
+  @Override
+  public boolean isUrgent(Turn turn) {
+    return turn.closing() || firstOfState().isPresent();
+  }
+
+  /** The first replay of a crash state is short, and confirms its finding. */
+  private Optional<Job> firstOfState() {
     return idle().stream()
-        .filter(each -> each.ofState() && each.needsReplay() && (all || each.replays == 0))
+        .filter(each -> each.ofState() && each.replays == 0)
         .map(Finding::replayJob)
         .findFirst();
   }
@@ -272,13 +279,15 @@ final class Findings {
         .anyMatch(each -> (each.confirmed || each.ofState()) && each.explains(outcome));
   }
 
-  void started(Job job) {
+  @Override
+  public void started(Job job) {
     if (job.finding() > 0) {
       all.get(job.finding() - 1).busy = true;
     }
   }
 
-  void ended(Outcome outcome) {
+  @Override
+  public void ended(Outcome outcome) {
     if (outcome.job().finding() > 0 || outcome.status() == Status.INVALID) {
       add(outcome);
       groups = CauseGroup.of(all, Finding::status, Finding::symptom);

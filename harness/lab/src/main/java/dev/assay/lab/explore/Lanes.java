@@ -57,22 +57,22 @@ public final class Lanes {
     return most;
   }
 
-  /** The lanes for live trials that mostly wait for slow elections. */
+  /** The lanes for trials that mostly wait for elections. */
   int waiting() {
     return Math.min(most, 3 * live);
   }
 
-  /** The number of trials that may run now. */
-  int open(long nowMillis, int running, boolean stretches) {
+  /** The number of trials that may run now, with or without {@code headroom}. */
+  int open(long nowMillis, int running, boolean headroom) {
     if (nowMillis - sampledMillis >= SAMPLE_MILLIS) {
       sampledMillis = nowMillis;
-      double busy = load.getAsDouble() + (stretches ? HEADROOM : 0);
+      double busy = load.getAsDouble() + (headroom ? HEADROOM : 0);
       // One trial has just ended. A lane that is not used says nothing about another.
       int change = busy > BUSY ? -1 : busy < IDLE && running + 1 >= open ? 1 : 0;
       open = Math.clamp((long) open + change, least, most);
     }
     // Starts come in bursts, between which two lanes leave the processors idle.
-    open = stretches ? open : Math.max(open, waiting());
+    open = headroom ? open : Math.max(open, waiting());
     return open;
   }
 }

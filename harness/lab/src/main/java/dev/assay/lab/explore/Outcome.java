@@ -1,8 +1,11 @@
 package dev.assay.lab.explore;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Wording;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -52,39 +55,61 @@ record Outcome(
     STATE,
     CRASH,
     MIX,
-    SWARM,
+    @JsonProperty("SWARM")
+    STRETCH,
     VARY,
     REPLAY,
-    SHRINK
+    SHRINK;
+
+    /** Its name in {@code explore.json}. */
+    String word() {
+      return this == STRETCH ? "swarm" : name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether its trials search with faults that depend on timing, and so need idle processors. */
+    boolean needsLiveLane() {
+      return this != LEARN && this != STATE && this != REPLAY && this != SHRINK;
+    }
   }
 
   /**
    * A trial that is to be run.
    *
-   * @param features the features that the trial covers; each lowers the priority of later trials
-   *     with the same feature
    * @param finding the number of the finding that it replays or shrinks; else 0
+   * @param alone whether no other trial may run beside it
    * @param state the crash state on which it starts, instead of running the script; else null
+   * @param aim null unless its purpose is a crash
    */
   record Job(
       Purpose purpose,
       Script script,
-      List<String> features,
       int finding,
-      @Nullable StateCut state) {
-    /** The feature of a trial beside which no other may run. */
-    static final String ALONE = "alone";
-
-    Job(Purpose purpose, Script script, List<String> features, int finding) {
-      this(purpose, script, features, finding, null);
+      boolean alone,
+      @Nullable StateCut state,
+      @Nullable CrashAim aim) {
+    Job(Purpose purpose, Script script) {
+      this(purpose, script, 0, false, null, null);
     }
 
     static Job on(StateCut state, boolean alone) {
-      return new Job(Purpose.STATE, Script.of(""), alone ? List.of(ALONE) : List.of(), 0, state);
+      return new Job(Purpose.STATE, Script.of(""), 0, alone, state, null);
     }
 
-    boolean alone() {
-      return features.contains(ALONE);
+    /** Older journals have {@code features} instead of {@code alone} and {@code aim}. */
+    @JsonCreator
+    static Job read(
+        Purpose purpose,
+        Script script,
+        int finding,
+        @Nullable Boolean alone,
+        @Nullable StateCut state,
+        @Nullable CrashAim aim,
+        @Nullable List<String> features) {
+      if (features == null) {
+        return new Job(purpose, script, finding, Boolean.TRUE.equals(alone), state, aim);
+      }
+      CrashAim stored = purpose == Purpose.CRASH ? CrashAim.ofFeatures(features) : null;
+      return new Job(purpose, script, finding, features.contains("alone"), state, stored);
     }
 
     String title() {
@@ -97,9 +122,9 @@ record Outcome(
                     .reduce((one, other) -> one + ", " + other)
                     .orElse("sustained writes");
         case STATE -> Objects.requireNonNull(state).title();
-        case CRASH -> Frontier.describe(this);
+        case CRASH -> Objects.requireNonNull(aim).title();
         case MIX, VARY -> Mutations.pair(script.workload(), String.join(", ", script.kinds()));
-        case SWARM -> {
+        case STRETCH -> {
           int count = script.stretches().size();
           yield script.workload() + " in " + count + (count == 1 ? " stretch" : " stretches");
         }

@@ -93,7 +93,7 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
   private static List<String> goals(CrashPoint point, DiskLoss loss, List<DiskLoss> possible) {
     if (point.event().isEmpty()) {
       return loss == DiskLoss.KILL || loss == DiskLoss.UNSYNCED
-          ? List.of(StateFrontier.END + point.key() + loss)
+          ? List.of(StateTrials.END + point.key() + loss)
           : List.of();
     }
     boolean power = point.event().startsWith("sync:") && possible.contains(DiskLoss.UNSYNCED);

@@ -36,8 +36,13 @@ final class TimeBudget {
     this.announce = announce;
   }
 
-  Duration total() {
-    return loop.budget();
+  long leftMillis() {
+    return loop.budget().toMillis() - elapsedMillis();
+  }
+
+  /** Whether the last tenth of the budget has begun. */
+  boolean isEnding() {
+    return leftMillis() < loop.budget().toMillis() / 10;
   }
 
   long elapsedMillis() {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 record TrialRunner(
     Target target,
     ExploreFiles files,
-    StateFrontier states,
+    StateTrials states,
     WaiverCheck waivers,
     Explorer.Listener listener,
     Explorer.Watcher watcher) {

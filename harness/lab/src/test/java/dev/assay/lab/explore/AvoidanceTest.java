@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 class AvoidanceTest {
-  private final Target target = StateFrontierTest.target();
+  private final Target target = StateTrialsTest.target();
   private final Findings findings = new Findings(WaiverCheck.NONE);
   private final Avoidance avoidance = new Avoidance(target, findings);
   private final RandomGenerator random = new SplittableRandom(1);
@@ -67,32 +67,29 @@ class AvoidanceTest {
 
   @Test
   void aFindingWithoutFaultsIsAvoidedByOtherWorkloads() {
-    Job calm = new Job(Purpose.MIX, Script.of("lock").work(100), List.of(), 0);
+    Job calm = new Job(Purpose.MIX, Script.of("lock").work(100));
     ended(Searches.invalid(calm, "exclusive: two-holders", ""));
     assertThat(next().from(target).workloads()).containsExactly("register", "set");
   }
 
   @Test
   void omittedStatesArePassedOverButNotLost() {
-    StateFrontier states = new StateFrontier(target, new Shard(1, 1));
-    StateCut control = StateFrontierTest.CONTROL;
+    StateTrials states = new StateTrials(target, new Shard(1, 1));
+    StateCut control = StateTrialsTest.CONTROL;
     var _ = states.add(List.of(control, state(DiskLoss.DATA, "sync:a")), true);
-    Job first = Objects.requireNonNull(states.next(random));
-    states.started(first, control);
-    states.ended(Searches.valid(first, target), control);
+    Job first = Objects.requireNonNull(states.next(Searches.turn(Omission.NONE)));
+    states.started(first);
+    states.ended(Searches.valid(first, target));
     losesData("sync:a");
-    states.omit(next());
-    assertThat(states.next(random)).isNull();
-    states.omit(Omission.NONE);
-    assertThat(states.next(random)).isNotNull();
+    assertThat(states.next(Searches.turn(next()))).isNull();
+    assertThat(states.next(Searches.turn(Omission.NONE))).isNotNull();
   }
 
   @Test
   void oneBugFoundLiveAndAsACrashStateIsOneGroup() {
     losesData("sync:a");
     Script live = Script.of("register").begin("power-loss", List.of("n1")).end();
-    ended(
-        Searches.invalid(new Job(Purpose.MIX, live, List.of(), 0), "linearizable: lost-write", ""));
+    ended(Searches.invalid(new Job(Purpose.MIX, live), "linearizable: lost-write", ""));
     assertThat(findings.groups()).singleElement().matches(group -> group.members().size() == 2);
   }
 }

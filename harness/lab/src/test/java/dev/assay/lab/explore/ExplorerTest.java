@@ -161,7 +161,7 @@ class ExplorerTest {
     var _ = search.run(ofMinutes(1));
     assertThat(search.outcomes)
         .extracting(each -> each.job().purpose())
-        .containsExactly(Purpose.SWARM, Purpose.REPLAY);
+        .containsExactly(Purpose.STRETCH, Purpose.REPLAY);
     assertThat(search.lines.get(1)).contains("exceed its time budget", "replay finding 1");
   }
 

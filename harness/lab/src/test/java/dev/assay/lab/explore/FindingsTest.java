@@ -18,7 +18,7 @@ class FindingsTest {
     for (String kind : kinds) {
       script = script.begin(kind, List.of("f1")).work(100).end();
     }
-    return new Job(Purpose.MIX, script, List.of(), 0);
+    return new Job(Purpose.MIX, script);
   }
 
   /** Runs all replays and steps of shrinking against a server that fails under one kind. */
@@ -57,7 +57,7 @@ class FindingsTest {
             .end()
             .end()
             .end();
-    Job crash = new Job(Purpose.CRASH, aimed, List.of(), 0);
+    Job crash = new Job(Purpose.CRASH, aimed);
     findings.ended(Searches.invalid(crash, "survives: node-exits", "empty snapshot"));
     followUp("kill", "survives: node-exits", "empty snapshot");
     Finding finding = findings.all().getFirst();
@@ -77,7 +77,7 @@ class FindingsTest {
 
   private static Outcome stretch(String kind) {
     Script script = Script.of("set").begin(kind, List.of("f1")).set("stretch", 1).end();
-    return Searches.invalid(new Job(Purpose.SWARM, script, List.of(), 0), "durable: lost", "");
+    return Searches.invalid(new Job(Purpose.STRETCH, script), "durable: lost", "");
   }
 
   @Test

@@ -8,9 +8,11 @@ import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Seen;
+import dev.assay.lab.explore.TrialSource.Turn;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** Targets and outcomes without a server. */
@@ -56,8 +58,13 @@ final class Searches {
         new CrashPoint(Scenarios.FIRST_START, "leader", "n1", "write:id", "", "", false, -1, 100));
     Seen seen =
         new Seen(job.script().duringStart() ? List.of() : points, List.of(), "0", 1_000, false);
-    long millis = job.purpose() == Outcome.Purpose.SWARM ? 20_000 : 1_000;
+    long millis = job.purpose() == Outcome.Purpose.STRETCH ? 20_000 : 1_000;
     return new Outcome(job, Status.VALID, true, "", "", "", seen, "", millis, 0);
+  }
+
+  /** A turn without a deadline. */
+  static Turn turn(Omission omission) {
+    return new Turn(omission, Long.MAX_VALUE, false, _ -> true, new SplittableRandom(1));
   }
 
   static Outcome invalid(Job job, String anomaly, String cause) {

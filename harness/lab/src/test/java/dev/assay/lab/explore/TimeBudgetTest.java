@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class TimeBudgetTest {
   @Test
   void aSlowFirstTrialDoesNotMakeTheOthersSeemTooLong() {
-    Job job = new Job(Purpose.LEARN, Script.of("set"), List.of(), 0);
+    Job job = new Job(Purpose.LEARN, Script.of("set"));
     TrialDurations durations = new TrialDurations();
     for (long millis : new long[] {20_000, 3_000}) {
       durations.ended(
@@ -43,8 +43,7 @@ class TimeBudgetTest {
               lines.add(line);
               announced.countDown();
             });
-    Queue<Job> jobs =
-        new ArrayDeque<>(List.of(new Job(Purpose.LEARN, Script.of("set"), List.of(), 0)));
+    Queue<Job> jobs = new ArrayDeque<>(List.of(new Job(Purpose.LEARN, Script.of("set"))));
     budget.started(jobs.element());
     loop.<Job, Boolean>run(
         jobs::poll,

@@ -16,69 +16,71 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SwarmTrialsTest {
+class StretchTrialsTest {
   private static final Target TARGET = Searches.target(3, true);
   private static final Shard WHOLE = new Shard(1, 1);
 
   /** Each trial takes ten seconds. */
-  private static List<Outcome> search(Frontier frontier, int trials, boolean elects) {
-    RandomGenerator random = new SplittableRandom(1);
+  private static List<Outcome> search(OneLane search, int trials, boolean elects) {
     List<Outcome> outcomes = new ArrayList<>();
     while (outcomes.size() < trials) {
-      Job job = frontier.next(random);
-      frontier.started(job);
-      outcomes.add(
-          new Outcome(job, Status.VALID, elects, "", "", "", Outcome.Seen.NOTHING, "", 10_000, 0));
-      var _ = frontier.ended(outcomes.getLast());
+      Job job = search.start();
+      Outcome.Seen seen = Searches.valid(job, TARGET).seen();
+      outcomes.add(new Outcome(job, Status.VALID, elects, "", "", "", seen, "", 10_000, 0));
+      search.end(outcomes.getLast());
     }
     return outcomes;
   }
 
-  private static List<Script> swarms(List<Outcome> outcomes) {
+  private static Job next(StretchTrials source) {
+    return Objects.requireNonNull(source.next(Searches.turn(Omission.NONE)));
+  }
+
+  private static List<Script> stretches(List<Outcome> outcomes) {
     return outcomes.stream()
         .map(Outcome::job)
-        .filter(job -> job.purpose() == Purpose.SWARM)
+        .filter(job -> job.purpose() == Purpose.STRETCH)
         .map(Job::script)
         .toList();
   }
 
   @Test
-  void stretchesGetMostOfTheFirstMinutesAndASmallerShareLater() {
-    List<Outcome> all = search(new Frontier(TARGET, WHOLE), 200, true);
-    assertThat(all.getFirst().job().purpose()).isEqualTo(Purpose.SWARM);
-    assertThat(swarms(all.subList(0, 18))).hasSizeBetween(10, 17);
-    assertThat(swarms(all.subList(100, 200))).hasSizeBetween(15, 40);
+  void stretchesGetMostOfTheTimeInTheirFirstPassAndASmallerShareLater() {
+    List<Outcome> all = search(new OneLane(TARGET, WHOLE), 200, true);
+    assertThat(all.getFirst().job().purpose()).isEqualTo(Purpose.STRETCH);
+    // Four trials are enough here for the first pass.
+    assertThat(stretches(all.subList(0, 6))).hasSizeBetween(4, 5);
+    assertThat(stretches(all.subList(100, 200))).hasSizeBetween(15, 40);
   }
 
   @Test
   void aServerThatElectsNoLeaderSoonGetsNoMoreStretches() {
-    assertThat(swarms(search(new Frontier(TARGET, WHOLE), 40, false))).hasSize(3);
+    assertThat(stretches(search(new OneLane(TARGET, WHOLE), 40, false))).hasSize(3);
   }
 
   @Test
   void aResumedSearchContinuesWithTheNextStretches() {
-    Frontier first = new Frontier(TARGET, WHOLE);
-    Frontier resumed = new Frontier(TARGET, WHOLE);
+    OneLane first = new OneLane(TARGET, WHOLE);
+    OneLane resumed = new OneLane(TARGET, WHOLE);
     List<Outcome> journal = search(first, 5, true);
     for (Outcome outcome : journal) {
-      resumed.started(outcome.job());
-      var _ = resumed.ended(outcome);
+      resumed.scheduler.started(outcome.job());
+      resumed.end(outcome);
     }
-    assertThat(swarms(search(resumed, 5, true)))
+    assertThat(stretches(search(resumed, 5, true)))
         .isNotEmpty()
-        .isEqualTo(swarms(search(first, 5, true)))
-        .doesNotContainAnyElementsOf(swarms(journal));
+        .isEqualTo(stretches(search(first, 5, true)))
+        .doesNotContainAnyElementsOf(stretches(journal));
   }
 
   @Test
   void shardsDrawDifferentStretches() {
-    assertThat(new SwarmTrials(TARGET, new Shard(1, 2)).next())
-        .isNotEqualTo(new SwarmTrials(TARGET, new Shard(2, 2)).next());
+    assertThat(next(new StretchTrials(TARGET, new Shard(1, 2))))
+        .isNotEqualTo(next(new StretchTrials(TARGET, new Shard(2, 2))));
   }
 
   @ParameterizedTest
@@ -123,22 +125,23 @@ class SwarmTrialsTest {
 
   @Test
   void aViolationInTheFirstStretchDoesNotHideTheOthers() {
-    SwarmTrials swarm = new SwarmTrials(TARGET, WHOLE);
-    Outcome.Job first = swarm.next();
-    swarm.started(first);
-    swarm.ended(
+    StretchTrials source = new StretchTrials(TARGET, WHOLE);
+    Outcome.Job first = next(source);
+    source.started(first);
+    source.ended(
         Searches.invalid(first, "linearizable: stale-read", "")
             .with(Outcome.Seen.suspecting(List.of(1L)), 0));
-    assertThat(swarm.next().script().stretches()).startsWith(5L, 6L);
+    assertThat(next(source).script().stretches()).startsWith(5L, 6L);
   }
 
   @Test
-  void onlyASlowServerGetsSeveralClustersAndOnlyInTheFirstMinutes() {
-    SwarmTrials swarm = new SwarmTrials(TARGET, WHOLE);
-    swarm.started(swarm.next());
-
-    assertThat(swarm.isBehind(8_000)).isFalse();
-    assertThat(swarm.isBehind(20_000)).isTrue();
-    assertThat(swarm.isBehind(200_000)).isFalse();
+  void aServerIsKnownToBeSlowBeforeItsFirstStretchesHaveEnded() {
+    StretchTrials source = new StretchTrials(TARGET, WHOLE);
+    source.started(next(source));
+    Outcome other = Searches.valid(new Job(Purpose.LEARN, Script.of("set")), TARGET);
+    source.ended(other.with(other.seen(), 8_000));
+    assertThat(source.isSlow()).isFalse();
+    source.ended(other.with(other.seen(), 20_000));
+    assertThat(source.isSlow()).isTrue();
   }
 }

@@ -10,29 +10,27 @@ import dev.assay.lab.explore.Script.Step;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class FrontierTest {
-  private static final long SEED = 44;
+class LiveTrialsTest {
+  private static final long SEED = OneLane.SEED;
 
-  /** The trials without stretches; {@link SwarmTrialsTest} covers the others. */
+  /** The trials without stretches; {@link StretchTrialsTest} covers the others. */
   private static List<Job> search(Target target, Shard shard, int trials) {
-    return search(new Frontier(target, shard), target, trials);
+    return search(new OneLane(target, shard), target, trials);
   }
 
-  private static List<Job> search(Frontier frontier, Target target, int trials) {
-    RandomGenerator random = new SplittableRandom(SEED);
+  private static List<Job> search(OneLane search, Target target, int trials) {
     List<Job> jobs = new ArrayList<>();
     while (jobs.size() < trials) {
-      Job job = frontier.next(random);
-      frontier.started(job);
-      var _ = frontier.ended(Searches.valid(job, target));
-      if (job.purpose() != Purpose.SWARM) {
+      Job job = search.start();
+      search.end(Searches.valid(job, target));
+      if (job.purpose() != Purpose.STRETCH) {
         jobs.add(job);
       }
     }
@@ -52,7 +50,7 @@ class FrontierTest {
       for (int at = 1; at <= script.steps().size(); at++) {
         assertThat(
                 script.first(at).open().stream()
-                    .filter(FrontierTest::destroysData)
+                    .filter(LiveTrialsTest::destroysData)
                     .flatMap(fault -> fault.roles().stream())
                     .distinct())
             .as(what)
@@ -103,7 +101,7 @@ class FrontierTest {
   private static List<String> crashes(Shard shard, int trials) {
     return search(Searches.target(3, true), shard, trials).stream()
         .filter(job -> job.purpose() == Purpose.CRASH)
-        .map(job -> job.features().getFirst())
+        .map(job -> Objects.requireNonNull(job.aim()).key())
         .toList();
   }
 
@@ -176,19 +174,16 @@ class FrontierTest {
   /** The clock faults of a search. {@code fails} sees those so far, and decides on the last. */
   private static List<String> clockFaults(Status failure, Predicate<List<String>> fails) {
     Target target = Searches.target(3, true);
-    Frontier frontier = new Frontier(target, new Shard(1, 1));
-    RandomGenerator random = new SplittableRandom(SEED);
+    OneLane search = new OneLane(target, new Shard(1, 1));
     Outcome.Seen ignored = new Outcome.Seen(List.of(), List.of(), "", 0, true);
     List<String> kinds = new ArrayList<>();
     for (int trial = 0; trial < 200; trial++) {
-      Job job = frontier.next(random);
-      frontier.started(job);
+      Job job = search.start();
       boolean failed = kinds.addAll(job.script().clockKinds()) && fails.test(kinds);
-      var _ =
-          frontier.ended(
-              failed
-                  ? new Outcome(job, failure, false, "", "", "", ignored, "", 1_000, 0)
-                  : Searches.valid(job, target));
+      search.end(
+          failed
+              ? new Outcome(job, failure, false, "", "", "", ignored, "", 1_000, 0)
+              : Searches.valid(job, target));
     }
     return kinds;
   }
@@ -219,14 +214,14 @@ class FrontierTest {
 
   @Test
   void pointsWithoutAStateAreKilledAtFirstButLeaveRoomForOtherFaults() {
-    Target target = StateFrontierTest.target();
-    Frontier frontier = new Frontier(target, new Shard(1, 1));
-    var _ = frontier.states.add(List.of(StateFrontierTest.CONTROL), true);
+    Target target = StateTrialsTest.target();
+    OneLane search = new OneLane(target, new Shard(1, 1));
+    var _ = search.sources.states.add(List.of(StateTrialsTest.CONTROL), true);
     List<String> crashes =
-        search(frontier, target, 50).stream()
+        search(search, target, 50).stream()
             .filter(job -> job.purpose() == Purpose.CRASH)
             .limit(20)
-            .map(job -> job.features().getFirst())
+            .map(job -> Objects.requireNonNull(job.aim()).key())
             .toList();
     assertThat(crashes)
         .hasSize(20)
@@ -236,21 +231,22 @@ class FrontierTest {
 
   @Test
   void aRecordingWithoutAVerdictIsReplacedOnceByASlowerOne() {
-    Target target = StateFrontierTest.target();
-    Frontier frontier = new Frontier(target, new Shard(1, 1));
+    Target target = StateTrialsTest.target();
+    Sources sources = new OneLane(target, new Shard(1, 1)).sources;
+    TrialSource.Turn turn = Searches.turn(Omission.NONE);
     for (long millis : new long[] {400, 2_000}) {
-      assertThat(frontier.table()).isEmpty();
-      Job job = frontier.learn().orElseThrow();
+      assertThat(sources.crashes.table()).isEmpty();
+      Job job = Objects.requireNonNull(sources.learning.next(turn));
       assertThat(job.script().steps())
           .anyMatch(step -> step.phase().equals(Scenarios.RESTART))
           .filteredOn(Step::works)
           .extracting(Step::millis)
           .containsOnly(millis);
-      frontier.started(job);
-      var _ = frontier.ended(Searches.valid(job, target).doubted("no write succeeded"));
+      sources.learning.started(job);
+      var _ = sources.ended(Searches.valid(job, target).doubted("no write succeeded"));
     }
-    assertThat(frontier.table()).isNotEmpty();
-    assertThat(frontier.learn().orElseThrow().script().steps())
+    assertThat(sources.crashes.table()).isNotEmpty();
+    assertThat(Objects.requireNonNull(sources.learning.next(turn)).script().steps())
         .noneMatch(step -> step.phase().equals(Scenarios.RESTART));
   }
 }

@@ -18,7 +18,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * most different first, and covers the remaining points with few states, in one start order each.
  * The other states follow, and then the other start orders.
  */
-final class StateFrontier {
+final class StateTrials implements TrialSource {
   /** Starts the goals that belong to the end of a phase. */
   static final String END = "end of ";
 
@@ -60,7 +59,6 @@ final class StateFrontier {
 
   private final Set<StateCut> repeated = new HashSet<>();
   private volatile String obstacle;
-  private Omission omission = Omission.NONE;
   private boolean hasControl;
   private boolean trusted;
   private boolean mapped;
@@ -85,7 +83,7 @@ final class StateFrontier {
     private int tries;
   }
 
-  StateFrontier(Target target, Shard shard) {
+  StateTrials(Target target, Shard shard) {
     this.target = target;
     this.shard = shard;
     this.obstacle = target.states().obstacle();
@@ -192,26 +190,29 @@ final class StateFrontier {
     return cut.goals().stream().anyMatch(goal -> goal.startsWith(END));
   }
 
-  /** Until the next call, untried states that {@code omitted} excludes are passed over. */
-  void omit(Omission omitted) {
-    omission = omitted;
+  /** Null if no state is left, or the control has not passed yet. */
+  @Override
+  public @Nullable Job next(Turn turn) {
+    return repeats.isEmpty() ? nextUntried(turn) : repeats.getFirst();
   }
 
-  /** Null if no state is left, or the control has not passed yet. */
-  @Nullable Job next(RandomGenerator random) {
-    return repeats.isEmpty() ? nextUntried(random) : repeats.getFirst();
+  @Override
+  public boolean isUrgent(Turn turn) {
+    return !repeats.isEmpty() && repeats.getFirst().alone();
   }
 
   /** Like {@link #next}, but never repeats a trial. */
-  @Nullable Job nextUntried(RandomGenerator random) {
+  @Nullable Job nextUntried(Turn turn) {
     if (!trusted) {
       return null;
     }
     StateCut best = null;
     double least = Double.MAX_VALUE;
     for (Map.Entry<StateCut, Untried> each : untried.entrySet()) {
-      double cost = priority(each.getKey(), each.getValue()) + random.nextDouble();
-      if (cost < least && !each.getValue().orders.isEmpty() && omission.allows(each.getKey())) {
+      double cost = priority(each.getKey(), each.getValue()) + turn.random().nextDouble();
+      if (cost < least
+          && !each.getValue().orders.isEmpty()
+          && turn.omission().allows(each.getKey())) {
         least = cost;
         best = each.getKey().starting(each.getValue().orders.iterator().next());
       }
@@ -241,20 +242,29 @@ final class StateFrontier {
     return cost * cut.weight();
   }
 
-  void started(Job job, StateCut cut) {
+  @Override
+  public void started(Job job) {
+    StateCut cut = job.state();
+    if (cut == null) {
+      return;
+    }
     Untried left = untried.get(cut.starting(List.of()));
     if (!repeats.remove(job) && job.finding() == 0 && left != null) {
       left.orders.remove(cut.first());
       left.tries++;
       met.addAll(cut.goals());
       begunPoints.addAll(cut.points());
-
       cut.features().forEach(feature -> uses.merge(feature, 1, Integer::sum));
     }
   }
 
   /** A state without a verdict is tried once more: alone, if it has missed a deadline. */
-  void ended(Outcome outcome, StateCut cut) {
+  @Override
+  public void ended(Outcome outcome) {
+    StateCut cut = outcome.job().state();
+    if (cut == null) {
+      return;
+    }
     Status status = outcome.status();
     starts++;
     if (cut.control()) {

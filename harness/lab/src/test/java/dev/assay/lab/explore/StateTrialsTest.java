@@ -4,27 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.lab.Shard;
-import dev.assay.lab.Trials;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Seen;
 import dev.assay.report.suite.SuiteTable.Status;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-final class StateFrontierTest {
+final class StateTrialsTest {
   private static final List<String> ALL = List.of("n1", "n2", "n3");
   static final StateCut CONTROL =
       new StateCut("r", 0, DiskLoss.KILL, "n1", ALL, List.of(), List.of(), List.of(), 1, false);
-  private final RandomGenerator random = new SplittableRandom(1);
+  private final TrialSource.Turn turn = Searches.turn(Omission.NONE);
 
   static Target target() {
     Target live = Searches.target(3, true);
@@ -38,7 +34,7 @@ final class StateFrontierTest {
   }
 
   /** A control, and two states at each of ten points. */
-  private static StateFrontier filled(StateFrontier states) {
+  private static StateTrials filled(StateTrials states) {
     List<StateCut> cuts = new ArrayList<>(List.of(CONTROL));
     for (int at = 0; at < 10; at++) {
       List<String> point = List.of("phase|leader|write:" + at + "|");
@@ -61,23 +57,23 @@ final class StateFrontierTest {
     return states;
   }
 
-  private static StateFrontier frontier(int shard, int of) {
-    return filled(new StateFrontier(target(), new Shard(shard, of)));
+  private static StateTrials frontier(int shard, int of) {
+    return filled(new StateTrials(target(), new Shard(shard, of)));
   }
 
   private static Outcome outcome(Job job, Status status, String anomaly) {
     return new Outcome(job, status, true, anomaly, "", "", Seen.NOTHING, "", 1, 0);
   }
 
-  private static StateCut finish(StateFrontier states, Job job, Status status, String anomaly) {
+  private static StateCut finish(StateTrials states, Job job, Status status, String anomaly) {
     StateCut cut = Objects.requireNonNull(job.state());
-    states.started(job, cut);
-    states.ended(outcome(job, status, anomaly), cut);
+    states.started(job);
+    states.ended(outcome(job, status, anomaly));
     return cut;
   }
 
-  private List<StateCut> take(StateFrontier states, int most, Status status, String anomaly) {
-    return Stream.generate(() -> Optional.ofNullable(states.next(random)))
+  private List<StateCut> take(StateTrials states, int most, Status status, String anomaly) {
+    return Stream.generate(() -> Optional.ofNullable(states.next(turn)))
         .takeWhile(Optional::isPresent)
         .limit(most)
         .map(job -> finish(states, job.orElseThrow(), status, anomaly))
@@ -94,7 +90,7 @@ final class StateFrontierTest {
 
   @Test
   void noStateIsTriedIfTheControlFails() {
-    StateFrontier states = frontier(1, 1);
+    StateTrials states = frontier(1, 1);
     assertThat(take(states, 1_000, Status.UNKNOWN, "")).containsExactly(CONTROL, CONTROL);
     assertThat(states.notes()).singleElement().asString().contains("Every crash was a live trial");
   }
@@ -102,7 +98,7 @@ final class StateFrontierTest {
   @Test
   void shardsDivideTheStatesAndAResumedSearchRepeatsNone() {
     List<StateCut> all = new ArrayList<>(take(frontier(1, 2), 7, Status.VALID, ""));
-    StateFrontier resumed = frontier(1, 2);
+    StateTrials resumed = frontier(1, 2);
     all.forEach(cut -> finish(resumed, Job.on(cut, false), Status.VALID, ""));
     all.addAll(take(resumed, 1_000, Status.VALID, ""));
     all.addAll(take(frontier(2, 2), 1_000, Status.VALID, ""));
@@ -111,26 +107,25 @@ final class StateFrontierTest {
 
   @Test
   void aMissedDeadlineIsRepeatedWithNoOtherTrialRunning() {
-    Frontier frontier = new Frontier(target(), new Shard(1, 1));
-    var _ = take(filled(frontier.states), 1, Status.VALID, "");
-    StateCut late = take(frontier.states, 1, Status.UNKNOWN, "recovers: no-recovery").getFirst();
-    assertThat(frontier.states.results(late.points().getFirst())).isEmpty();
-    TrialChooser chooser = new TrialChooser(frontier, new Findings(WaiverCheck.NONE));
-    Trials loop = new Trials(4, Duration.ofHours(1));
-    TimeBudget budget = new TimeBudget(loop, Duration.ZERO, new TrialDurations(), _ -> {});
+    OneLane search = new OneLane(target(), new Shard(1, 1));
+    var _ = take(filled(search.sources.states), 1, Status.VALID, "");
+    StateCut late =
+        take(search.sources.states, 1, Status.UNKNOWN, "recovers: no-recovery").getFirst();
+    assertThat(search.sources.states.results(late.points().getFirst())).isEmpty();
+    TrialScheduler scheduler = search.scheduler;
     Supplier<Optional<Job>> next =
-        () -> Optional.ofNullable(chooser.next(budget, Lanes.exactly(4), 1, random));
-    Job other = frontier.learn().orElseThrow();
-    chooser.started(other);
+        () ->
+            Optional.ofNullable(scheduler.next(search.budget, Lanes.exactly(4), 1, search.random));
+    Job other = new Job(Outcome.Purpose.LEARN, Script.of("set"));
+    scheduler.started(other);
     Job filler = next.get().orElseThrow();
     assertThat(filler.state()).isNotNull().isNotEqualTo(late);
-    chooser.started(filler);
-    chooser.ended(outcome(other, Status.VALID, ""));
+    scheduler.started(filler);
+    search.end(outcome(other, Status.VALID, ""));
     assertThat(next.get()).isEmpty();
-    chooser.ended(outcome(filler, Status.VALID, ""));
+    search.end(outcome(filler, Status.VALID, ""));
     assertThat(next.get()).contains(Job.on(late, true));
-    chooser.started(Job.on(late, true));
-    frontier.started(Job.on(late, true));
+    scheduler.started(Job.on(late, true));
     assertThat(next.get()).isEmpty();
   }
 
@@ -149,7 +144,7 @@ final class StateFrontierTest {
 
   @Test
   void familiarPointsAreCoveredByTheFewestStates() {
-    StateFrontier states = new StateFrontier(target(), new Shard(1, 1));
+    StateTrials states = new StateTrials(target(), new Shard(1, 1));
     List<StateCut> cuts = new ArrayList<>(List.of(CONTROL));
     for (String text : List.of("a", "b", "c", "d", "b c d")) {
       List<String> points = List.of(text.split(" "));
@@ -175,13 +170,13 @@ final class StateFrontierTest {
 
   @Test
   void aMissedDeadlineThatAFindingExplainsIsNotRepeated() {
-    StateFrontier states = frontier(1, 1);
+    StateTrials states = frontier(1, 1);
     var _ = take(states, 1, Status.VALID, "");
     StateCut late = take(states, 1, Status.UNKNOWN, "recovers: no-recovery").getFirst();
     states.dropRepeats(_ -> false);
-    assertThat(states.next(random)).isEqualTo(Job.on(late, true));
+    assertThat(states.next(turn)).isEqualTo(Job.on(late, true));
     states.dropRepeats(outcome -> outcome.status() == Status.INVALID);
-    assertThat(states.next(random)).isNotEqualTo(Job.on(late, true));
+    assertThat(states.next(turn)).isNotEqualTo(Job.on(late, true));
     assertThat(states.results(late.points().getFirst())).containsValue(Status.INVALID);
   }
 }

@@ -1,0 +1,77 @@
+package dev.assay.lab.explore;
+
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.lab.explore.Outcome.Seen;
+import java.util.List;
+
+/** The sources of a search's trials, and the table of their shares of its time. */
+final class Sources {
+  /** The first stage whose work is not done selects the table's column. */
+  enum Stage {
+    /** The first pass over the chains of faults, which finds most protocol bugs. */
+    CHAINS,
+    /** The first pass over the crash states. */
+    STATES,
+    /** The live crashes that resemble no tried one. */
+    CRASHES,
+    REST
+  }
+
+  /** A source's weight in each stage. With 0, it only gets lanes that no other source can use. */
+  record Row(Purpose purpose, TrialSource source, int chains, int states, int crashes, int rest) {
+    int share(Stage stage) {
+      return switch (stage) {
+        case CHAINS -> chains;
+        case STATES -> states;
+        case CRASHES -> crashes;
+        case REST -> rest;
+      };
+    }
+  }
+
+  final StateTrials states;
+  final StretchTrials stretches;
+  final Coverage coverage;
+  final LearningTrials learning;
+  final CrashTrials crashes;
+
+  /** Of two sources that are equally far behind their shares, the earlier is next. */
+  final List<Row> table;
+
+  Sources(Target target, Shard shard, Findings findings) {
+    states = new StateTrials(target, shard);
+    stretches = new StretchTrials(target, shard);
+    coverage = new Coverage(target, states);
+    learning = new LearningTrials(target, states);
+    crashes = new CrashTrials(target, shard, coverage, states, learning);
+    MixedTrials mixes = new MixedTrials(target, coverage, learning, stretches);
+    // Learning soon ends. Until then, it gets three times the share of the states that it records.
+    table =
+        List.of(
+            new Row(Purpose.REPLAY, findings, 10, 10, 10, 10),
+            new Row(Purpose.STRETCH, stretches, 80, 10, 11, 11),
+            new Row(Purpose.LEARN, learning, 9, 210, 150, 150),
+            new Row(Purpose.STATE, states, 3, 70, 50, 50),
+            new Row(Purpose.CRASH, crashes, 0, 10, 29, 13),
+            new Row(Purpose.MIX, mixes, 0, 2, 4, 13),
+            new Row(Purpose.VARY, mixes::vary, 0, 0, 0, 7));
+  }
+
+  Stage stage() {
+    if (stretches.inFirstPass()) {
+      return Stage.CHAINS;
+    }
+    if (states.inFirstPass()) {
+      return Stage.STATES;
+    }
+    return crashes.inFirstPass() ? Stage.CRASHES : Stage.REST;
+  }
+
+  /** Records a finished trial, and returns its new coverage. */
+  Seen ended(Outcome outcome) {
+    Seen news = learning.discards(outcome) ? Seen.NOTHING : coverage.add(outcome);
+    table.forEach(row -> row.source().ended(outcome));
+    return news;
+  }
+}

@@ -1,0 +1,95 @@
+package dev.assay.lab.explore;
+
+import dev.assay.cluster.disk.DiskLoss;
+import dev.assay.lab.Shard;
+import dev.assay.lab.Trials;
+import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.lab.explore.Outcome.Seen;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/** A search on two cores and virtual time, whose trials are all valid and may overlap. */
+final class FakeMachine {
+  /** The share of the processors that a trial keeps busy. */
+  private static final double LOAD = 0.35;
+
+  final List<Outcome> outcomes = new ArrayList<>();
+  private final Queue<Outcome> running =
+      new PriorityQueue<>(Comparator.comparingLong(Outcome::endMillis));
+  private final Target target;
+  private final long stretchMillis;
+  private long nowMillis;
+  Lanes lanes = new Lanes(1, 2, 8, () -> LOAD * (running.size() + 1));
+
+  FakeMachine(boolean states, long stretchMillis) {
+    this.target = states ? StateTrialsTest.target() : Searches.target(3, true);
+    this.stretchMillis = stretchMillis;
+  }
+
+  void search(Duration length) {
+    Trials loop = new Trials(lanes.most(), length, () -> nowMillis * 1_000_000);
+    TrialScheduler scheduler = new OneLane(target, new Shard(1, 1)).scheduler;
+    TimeBudget budget = new TimeBudget(loop, Duration.ZERO, scheduler.durations, _ -> {});
+    RandomGenerator random = new SplittableRandom(1);
+    while (true) {
+      Job job = loop.over() ? null : scheduler.next(budget, lanes, 1, random);
+      if (job != null) {
+        scheduler.started(job);
+        budget.started(job);
+        running.add(outcome(job));
+      } else if (running.isEmpty()) {
+        return;
+      } else {
+        Outcome outcome = running.remove();
+        nowMillis = outcome.endMillis();
+        outcomes.add(outcome);
+        var _ = scheduler.ended(outcome);
+      }
+    }
+  }
+
+  /** The time that trials of this purpose took between two moments of the search. */
+  long seconds(Purpose purpose, long from, long to) {
+    return outcomes.stream()
+            .filter(each -> each.job().purpose() == purpose)
+            .mapToLong(each ->
+                Math.clamp(each.endMillis(), 1_000 * from, 1_000 * to)
+                    - Math.clamp(each.endMillis() - each.millis(), 1_000 * from, 1_000 * to))
+            .sum()
+        / 1_000;
+  }
+
+  private Outcome outcome(Job job) {
+    Script script = job.script();
+    long millis =
+        script.stretches().isEmpty()
+            ? script.steps().stream().mapToLong(Script.Step::millis).sum()
+                + (1_000 + stretchMillis / 2) * (1 + script.faults().size())
+            : stretchMillis * (1 + script.stretches().size());
+    Seen seen = Searches.valid(job, target).seen();
+    if (job.purpose() == Purpose.LEARN && target.computesStates()) {
+      seen = seen.with(seen.points(), states(job.title()));
+    }
+    return new Outcome(job, Status.VALID, true, "", "", "", seen, "", millis, nowMillis + millis);
+  }
+
+  private static List<StateCut> states(String phase) {
+    List<StateCut> cuts = new ArrayList<>(List.of(StateTrialsTest.CONTROL));
+    for (int at = 0; at < 60; at++) {
+      List<String> point = List.of(phase + "|leader|write:" + at / 3 + "|");
+      List<String> nodes = List.of("n1", "n3");
+      List<String> features = List.of("a", "b", "c", "d");
+      cuts.add(
+          new StateCut(phase, at, DiskLoss.KILL, "n1", nodes, point, point, features, 1, false));
+    }
+    return cuts;
+  }
+}
