@@ -2,7 +2,7 @@ package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Parameters;
-import dev.assay.core.fault.PlanStep;
+import dev.assay.core.plan.Plan;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
@@ -133,7 +133,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     FaultPolicy policy = spec.faultPolicy();
     List<String> notes = new ArrayList<>();
     // A schedule sets its own times and targets.
-    boolean drawn = !spec.faults().isEmpty() && !PlanStep.isStepwise(run.plan());
+    boolean drawn = !spec.faults().isEmpty() && !Plan.of(run.plan()).isSchedule();
     if (!policy.swarm().isEmpty()) {
       return policy.keepsData() ? List.of() : List.of(NO_DATA);
     }

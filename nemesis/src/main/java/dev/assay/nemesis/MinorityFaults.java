@@ -1,15 +1,15 @@
 package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.fault.QualifiedName;
-import dev.assay.core.fault.FailoverFaults;
-import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.FailoverFaults;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.FaultTarget;
+import dev.assay.core.plan.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The faults that test failover, limited to the kinds requested for the main group. */
 public record MinorityFaults(List<String> kinds, List<String> targets, List<String> nodes)
@@ -51,14 +51,12 @@ public record MinorityFaults(List<String> kinds, List<String> targets, List<Stri
   }
 
   @Override
-  public PlannedFault removing(String node, String kind, int id, long atNanos) {
+  public List<Step> removing(String node, String kind, int id, long atNanos) {
     List<String> order = new ArrayList<>(nodes);
     order.remove(node);
     order.addFirst(node);
-    Map<String, Object> parameters = new TreeMap<>();
-    parameters.put(Parameters.ORDER, List.copyOf(order));
-    parameters.put(Parameters.SIZE, 1L);
-    parameters.put(ADDED, true);
-    return new PlannedFault(id, kind, atNanos, LASTS.toNanos(), parameters);
+    FaultTarget target = new FaultTarget.Named(List.copyOf(order), 1, false);
+    Fault fault = new Fault(id, kind, target, Map.of(), Fault.Single.FAILOVER);
+    return Step.timed(fault, atNanos, LASTS.toNanos(), List.of());
   }
 }

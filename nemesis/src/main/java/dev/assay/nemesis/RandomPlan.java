@@ -7,6 +7,12 @@ import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Condition;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.Moment;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.plan.Step;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
 import dev.assay.core.run.TimeRange;
@@ -23,6 +29,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Draws the fault plan. A first round starts every kind once, evenly spaced and beginning with a
@@ -58,6 +65,8 @@ public final class RandomPlan {
 
   /** After the first round, one in this many eligible faults waits for a trigger. */
   private static final int TRIGGERED = 2;
+
+  private static final int MOST_TRIGGER_MICROS = 5_000;
 
   /** In the first round, a fault may overlap the next by this fraction of its share of time. */
   private static final double OVERLAP = 0.4;
@@ -111,17 +120,19 @@ public final class RandomPlan {
     }
   }
 
-  /** A fault without parameters other than those of its trigger, which are empty if it has none. */
-  private record Draft(Kind kind, double at, double duration, Map<String, Object> trigger) {
+  /** A fault without parameters; {@code trigger} is null if it has none. */
+  private record Draft(Kind kind, double at, double duration, @Nullable Trigger trigger) {
     double end() {
       return at + duration;
     }
 
     /** The latest time at which the fault may be in effect, if its trigger fires late. */
     double latestEnd() {
-      return trigger.isEmpty() ? end() : end() + duration;
+      return trigger == null ? end() : end() + duration;
     }
   }
+
+  private record Trigger(String moment, long delayNanos, boolean hitsNode) {}
 
   private RandomPlan(
       List<Kind> kinds,
@@ -287,26 +298,30 @@ public final class RandomPlan {
       drawRest();
     }
     drafts.sort(Comparator.comparingDouble(Draft::at));
-    List<PlannedFault> plan = new ArrayList<>();
+    List<Step> steps = new ArrayList<>();
     for (int id = 0; id < drafts.size(); id++) {
       Draft draft = drafts.get(id);
       RandomGenerator dice = seed.fork("parameters").fork(id).random();
-      plan.add(
-          new PlannedFault(
+      Fault fault =
+          PlanCodec.drawn(
               id,
               draft.kind().name().toString(),
-              (long) draft.at(),
-              (long) draft.duration(),
-              parameters(draft, dice, policy, id < kinds.size())));
+              parameters(draft, dice, policy, id < kinds.size()));
+      long nanos = (long) draft.duration();
+      List<Condition> conditions =
+          draft.trigger() instanceof Trigger(String moment, long delay, boolean hitsNode)
+              ? List.of(new Moment(moment, delay, hitsNode, nanos))
+              : List.of();
+      steps.addAll(Step.timed(fault, (long) draft.at(), nanos, conditions));
     }
-    return List.copyOf(plan);
+    return new Plan(steps).stored();
   }
 
   private Map<String, Object> parameters(
       Draft draft, RandomGenerator dice, FaultPolicy policy, boolean first) {
     List<String> nodes = groups.nodes(draft.kind().name().group());
     Map<String, Object> parameters = Parameters.draw(draft.kind().definition(), nodes, dice);
-    parameters.putAll(draft.trigger());
+
     if (policy.steady() || (policy.paced() && first)) {
       // A flapping cut outlasts no timeout, so the first cut of each kind is steady.
       parameters.remove(Parameters.FLAP_MILLIS);
@@ -335,7 +350,7 @@ public final class RandomPlan {
       }
       double at = from + within(policy.interval(), spare / 2);
       double duration = within(policy.duration(), spare / 2);
-      drafts.add(new Draft(kind, at, duration, Map.of()));
+      drafts.add(new Draft(kind, at, duration, null));
       from = at + duration;
     }
   }
@@ -371,7 +386,7 @@ public final class RandomPlan {
       }
       double most = Math.min(room, Math.max(part() * share, LEAST_DURATION * scale));
       double duration = Math.min(duration(order.get(i)), most);
-      drafts.add(new Draft(order.get(i), begins[i], duration, Map.of()));
+      drafts.add(new Draft(order.get(i), begins[i], duration, null));
     }
   }
 
@@ -427,9 +442,9 @@ public final class RandomPlan {
       double back = mayOverlap ? uniform(0, 0.3) * before.duration() : 0;
       double at = from - back + uniform(LEAST_DISTANCE, MOST_DISTANCE) * scale;
       at = Math.max(at, trackFreeAt(kind.track()) + TRACK_DISTANCE * scale);
-      Map<String, Object> trigger = trigger(kind);
+      Trigger trigger = trigger(kind);
       double room = end - at;
-      if (!trigger.isEmpty()) {
+      if (trigger != null) {
         at = trackFreeAt(kind.track()) + AT_ONCE;
         room = (end - at) / 2;
       }
@@ -443,11 +458,15 @@ public final class RandomPlan {
     }
   }
 
-  /** Draws a trigger's parameters; empty if the fault has no trigger. */
-  private Map<String, Object> trigger(Kind kind) {
+  private @Nullable Trigger trigger(Kind kind) {
     boolean triggered =
         !moments.isEmpty() && kind.has(Trait.TRIGGERED) && triggers.nextInt(TRIGGERED) == 0;
-    return triggered ? Trigger.draw(moments, triggers) : Map.of();
+    return triggered
+        ? new Trigger(
+            moments.get(triggers.nextInt(moments.size())),
+            triggers.nextInt(MOST_TRIGGER_MICROS + 1) * 1_000L,
+            triggers.nextBoolean())
+        : null;
   }
 
   /** Prefers a different kind. An upgrade is never repeated: there is no third version. */

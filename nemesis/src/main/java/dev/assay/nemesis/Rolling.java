@@ -4,7 +4,9 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Driver;
+import dev.assay.core.view.ClusterView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,6 +21,7 @@ final class Rolling {
   private static final long ROUND_NANOS = 100_000_000;
   private static final long SERVES_WITHIN_NANOS = 5_000_000_000L;
 
+  private final ClusterView view;
   private final Cluster cluster;
   private final Driver driver;
   private final FaultAction action;
@@ -28,9 +31,10 @@ final class Rolling {
   private boolean hurried;
 
   /** Calls {@code done} on the driver after the last node. */
-  Rolling(Cluster cluster, Driver driver, FaultAction action, Consumer<Evidence> done) {
-    this.cluster = cluster;
-    this.driver = driver;
+  Rolling(ClusterView view, FaultAction action, Consumer<Evidence> done) {
+    this.view = view;
+    this.cluster = view.cluster();
+    this.driver = view.driver();
     this.action = action;
     this.done = done;
     this.waiting = new ArrayDeque<>(action.nodes());
@@ -69,9 +73,12 @@ final class Rolling {
   }
 
   private void serves(String node) {
-    StatusPoll poll = new StatusPoll(cluster, driver, List.of(node), ROUND_NANOS);
-    long deadline = driver.now() + SERVES_WITHIN_NANOS;
-    poll.until(
-        poll::allServe, () -> waiting.isEmpty() || hurried || driver.now() >= deadline, this::next);
+    long since = driver.now();
+    view.poll(
+        List.of(node),
+        ROUND_NANOS,
+        () -> view.is(node, since, NodeStatus::serves),
+        () -> waiting.isEmpty() || hurried || driver.now() - since >= SERVES_WITHIN_NANOS,
+        _ -> next());
   }
 }

@@ -2,16 +2,23 @@ package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Parameters;
-import dev.assay.core.fault.PlanStep;
-import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.fault.Stretch;
+import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.Traffic;
+import dev.assay.core.plan.Condition;
+import dev.assay.core.plan.Cue;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.FaultTarget;
+import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.plan.Role;
+import dev.assay.core.plan.Step;
+import dev.assay.core.plan.Stretch;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /**
  * Writes the steps of one stretch. A step is left out if the run allows no kind of fault for it;
@@ -19,15 +26,14 @@ import java.util.stream.Stream;
  * #heal}.
  */
 final class StretchBuilder {
-  static final String LEADER = "leader";
-  private static final long STEP_NANOS = 10_000_000;
 
   private final long number;
   private final List<String> kinds;
   private final RandomGenerator random;
-  private final List<PlannedFault> faults = new ArrayList<>();
-  private final List<String> cues = new ArrayList<>();
-  private long clockNanos;
+  private final List<Step> steps = new ArrayList<>();
+  private final List<Condition> cues = new ArrayList<>();
+  private final Set<Integer> active = new LinkedHashSet<>();
+  private int faults;
 
   /**
    * A way to take nodes out of service, with the kinds that do so to the leader and to any node.
@@ -60,92 +66,92 @@ final class StretchBuilder {
     return way.kinds.stream().anyMatch(this::can);
   }
 
-  /** Adds cues, which are separated by spaces. */
-  void cue(String texts) {
-    Stream.of(texts.split(" ")).filter(text -> !text.isEmpty()).forEach(cues::add);
+  /** The next step waits for these, in this order. */
+  void await(Cue... more) {
+    await(List.of(more));
   }
 
-  List<Integer> remove(Way way, String role) {
+  void await(List<Cue> more) {
+    cues.addAll(more);
+  }
+
+  List<Integer> remove(Way way, Role role) {
     return remove(way, List.of(role));
   }
 
-  List<Integer> remove(Way way, List<String> roles) {
+  List<Integer> remove(Way way, List<Role> roles) {
     List<FaultKind> fitting =
         way.kinds.stream()
             .filter(this::can)
-            .filter(kind -> !kind.hitsLeader() || roles.equals(List.of(LEADER)))
+            .filter(kind -> !kind.hitsLeader() || roles.equals(List.of(Role.LEADER)))
             .toList();
     return fitting.isEmpty() || roles.isEmpty()
         ? List.of()
         : inject(
             fitting.get(random.nextInt(fitting.size())),
             roles,
-            way == Way.POWER ? Map.of(PlanStep.SUDDEN, true) : Map.of());
+            way == Way.POWER ? Map.of(FaultAction.SUDDEN, true) : Map.of());
   }
 
-  /**
-   * Holds a node's incoming or outgoing messages: those of these peers, or of all if there are
-   * none.
-   */
-  List<Integer> hold(String role, boolean inbound, String... peers) {
-    Map<String, Object> parameters = new TreeMap<>(Map.of(Parameters.INBOUND, inbound));
-    if (peers.length > 0) {
-      parameters.put(Stretch.PEERS, List.of(peers));
-    }
-    return inject(FaultKind.PARTITION_ONEWAY, List.of(role), parameters);
+  /** Holds the messages to a node: those of these peers, or of all if there are none. */
+  List<Integer> holdIncoming(Role role, Role... peers) {
+    return hold(new FaultTarget.Current(List.of(role), List.of(peers)), true, Map.of());
+  }
+
+  List<Integer> holdOutgoing(Role role) {
+    return hold(new FaultTarget.Current(List.of(role), List.of()), false, Map.of());
   }
 
   /** Holds one direction of the next active connection between the leader and a peer. */
-  List<Integer> holdConnections(boolean inbound, String peer) {
-    Map<String, Object> parameters = new TreeMap<>(Map.of(Parameters.INBOUND, inbound));
-    parameters.put(Stretch.PEERS, List.of(peer));
-    parameters.put(Traffic.OVERTAKE, true);
-    return inject(FaultKind.PARTITION_ONEWAY, List.of(LEADER), parameters);
+  List<Integer> holdConnection(boolean toLeader, Role peer) {
+    var link = new FaultTarget.Current(List.of(Role.LEADER), List.of(peer));
+    return hold(link, toLeader, Map.of(Traffic.OVERTAKE, true));
   }
 
-  List<Integer> inject(FaultKind kind, List<String> roles, Map<String, Object> more) {
+  private List<Integer> hold(FaultTarget target, boolean inbound, Map<String, Object> more) {
+    Map<String, Object> parameters = new TreeMap<>(more);
+    parameters.put(Parameters.INBOUND, inbound);
+    return inject(FaultKind.PARTITION_ONEWAY, target, parameters);
+  }
+
+  List<Integer> inject(FaultKind kind, List<Role> roles, Map<String, Object> parameters) {
+    return inject(kind, new FaultTarget.Current(roles, List.of()), parameters);
+  }
+
+  private List<Integer> inject(FaultKind kind, FaultTarget target, Map<String, Object> more) {
     if (!can(kind)) {
       return List.of();
     }
     Map<String, Object> parameters = new TreeMap<>(more);
-    parameters.put(Parameters.STRETCH, number);
-    parameters.put(PlanStep.ROLES, roles);
     if (kind.cutsPeers()) {
       parameters.put(Traffic.HOLD, true);
     }
-    clockNanos += STEP_NANOS;
-    faults.add(
-        cued(
-            new PlannedFault(faults.size(), kind.word(), clockNanos, 0, parameters),
-            Stretch.AWAIT));
-    return List.of(faults.size() - 1);
+    var origin = new Fault.InStretch(number, PlanCodec.STEP_NANOS);
+    steps.add(
+        new Step.Inject(
+            dueCues(), new Fault(faults, kind.word(), target, parameters, origin), List.of()));
+    active.add(faults);
+    return List.of(faults++);
   }
 
   /** Heals those of the faults that are still active. */
   void heal(List<Integer> ids) {
     for (int id : ids) {
-      PlannedFault fault = faults.get(id);
-      if (fault.durationNanos() == 0) {
-        clockNanos += STEP_NANOS;
-        long lasts = clockNanos - fault.atNanos();
-        faults.set(
-            id,
-            cued(
-                new PlannedFault(id, fault.kind(), fault.atNanos(), lasts, fault.parameters()),
-                Stretch.UNTIL));
+      if (active.remove(id)) {
+        steps.add(new Step.Heal(dueCues(), id, List.of()));
       }
     }
   }
 
-  private PlannedFault cued(PlannedFault fault, String parameter) {
-    List<String> due = List.copyOf(cues);
+  private List<Condition> dueCues() {
+    List<Condition> due = List.copyOf(cues);
     cues.clear();
-    return due.isEmpty() ? fault : fault.with(parameter, due);
+    return due;
   }
 
   /** Heals the remaining faults, newest first. */
   Stretch build() {
-    heal(faults.reversed().stream().map(PlannedFault::id).toList());
-    return new Stretch(number, faults);
+    heal(List.copyOf(active).reversed());
+    return new Stretch(number, steps);
   }
 }

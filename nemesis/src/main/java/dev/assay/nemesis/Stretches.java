@@ -1,7 +1,7 @@
 package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.core.fault.Stretch;
+import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.Seed;
 import java.util.ArrayList;
 import java.util.Collections;

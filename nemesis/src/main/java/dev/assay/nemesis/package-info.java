@@ -1,7 +1,7 @@
 /**
  * Fault planning and injection. {@link dev.assay.nemesis.FaultKinds} expands command-line names to
  * kinds, {@link dev.assay.nemesis.RandomPlan} draws a plan from the seed, and {@link
- * dev.assay.nemesis.PlannedNemesis} resolves each fault's targets when it is due and calls the
+ * dev.assay.nemesis.ClusterNemesis} resolves each fault's targets when it is due and calls the
  * cluster.
  *
  * <p>A <em>kind</em> is a fault that the user can request. An <em>action</em> is what a cluster

@@ -12,11 +12,11 @@ import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
-import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.FailoverFaults;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
@@ -28,12 +28,14 @@ import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -219,7 +221,7 @@ class FailoverInARunTest {
             plan,
             store.driver,
             store,
-            new PlannedNemesis(store, store.driver, List.of(), null),
+            view -> new ClusterNemesis(view, Set.of()),
             new PlanInARunTest.Pings(),
             (_, node) -> store.client(node),
             history::add);
@@ -274,7 +276,7 @@ class FailoverInARunTest {
       store.failoverMillis = 200;
       Ran ran = run(store, "kill-leader", 10, seed);
       assertThat(ran.progress().verdict()).isEqualTo(Verdict.VALID);
-      assertThat(ran.plan()).noneMatch(each -> each.parameters().containsKey(FailoverFaults.ADDED));
+      assertThat(ran.plan()).noneMatch(each -> each.parameters().containsKey("failover"));
       assertThat(ran.mainMillis()).as("seed %d", seed).isLessThan(11_000);
     }
   }
@@ -313,7 +315,7 @@ class FailoverInARunTest {
   @Test
   void aRepeatedPlanHasTheAddedFaultsAndNoOthers() {
     Ran first = run(new Store(), "kill", 1, 3);
-    assertThat(first.plan()).anyMatch(each -> each.parameters().containsKey(FailoverFaults.ADDED));
+    assertThat(first.plan()).anyMatch(each -> each.parameters().containsKey("failover"));
     Ran again = run(new Store(), first.kinds(), first.plan(), 1, MinorityFaults.NONE);
     assertThat(again.plan()).isEqualTo(first.plan());
     assertThat(again.progress().anomaly()).isEqualTo("no-progress");

@@ -7,8 +7,8 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.NodeGroups;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
@@ -133,7 +133,7 @@ class FaultFitTest {
         assertThat(kind.track()).isNotEqualTo(FaultKind.Track.DISK);
         if (kind.has(FaultKind.Trait.RESTARTS)) {
           restarts++;
-          FaultAction action = Targets.resolve(fault, NodeGroups.of(spec.nodeNames()), true, "n1");
+          FaultAction action = PlanRun.action(fault, spec.nodeNames());
           assertThat(2 * action.nodes().size()).as("seed %d: %s", seed, fault).isLessThan(nodes);
         }
       }
@@ -161,7 +161,7 @@ class FaultFitTest {
             FaultFit.notes(
                 new RunDescription(spec, MIXED, "", Map.of(), List.of(), Map.of()), usual))
         .hasSize(2);
-    var schedule = List.of(new PlannedFault(1, "kill", 0, 1, Map.of(PlanStep.STEPWISE, true)));
+    var schedule = List.of(new PlannedFault(1, "kill", 0, 1, Map.of(PlanCodec.STEPWISE, true)));
     assertThat(
             FaultFit.notes(
                 new RunDescription(spec, MIXED, "", Map.of(), schedule, Map.of()), usual))

@@ -3,10 +3,10 @@ package dev.assay.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.checker.fault.Parameters;
+import dev.assay.core.fault.Aim;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.fault.Injection;
 import dev.assay.core.fault.NodeGroups;
-import dev.assay.core.fault.PlannedFault;
 import dev.assay.nemesis.FaultKinds.Group;
 import dev.assay.nemesis.FaultKinds.Means;
 import java.util.List;
@@ -95,9 +95,9 @@ class GroupFaultsTest {
     "delay, 1, n1, clients n2 n3 etcd-1 etcd-2 etcd-3 cache-1",
     "etcd:delay, 1, etcd-1, n1 n2 n3 etcd-2 etcd-3 cache-1"
   })
-  void linkFaultsReachAcrossGroups(String kind, long size, String node, String lost) {
-    PlannedFault fault = new PlannedFault(0, kind, 0, 1, Map.of(Parameters.SIZE, size));
-    assertThat(Targets.resolve(fault, GROUPS, true, "").links())
+  void linkFaultsReachAcrossGroups(String kind, int size, String node, String lost) {
+    Aim aim = new Aim(List.of(), size, "", List.of(), false);
+    assertThat(Targets.action(new Injection(0, kind, aim, Map.of()), aim, GROUPS, true).links())
         .filteredOn(link -> link.from().equals(node))
         .extracting(Link::to)
         .containsExactlyInAnyOrderElementsOf(words(lost));

@@ -16,10 +16,10 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.fault.Evidence;
-import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.FailoverFaults;
+import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
@@ -33,7 +33,6 @@ import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
-import dev.assay.nemesis.ReplayPlan.ReplayedMoment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,7 +151,7 @@ class GroupsInARunTest {
             plan,
             driver,
             store,
-            new PlannedNemesis(store, driver, plan, null),
+            view -> new ClusterNemesis(view, Set.of()),
             new PlanInARunTest.Pings(),
             (_, node) -> store.client(node),
             history::add);
@@ -227,7 +226,7 @@ class GroupsInARunTest {
   @Test
   void oneStepMayHitRolesOfSeveralGroups() {
     Map<String, Object> step =
-        Map.of(PlanStep.STEPWISE, true, PlanStep.ROLES, words("f1 etcd:leader etcd:f2"));
+        Map.of(PlanCodec.STEPWISE, true, PlanCodec.ROLES, words("f1 etcd:leader etcd:f2"));
     run(List.of(new PlannedFault(0, "kill", 500 * MILLI, 5_000 * MILLI, step)), null);
     assertThat(store.injected)
         .extracting(FaultAction::nodes)
@@ -237,12 +236,13 @@ class GroupsInARunTest {
 
   @Test
   void aReplayFindsTheLeaderOfTheFaultsOwnGroup() {
-    ReplayedMoment then = new ReplayedMoment("n3", "", "", Map.of(), 0);
-    Map<String, Object> drawn = Map.of(Parameters.ORDER, words("etcd-3 etcd-2 etcd-1"));
+
+    Map<String, Object> drawn =
+        Map.of(Parameters.ORDER, words("etcd-3 etcd-2 etcd-1"), "thenLed", "n3");
     run(
         List.of(
-            then.in(new PlannedFault(0, "etcd:kill-leader", 0, MILLI, drawn), 0),
-            then.in(new PlannedFault(1, "etcd:kill", 0, MILLI, drawn), 900 * MILLI)),
+            new PlannedFault(0, "etcd:kill-leader", 0, MILLI, drawn),
+            new PlannedFault(1, "etcd:kill", 900 * MILLI, MILLI, drawn)),
         null);
     assertThat(store.injected)
         .extracting(FaultAction::nodes)

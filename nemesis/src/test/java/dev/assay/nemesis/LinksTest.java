@@ -2,10 +2,10 @@ package dev.assay.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.fault.Parameters;
+import dev.assay.core.fault.Aim;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.fault.Injection;
 import dev.assay.core.fault.NodeGroups;
-import dev.assay.core.fault.PlannedFault;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LinksTest {
-  private static List<Link> links(String kind, long size, List<String> nodes) {
-    PlannedFault fault = new PlannedFault(0, kind, 0, 1, Map.of(Parameters.SIZE, size));
-    return Targets.resolve(fault, NodeGroups.of(nodes), true, "").links();
+  private static List<Link> links(String kind, int size, List<String> nodes) {
+    Aim aim = new Aim(List.of(), size, "", List.of(), false);
+    return Targets.action(new Injection(0, kind, aim, Map.of()), aim, NodeGroups.of(nodes), true)
+        .links();
   }
 
   private static Set<String> seenBy(String node, List<String> all, List<Link> cut) {

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -113,7 +114,7 @@ class PlanInARunTest {
             plan,
             driver,
             cluster,
-            new PlannedNemesis(cluster, driver, List.of(), null),
+            view -> new ClusterNemesis(view, Set.of()),
             new Pings(),
             (_, _) -> new Echo(driver),
             history::add);

@@ -141,7 +141,7 @@ class PlanOfAllKindsTest {
     for (long seed = 0; seed < SEEDS; seed++) {
       for (PlannedFault fault : draw(seed)) {
         FaultKind kind = kind(fault);
-        int hit = Targets.resolve(fault, NodeGroups.of(FIVE), true, "n1").nodes().size();
+        int hit = PlanRun.action(fault, FIVE).nodes().size();
         if (kind == FaultKind.BIT_FLIP
             || kind == FaultKind.TRUNCATE
             || kind == FaultKind.DISK_ERROR) {
@@ -211,7 +211,7 @@ class PlanOfAllKindsTest {
         long lasts = (triggered(fault) ? 2 : 1) * fault.durationNanos();
         assertThat(fault.atNanos() + lasts).isLessThan(core.atNanos());
       }
-      assertThat(Targets.resolve(core, NodeGroups.of(FIVE), true, "").nodes()).hasSize(2);
+      assertThat(PlanRun.action(core, FIVE).nodes()).hasSize(2);
       long deadline = (long) core.parameters().getOrDefault("deadlineMillis", 0L);
       assertThat(core.durationNanos()).isGreaterThan(deadline * 1_000_000);
       assertThat(core.atNanos() + core.durationNanos()).isLessThan(45_000_000_000L);

@@ -124,7 +124,7 @@ class RandomPlanTest {
                 List.of(),
                 false,
                 FaultPolicy.DEFAULT)) {
-          int size = Targets.resolve(fault, NodeGroups.of(FIVE), true, "n1").nodes().size();
+          int size = PlanRun.action(fault, FIVE).nodes().size();
           sizes.merge(size, 1, Integer::sum);
         }
       }

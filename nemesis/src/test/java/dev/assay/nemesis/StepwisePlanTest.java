@@ -7,8 +7,9 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.plan.WithNext;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
@@ -19,6 +20,7 @@ import dev.assay.core.spi.Cluster.NodeStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,7 @@ class StepwisePlanTest {
 
   private void fault(String kind, long at, long lasts, Map<String, Object> parameters) {
     Map<String, Object> all = new TreeMap<>(parameters);
-    all.put(PlanStep.STEPWISE, true);
+    all.put(PlanCodec.STEPWISE, true);
     plan.add(new PlannedFault(plan.size(), kind, at * MILLI, lasts * MILLI, all));
   }
 
@@ -49,7 +51,7 @@ class StepwisePlanTest {
             plan,
             driver,
             cluster,
-            new PlannedNemesis(cluster, driver, plan, null),
+            view -> new ClusterNemesis(view, Set.of()),
             new PlanInARunTest.Pings(),
             (_, _) -> new PlanInARunTest.Echo(driver),
             history::add);
@@ -100,7 +102,7 @@ class StepwisePlanTest {
 
   @Test
   void aFaultThatNeedsTheNextStepIsAwaitedTogetherWithIt() {
-    fault("disk-slow", 0, 200, Map.of("roles", "f1", PlanStep.WITH_NEXT, true));
+    fault("disk-slow", 0, 200, Map.of("roles", "f1", WithNext.NAME, true));
     fault("kill", 100, 200, Map.of("roles", "f1"));
     run();
     assertThat(nemesis().subList(0, 5))

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.runner.VirtualTimeDriver;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +16,10 @@ class TriggerTest {
   private static final long MILLI = 1_000_000;
   private static final List<String> ORDER = List.of("n2", "n3", "n1");
 
-  private final VirtualTimeDriver driver = new VirtualTimeDriver();
-  private final FakeCluster cluster = new FakeCluster(driver);
-  private final PlannedNemesis nemesis = new PlannedNemesis(cluster, driver, List.of(), null);
-  private final List<Map<String, Object>> answers = new ArrayList<>();
+  private final PlanRun run = new PlanRun();
+  private final VirtualTimeDriver driver = run.driver;
+  private final FakeCluster cluster = run.cluster;
+  private final List<Map<String, Object>> answers = run.answers;
 
   private static PlannedFault fault(int id, String kind, Map<String, Object> drawn) {
     Map<String, Object> parameters = new HashMap<>(drawn);
@@ -35,54 +34,40 @@ class TriggerTest {
         Map.of("trigger", "acked", "triggerDelayMicros", 3_000L, "hits", hits, "size", 1L));
   }
 
-  private void begin(PlannedFault fault) {
-    driver.post(() -> nemesis.begin(fault, answers::add));
-  }
-
-  private void end(PlannedFault fault) {
-    driver.post(() -> nemesis.end(fault, answers::add));
-  }
-
-  private void runFor(long nanos) {
-    long until = driver.now() + nanos;
-    driver.at(until, () -> {});
-    boolean _ = driver.runUntil(() -> driver.now() >= until, until);
-  }
-
   @Test
   void hitsTheTriggeringNodeAfterTheGivenDelay() {
-    begin(triggered(0, "kill", "moment-node"));
-    runFor(SECOND);
+    run.start(triggered(0, "kill", "moment-node"));
+    run.runFor(SECOND);
     assertThat(cluster.asked).isEmpty();
     driver.post(() -> cluster.passes("n3", "led"));
     driver.post(() -> cluster.passes("n1", "acked"));
-    runFor(2 * MILLI);
+    run.runFor(2 * MILLI);
     assertThat(cluster.asked).isEmpty();
-    runFor(2 * MILLI);
+    run.runFor(2 * MILLI);
     assertThat(cluster.injected)
         .singleElement()
         .matches(action -> action.kind() == ActionKind.KILL);
     assertThat(cluster.injected.getFirst().nodes()).containsExactly("n1");
-    runFor(SECOND);
+    run.runFor(SECOND);
     assertThat(answers.getFirst()).containsEntry("applied", true).containsEntry("proven", true);
   }
 
   @Test
   void canHitTheDrawnNodesInsteadOfTheTriggeringNode() {
-    begin(triggered(0, "power-loss", "drawn"));
-    runFor(MILLI);
+    run.start(triggered(0, "power-loss", "drawn"));
+    run.runFor(MILLI);
     driver.post(() -> cluster.passes("n1", "acked"));
-    runFor(SECOND);
+    run.runFor(SECOND);
     assertThat(cluster.injected.getFirst().nodes()).containsExactly("n2");
     assertThat(cluster.injected.getFirst().parameters()).isEmpty();
   }
 
   @Test
   void aCutTargetsTheTriggeringNode() {
-    begin(triggered(0, "partition-one", "moment-node"));
-    runFor(MILLI);
+    run.start(triggered(0, "partition-one", "moment-node"));
+    run.runFor(MILLI);
     driver.post(() -> cluster.passes("n1", "acked"));
-    runFor(SECOND);
+    run.runFor(SECOND);
     assertThat(cluster.injected.getFirst().nodes()).containsExactly("n1");
     assertThat(cluster.injected.getFirst().links())
         .hasSize(4)
@@ -92,32 +77,33 @@ class TriggerTest {
   @Test
   void aFaultWhoseTriggerNeverFiresIsNotAppliedAndFreesTheTrack() {
     PlannedFault waits = triggered(0, "kill", "moment-node");
-    begin(waits);
-    runFor(SECOND);
-    begin(fault(1, "pause", Map.of()));
-    runFor(SECOND / 2);
+    run.start(waits, fault(1, "pause", Map.of()).at(1, SECOND));
+    run.runFor(SECOND);
+    run.runFor(SECOND / 2);
     assertThat(cluster.asked).isEmpty();
-    runFor(SECOND);
+    run.runFor(SECOND);
     assertThat(answers.getFirst())
         .containsEntry("applied", false)
         .containsEntry("proven", false)
         .containsEntry("proof", "the trigger 'acked' did not occur within 2000 ms");
     assertThat(cluster.asked).containsExactly("inject 1");
     cluster.passes("n1", "acked");
-    end(waits);
-    runFor(SECOND);
-    assertThat(cluster.asked).containsExactly("inject 1");
-    assertThat(answers.getLast()).containsEntry("phase", "end").containsEntry("applied", false);
+    run.runFor(2 * SECOND);
+    assertThat(cluster.asked).containsExactly("inject 1", "heal 1");
+    assertThat(answers.get(2))
+        .containsEntry("fault", 0L)
+        .containsEntry("phase", "end")
+        .containsEntry("applied", false);
   }
 
   @Test
   void aFaultThatEndsWhileItWaitsNeverStrikes() {
     PlannedFault waits = triggered(0, "kill", "moment-node");
-    begin(waits);
-    runFor(SECOND);
-    driver.post(() -> cluster.passes("n1", "acked"));
-    end(waits);
-    runFor(3 * SECOND);
+    run.start(waits);
+    run.runFor(SECOND);
+    cluster.passes("n1", "acked");
+    run.interrupt();
+    run.runFor(3 * SECOND);
     assertThat(cluster.asked).isEmpty();
     assertThat(answers).hasSize(2);
   }
@@ -125,12 +111,12 @@ class TriggerTest {
   @Test
   void aFlappingCutOpensAndClosesUntilItEnds() {
     PlannedFault flaps = fault(0, "partition-one", Map.of("flapMillis", 300L));
-    begin(flaps);
-    runFor(SECOND);
+    run.start(flaps);
+    run.runFor(SECOND);
     assertThat(cluster.asked).containsExactly("inject 0", "heal 0", "inject 0", "heal 0");
     assertThat(answers).hasSize(1);
-    end(flaps);
-    runFor(3 * SECOND);
+    run.interrupt();
+    run.runFor(3 * SECOND);
     assertThat(cluster.asked).hasSize(5).last().isEqualTo("heal 0");
     assertThat(answers.getLast())
         .containsEntry("phase", "end")
@@ -142,15 +128,15 @@ class TriggerTest {
   @Test
   void someNodesGetTheirPowerBackAtOnceAndTheOthersAtTheEnd() {
     PlannedFault loss = fault(0, "power-loss", Map.of("size", 3L, "early", 2L));
-    begin(loss);
-    runFor(SECOND);
+    run.start(loss);
+    run.runFor(SECOND);
     assertThat(cluster.injected.getFirst().nodes()).isEqualTo(ORDER);
     assertThat(cluster.healed.getFirst().nodes()).containsExactly("n3", "n1");
     assertThat(answers.getFirst())
         .containsEntry("proof", "seen power-loss; then: gone power-loss")
         .containsEntry("nodes", ORDER);
-    end(loss);
-    runFor(SECOND);
+    run.interrupt();
+    run.runFor(SECOND);
     assertThat(cluster.healed).hasSize(2);
     assertThat(cluster.healed.getLast().nodes()).isEqualTo(ORDER);
   }
@@ -158,17 +144,15 @@ class TriggerTest {
   @Test
   void damageThatFoundNoFileIsTriedAgainAFewTimes() {
     cluster.unprovenInjections = 3;
-    begin(fault(0, "bit-flip", Map.of("file", 1L, "millionths", 5L, "bit", 7L)));
-    runFor(5 * SECOND);
+    run.start(
+        fault(0, "bit-flip", Map.of("file", 1L, "millionths", 5L, "bit", 7L)),
+        fault(1, "truncate", Map.of("file", 1L, "millionths", 5L)).at(1, 6 * SECOND));
+    run.runFor(5 * SECOND);
     assertThat(cluster.injected).hasSize(4);
     assertThat(cluster.injected.getFirst().parameters())
         .isEqualTo(Map.of("file", 1L, "millionths", 5L, "bit", 7L));
     cluster.unprovenInjections = 100;
-    begin(fault(1, "partition-one", Map.of()));
-    PlannedFault second = fault(2, "truncate", Map.of("file", 1L, "millionths", 5L));
-    end(fault(0, "bit-flip", Map.of()));
-    begin(second);
-    runFor(20 * SECOND);
-    assertThat(answers.getLast()).containsEntry("fault", 2L).containsEntry("proven", false);
+    run.runFor(20 * SECOND);
+    assertThat(answers.get(2)).containsEntry("fault", 1L).containsEntry("proven", false);
   }
 }

@@ -11,6 +11,9 @@ import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.fault.Evidence;
+import dev.assay.core.fault.FaultReport;
+import dev.assay.core.fault.Injection;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.HistoryWriter;
 import dev.assay.core.run.RunSpec;
@@ -81,13 +84,14 @@ class RealTimeRunTest {
 
   private static final class CalmNemesis implements Nemesis {
     @Override
-    public void begin(PlannedFault fault, Consumer<Map<String, Object>> done) {
-      Thread.ofVirtual().start(() -> done.accept(Map.of("applied", true, "proven", true)));
+    public void begin(Injection fault, Consumer<FaultReport> done) {
+      end(fault.id(), done);
     }
 
     @Override
-    public void end(PlannedFault fault, Consumer<Map<String, Object>> done) {
-      begin(fault, done);
+    public void end(int id, Consumer<FaultReport> done) {
+      var report = new FaultReport(new Evidence(true, "seen", Map.of()), null, List.of());
+      Thread.ofVirtual().start(() -> done.accept(report));
     }
   }
 
@@ -111,7 +115,7 @@ class RealTimeRunTest {
             plan,
             driver,
             new QuietCluster(driver),
-            new CalmNemesis(),
+            _ -> new CalmNemesis(),
             workload,
             (_, node) -> workload.client(service.open(node), "run"),
             writer),

@@ -9,7 +9,8 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.WorkloadCheckers;
-import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.FaultReport;
+import dev.assay.core.fault.Injection;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
@@ -39,12 +40,12 @@ final class VirtualRun {
 
   private static final class NoNemesis implements Nemesis {
     @Override
-    public void begin(PlannedFault fault, Consumer<Map<String, Object>> done) {
+    public void begin(Injection fault, Consumer<FaultReport> done) {
       throw new UnsupportedOperationException();
     }
 
     @Override
-    public void end(PlannedFault fault, Consumer<Map<String, Object>> done) {
+    public void end(int id, Consumer<FaultReport> done) {
       throw new UnsupportedOperationException();
     }
   }
@@ -73,7 +74,7 @@ final class VirtualRun {
             List.of(),
             driver,
             new QuietCluster(driver),
-            new NoNemesis(),
+            _ -> new NoNemesis(),
             workload,
             clients,
             history::add);

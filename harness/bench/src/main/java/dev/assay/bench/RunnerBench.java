@@ -16,6 +16,7 @@ import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import dev.assay.engine.Run;

@@ -68,6 +68,13 @@ final class PurityTest {
   }
 
   @Test
+  void plansAndWhatTheyObserveArePure() throws IOException {
+    for (String within : List.of("core/plan/", "core/steer/", "core/view/")) {
+      assertPure(new Purity(List.of(SEEDED, MARK)), "harness/core", within, List.of());
+    }
+  }
+
+  @Test
   void theGeneratorsArePure() throws IOException {
     assertPure(new Purity(List.of(SEEDED)), "harness/core", "core/generator/", List.of());
   }

@@ -8,12 +8,16 @@ import dev.assay.checker.fault.FaultKind.Trait;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.fault.QualifiedName;
 import dev.assay.cluster.fault.MembershipFaults;
-import dev.assay.core.fault.Cue;
+import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.NodeGroups;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.fault.Stretch;
 import dev.assay.core.fault.Traffic;
+import dev.assay.core.plan.Condition;
+import dev.assay.core.plan.Cue;
+import dev.assay.core.plan.NodeSignal;
+import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.plan.Serving;
+import dev.assay.core.plan.WithNext;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TextFile;
@@ -32,14 +36,14 @@ import java.util.stream.Stream;
 
 /**
  * A schedule file: {@code key=value} lines that describe the run, and one line per fault in the
- * syntax of {@link WrittenPlan}. The format is described in {@code docs/explore.md}.
+ * syntax of {@link FaultLine}. The format is described in {@code docs/explore.md}.
  */
 public final class FaultSchedule {
   private static final int MOST_BYTES = 1 << 16;
-  private static final long MOST_WAIT_MILLIS = 20_000;
+
   private static final long TAIL_MILLIS = 500;
   private static final String CALL = "(create|write|sync|rename|truncate|delete):[\\w.*?-]+";
-  private static final String ROLE = "([a-z][a-z0-9]*:)?(leader|all|[fn][1-9])";
+  private static final String ROLE = PlanCodec.ROLE_FORM;
 
   /** The pattern for each key's value. */
   private static final Map<String, String> KEYS =
@@ -56,37 +60,28 @@ public final class FaultSchedule {
           "\\d{1,6}",
           "millis",
           "[1-9]\\d{0,7}",
-          PlanStep.DURING_START,
+          PlanCodec.DURING_START,
           "true|false",
-          PlanStep.WATCH_DISKS,
+          PlanCodec.WATCH_DISKS,
           "true|false");
 
-  /** The pattern for each parameter that is not specific to a fault kind. */
+  /** The pattern for each parameter that belongs neither to a kind of fault nor to a condition. */
   private static final Map<String, String> PARAMETERS =
       Map.ofEntries(
-          Map.entry(PlanStep.ROLES, ROLE),
-          Map.entry(PlanStep.SERVE, ROLE),
-          Map.entry(PlanStep.REJOIN, ROLE),
-          Map.entry(PlanStep.AT, CALL),
-          Map.entry(PlanStep.AFTER, CALL),
-          Map.entry(PlanStep.WHEN, "role:[a-z]+|log:[!-~]+"),
-          Map.entry(PlanStep.WAIT_MILLIS, "[1-9]\\d{0,4}"),
-          Map.entry(PlanStep.WITH_NEXT, "true|false"),
-          Map.entry(PlanStep.SUDDEN, "true|false"),
-          Map.entry(PlanStep.LOSE_ALL, "true|false"),
+          Map.entry(PlanCodec.ROLES, ROLE),
+          Map.entry(FaultAction.AT, CALL),
+          Map.entry(FaultAction.AFTER, CALL),
+          Map.entry(FaultAction.WAIT_MILLIS, "[1-9]\\d{0,4}"),
+          Map.entry(FaultAction.SUDDEN, "true|false"),
+          Map.entry(FaultAction.LOSE_ALL, "true|false"),
           Map.entry(Parameters.STRETCH, "[1-9]\\d{0,8}"),
-          Map.entry(Stretch.AWAIT, Cue.FORM),
-          Map.entry(Stretch.UNTIL, Cue.FORM),
-          Map.entry(Stretch.PEERS, "leader|[fn][1-9]"),
+          Map.entry(PlanCodec.PEERS, "leader|[fn][1-9]"),
           Map.entry(Traffic.HOLD, "true|false"),
           Map.entry(Traffic.OVERTAKE, "true|false"),
           Map.entry("restart", "true|false"),
           Map.entry(MembershipFaults.KEEP, "true|false"),
           Map.entry("named", "[\\w.*-]+"),
           Map.entry(Parameters.FLAP_MILLIS, "[1-9]\\d{1,4}"));
-
-  private static final List<String> LISTS =
-      List.of(PlanStep.AFTER, Stretch.AWAIT, Stretch.UNTIL, Stretch.PEERS);
 
   private final Map<String, String> keys = new TreeMap<>();
   private final List<PlannedFault> steps = new ArrayList<>();
@@ -139,11 +134,12 @@ public final class FaultSchedule {
       requireForm("key", KEYS, pair[0], List.of(pair[1]));
       require(keys.put(pair[0], pair[1]) == null, pair[0] + " is given twice");
     } else if (!line.isEmpty()) {
-      steps.add(completed(WrittenPlan.step(line)));
+      steps.add(completed(FaultLine.parse(line)));
     }
     require(
-        steps.stream().noneMatch(Stretch::includes)
-            || (steps.stream().allMatch(Stretch::includes) && !isSet(PlanStep.DURING_START)),
+        steps.stream().noneMatch(FaultSchedule::inStretch)
+            || (steps.stream().allMatch(FaultSchedule::inStretch)
+                && !isSet(PlanCodec.DURING_START)),
         "if one fault has stretch=, all must have it, and duringStart must not be set");
     require(
         !keys.containsKey("state") || keys.size() + steps.size() == 1,
@@ -160,34 +156,47 @@ public final class FaultSchedule {
     Map<String, Object> all = figures(kind, new SplittableRandom(0));
     Map<String, String> forms = new TreeMap<>(PARAMETERS);
     forms.putAll(Parameters.forms(kind));
+    List<String> lists =
+        new ArrayList<>(List.of(FaultAction.AFTER, PlanCodec.ROLES, PlanCodec.PEERS));
+    for (Condition.Spelling condition : PlanCodec.CONDITIONS) {
+      if (!condition.form().isEmpty()) {
+        forms.put(condition.name(), condition.form());
+        lists.addAll(condition.list() ? List.of(condition.name()) : List.of());
+      }
+    }
     step.parameters()
         .forEach((name, value) -> {
           requireForm("parameter", forms, name, step.texts(name));
-          boolean list = LISTS.contains(name) || ROLE.equals(forms.get(name));
-          require(list || !(value instanceof List), name + " takes one value");
+          require(lists.contains(name) || !(value instanceof List), name + " takes one value");
         });
     all.putAll(step.parameters());
-    boolean atCall = all.containsKey(PlanStep.AT);
+    boolean atCall = all.containsKey(FaultAction.AT);
     require(
         !atCall || kind.has(Trait.AT_DISK_CALL),
         "at= (a disk call) works only with the faults disk-slow and disk-error");
-    require(atCall || !all.containsKey(PlanStep.AFTER), "after= needs at=");
+    require(atCall || !all.containsKey(FaultAction.AFTER), "after= needs at=");
     require(
-        !all.containsKey(PlanStep.WHEN) || all.containsKey(PlanStep.ROLES), "when= needs roles=");
+        !all.containsKey(NodeSignal.NAME) || all.containsKey(PlanCodec.ROLES),
+        "when= needs roles=");
     require(
-        !(all.get(PlanStep.WAIT_MILLIS) instanceof Long wait && wait > MOST_WAIT_MILLIS),
-        "waitMillis must be at most " + MOST_WAIT_MILLIS);
+        !(all.get(FaultAction.WAIT_MILLIS) instanceof Long wait
+            && wait > PlanCodec.MOST_WAIT_MILLIS),
+        "waitMillis must be at most " + PlanCodec.MOST_WAIT_MILLIS);
     requireConsistent(step, kind);
     return step.with(all);
   }
 
-  /** Stretches and timed steps each have parameters that the other would ignore. */
+  private static boolean inStretch(PlannedFault step) {
+    return step.parameters().containsKey(Parameters.STRETCH);
+  }
+
+  /** Cues and holds need steered clients and observed links, and fixed roles need a schedule. */
   private static void requireConsistent(PlannedFault step, FaultKind kind) {
-    boolean stretch = Stretch.includes(step);
+    boolean stretch = inStretch(step);
     List<String> foreign =
         stretch
-            ? List.of(PlanStep.SERVE, PlanStep.REJOIN, PlanStep.WHEN, PlanStep.WITH_NEXT)
-            : List.of(Stretch.AWAIT, Stretch.UNTIL, Stretch.PEERS, Traffic.HOLD);
+            ? List.of(Serving.SERVE, Serving.REJOIN, NodeSignal.NAME, WithNext.NAME)
+            : List.of(Cue.AWAIT, Cue.UNTIL, PlanCodec.PEERS, Traffic.HOLD);
     for (String name : foreign) {
       require(
           !step.parameters().containsKey(name),
@@ -195,10 +204,10 @@ public final class FaultSchedule {
     }
     require(
         kind.cutsPeers()
-            || !(step.has(Traffic.HOLD) || step.parameters().containsKey(Stretch.PEERS)),
+            || !(step.has(Traffic.HOLD) || step.parameters().containsKey(PlanCodec.PEERS)),
         "hold= and peers= work only with partitions");
     require(step.has(Traffic.HOLD) || !step.has(Traffic.OVERTAKE), "overtake= needs hold=true");
-    List<String> roles = step.texts(PlanStep.ROLES);
+    List<String> roles = step.texts(PlanCodec.ROLES);
     require(
         !stretch || (!roles.isEmpty() && roles.stream().allMatch(QualifiedName::isUnqualified)),
         "stretch= needs roles= of the main group");
@@ -235,7 +244,7 @@ public final class FaultSchedule {
 
   private static Stream<QualifiedName> kinds(PlannedFault fault) {
     QualifiedName kind = QualifiedName.parse(fault.kind());
-    List<String> roles = fault.texts(PlanStep.ROLES);
+    List<String> roles = fault.texts(PlanCodec.ROLES);
     return roles.isEmpty()
         ? Stream.of(kind)
         : roles.stream()
@@ -273,10 +282,10 @@ public final class FaultSchedule {
   /** A fault in the terms of a plan. If its roles span groups, it counts for the first one. */
   private PlannedFault placed(PlannedFault fault, NodeGroups groups) {
     Map<String, Object> parameters = new TreeMap<>(fault.parameters());
-    Stream.of(PlanStep.DURING_START, PlanStep.WATCH_DISKS)
+    Stream.of(PlanCodec.DURING_START, PlanCodec.WATCH_DISKS)
         .filter(this::isSet)
         .forEach(flag -> parameters.put(flag, true));
-    for (String name : PlanStep.NODE_LISTS) {
+    for (String name : PlanCodec.ROLE_LISTS) {
       List<String> roles =
           fault.texts(name).stream().flatMap(role -> resolved(role, groups)).toList();
       if (!roles.equals(fault.texts(name))) {
@@ -284,7 +293,7 @@ public final class FaultSchedule {
       }
     }
     // Refuses a peer that the cluster lacks.
-    var _ = fault.texts(Stretch.PEERS).stream().flatMap(role -> resolved(role, groups)).toList();
+    var _ = fault.texts(PlanCodec.PEERS).stream().flatMap(role -> resolved(role, groups)).toList();
     QualifiedName first = kinds(fault).toList().getFirst();
     String group = groups.canonical(first.group());
     require(
@@ -304,7 +313,7 @@ public final class FaultSchedule {
     }
     boolean named = role.word().startsWith("n");
     require(
-        named || !isSet(PlanStep.DURING_START),
+        named || !isSet(PlanCodec.DURING_START),
         "a fault during startup cannot target %s: no roles exist yet, so use n1, n2, ..."
             .formatted(role));
     int number = role.word().equals("leader") ? 0 : role.word().charAt(1) - '0';

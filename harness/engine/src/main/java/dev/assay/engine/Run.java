@@ -9,7 +9,7 @@ import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.disk.NodeDisk;
-import dev.assay.core.fault.Stretch;
+import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
@@ -112,7 +112,7 @@ public final class Run {
     var _ = listener.dataLimit();
     String noDisks = asked.state() == null ? "" : NodeDisk.lack(false);
     EnvironmentException.refuse(!noDisks.isEmpty(), "cannot replay a crash state: " + noDisks);
-    if (asked.faults().plan().stream().anyMatch(Stretch::includes)) {
+    if (!Plan.of(asked.faults().plan()).stretches().isEmpty()) {
       RunSpec spec = asked.spec();
       String why =
           StretchDecision.of(Origin.WRITTEN, hosting, asked.workload(), spec, spec.faults())

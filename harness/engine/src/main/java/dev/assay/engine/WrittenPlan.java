@@ -1,14 +1,12 @@
 package dev.assay.engine;
 
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.Seed;
 import dev.assay.nemesis.RandomPlan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -18,9 +16,8 @@ import java.util.stream.Stream;
  * which would take random plans years.
  *
  * <p>The text form, stored in a run's description, is the period in milliseconds and the faults,
- * separated by semicolons. A fault is its kind, start, duration and plan parameters: {@code 4000;
- * partition-leader 0 900; power-loss 100 1500 trigger=newleader-acked size=3}. List elements are
- * joined by plus signs.
+ * separated by semicolons. A fault is a {@link FaultLine}: {@code 4000; partition-leader 0 900;
+ * power-loss 100 1500 trigger=newleader-acked size=3}.
  *
  * @param steps the faults, with times that count from the start of the period
  */
@@ -45,49 +42,18 @@ public record WrittenPlan(long periodMillis, List<PlannedFault> steps) {
   /** Throws {@link IllegalArgumentException}, which names the malformed part. */
   public static WrittenPlan parse(String text) {
     String[] parts = text.strip().split("\\s*;\\s*", -1);
-    List<PlannedFault> steps = Stream.of(parts).skip(1).map(WrittenPlan::step).toList();
-    return new WrittenPlan(number(parts[0]), steps);
+    List<PlannedFault> steps = Stream.of(parts).skip(1).map(FaultLine::parse).toList();
+    return new WrittenPlan(FaultLine.millis(parts[0]), steps);
   }
 
-  static PlannedFault step(String text) {
-    String[] words = text.split("\\s+", -1);
-    Arguments.refuse(words.length < 3, "expected KIND START_MS DURATION_MS, not '" + text + "'");
-    Map<String, Object> parameters = new TreeMap<>();
-    for (int i = 3; i < words.length; i++) {
-      int equals = words[i].indexOf('=');
-      Arguments.refuse(equals < 1, "a parameter must be name=value, not " + words[i]);
-      String name = words[i].substring(0, equals);
-      Object value = value(words[i].substring(equals + 1));
-      Object earlier = parameters.put(name, value);
-      Arguments.refuse(earlier != null && !earlier.equals(value), name + " is given twice");
-    }
-    return new PlannedFault(
-        0, words[0], number(words[1]) * MILLI, number(words[2]) * MILLI, parameters);
-  }
-
-  private static Object value(String text) {
-    if (text.matches("-?\\d{1,18}")) {
-      return Long.valueOf(text);
-    }
-    if (text.equals("true") || text.equals("false")) {
-      return Boolean.valueOf(text);
-    }
-    return text.contains("+") ? List.of(text.split("\\+")) : text;
-  }
-
-  private static long number(String text) {
-    Arguments.refuse(!text.matches("\\d{1,9}"), "times must be whole milliseconds, not " + text);
-    return Long.parseLong(text);
-  }
-
-  /** One period without jitter, as a {@linkplain PlanStep stepwise} plan for real nodes. */
+  /** One period without jitter, as a schedule for real nodes. */
   public List<PlannedFault> stepwise() {
     return stepwise(steps);
   }
 
   static List<PlannedFault> stepwise(List<PlannedFault> steps) {
     return RandomPlan.numbered(
-        steps.stream().map(step -> step.with(PlanStep.STEPWISE, true)).toList());
+        steps.stream().map(step -> step.with(PlanCodec.STEPWISE, true)).toList());
   }
 
   /** A plan of as many whole periods as fit in the limit. */

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.fault.NodeGroups;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.PlanCodec;
 import dev.assay.engine.define.RunRequest;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -39,7 +40,7 @@ class FaultScheduleTest {
     ScriptedRun run = onGroups(word + " 1 1 roles=" + roles);
     PlannedFault fault = Objects.requireNonNull(run.plan()).getFirst();
     assertThat(run.spec().faults()).containsExactly(kind);
-    assertThat(String.join("+", fault.texts(PlanStep.ROLES))).isEqualTo(nodes);
+    assertThat(String.join("+", fault.texts(PlanCodec.ROLES))).isEqualTo(nodes);
   }
 
   @ParameterizedTest
@@ -63,9 +64,9 @@ class FaultScheduleTest {
         schedule.on(RunRequest.DEFAULTS, NodeGroups.of(RunRequest.DEFAULTS.nodeNames()));
     List<PlannedFault> plan = Objects.requireNonNull(run.plan());
     assertThat(schedule.get("rate")).contains("20");
-    assertThat(PlanStep.isStepwise(plan)).isTrue();
+    assertThat(Plan.of(plan).isSchedule()).isTrue();
     assertThat(plan).extracting(PlannedFault::kind).containsExactly("kill", "clock-jump");
-    assertThat(plan.getFirst().texts(PlanStep.ROLES)).containsExactly("f1", "n3");
+    assertThat(plan.getFirst().texts(PlanCodec.ROLES)).containsExactly("f1", "n3");
     assertThat(plan.getLast().parameters()).containsKey("offsetMillis").doesNotContainKey("size");
     assertThat(run.spec().timeLimitMillis()).isEqualTo(1_300);
   }

@@ -18,12 +18,12 @@ import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.core.fault.FailoverFaults;
 import dev.assay.core.fault.NodeGroups;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.fault.Stretch;
 import dev.assay.core.generator.Generators;
+import dev.assay.core.plan.Cue;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
@@ -377,7 +377,7 @@ class StretchesInARunTest {
         .forEach(coverage::accept);
     assertThat(coverage.untested()).isEmpty();
     assertThat(USUAL.plan)
-        .filteredOn(fault -> !fault.has(FailoverFaults.ADDED))
+        .filteredOn(fault -> !fault.has("failover"))
         .allMatch(fault -> fault.atNanos() + fault.durationNanos() <= LIMIT_MILLIS * MILLI);
   }
 
@@ -429,7 +429,7 @@ class StretchesInARunTest {
     Trial trial = new Trial(3);
     trial.cluster.trafficError = "no packet queue";
     trial.run().assertValid();
-    assertThat(trial.plan).noneMatch(Stretch::includes);
+    assertThat(Plan.of(trial.plan).stretches()).isEmpty();
   }
 
   @Test
@@ -479,7 +479,7 @@ class StretchesInARunTest {
     again.run().assertValid();
     assertThat(again.plan).isEqualTo(USUAL.plan);
     // The time limit may have cut the last stretch short; a replay completes it.
-    long last = Stretch.of(USUAL.plan).getLast().number();
+    long last = Plan.of(USUAL.plan).stretches().getLast().number();
     assertThat(steps(again, last - 1)).hasSizeGreaterThan(50).isEqualTo(steps(USUAL, last - 1));
     assertThat(steps(again, last)).containsSubsequence(steps(USUAL, last));
   }
@@ -492,7 +492,7 @@ class StretchesInARunTest {
         .filter(line -> line.actor() instanceof Actor.Nemesis && line.type() == EntryType.INVOKE)
         .map(line ->
             line.f()
-                + Stream.of("phase", PlanStep.ROLES, Stretch.AWAIT, Stretch.UNTIL)
+                + Stream.of("phase", PlanCodec.ROLES, Cue.AWAIT, Cue.UNTIL)
                     .map(name -> String.valueOf(Events.fields(line).get(name)))
                     .toList())
         .toList();

@@ -3,9 +3,9 @@ package dev.assay.simulator;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.Traffic;
 import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.server.broadcast.AtomicBroadcast;
 import dev.assay.server.tree.StateMachine;
@@ -216,7 +216,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
         return;
       }
       boolean powerLoss = action.kind() == ActionKind.POWER_LOSS;
-      if (powerLoss && (isSet(action, PlanStep.SUDDEN) || isSet(action, PlanStep.LOSE_ALL))) {
+      if (powerLoss && (isSet(action, FaultAction.SUDDEN) || isSet(action, FaultAction.LOSE_ALL))) {
         loseAll(action, done);
         return;
       }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.Traffic;
 import dev.assay.core.run.Seed;
 import dev.assay.simulator.Network.Pair;
@@ -158,7 +157,7 @@ class HoldFaultsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {PlanStep.SUDDEN, PlanStep.LOSE_ALL})
+  @ValueSource(strings = {FaultAction.SUDDEN, FaultAction.LOSE_ALL})
   void aPowerLossMaySpareNoUnsyncedByte(String flag) {
     Worksite site = new Worksite(1);
     SimDisk.DiskLane disk = site.node("n1").simDisk().log();

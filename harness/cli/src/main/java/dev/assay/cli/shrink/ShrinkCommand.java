@@ -6,7 +6,6 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.fault.Stretch;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.CrashState;
@@ -16,6 +15,7 @@ import dev.assay.engine.RunResult;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.lab.Trials;
+import dev.assay.lab.shrink.ShrinkCandidate;
 import dev.assay.lab.shrink.ShrinkRuns.Shrunk;
 import dev.assay.lab.shrink.Shrinking;
 import dev.assay.report.text.TerminalText;
@@ -103,8 +103,9 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
         TimeRange.text(now.timeLimitMillis()), TimeRange.text(was.timeLimitMillis()));
     text.println(
         now.nodes() == was.nodes() ? "" : ", %d of %d nodes".formatted(now.nodes(), was.nodes()));
+    List<PlannedFault> cued = ShrinkCandidate.inStretches(plan, _ -> true);
     for (PlannedFault fault : plan) {
-      if (Stretch.includes(fault)) {
+      if (cued.contains(fault)) {
         text.printf("  fault:  %s %s%n", fault.kind(), fault.parameters());
       } else {
         text.printf(Locale.ROOT, "  fault:  %s from %.1f s", fault.kind(), fault.atNanos() / 1e9);

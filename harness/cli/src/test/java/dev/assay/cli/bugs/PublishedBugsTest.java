@@ -14,7 +14,6 @@ import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.UsageException;
 import dev.assay.lab.published.PublishedBug;
@@ -30,8 +29,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The catalogue, and what counts as showing a bug. */
@@ -49,9 +48,11 @@ final class PublishedBugsTest {
     String page = Files.readString(Path.of("../../docs/published.md"));
     for (PublishedBug bug : PublishedBug.ALL) {
       ScriptedRun run = bug.on(bug.affected(), 1, Path::of);
-      assertThat(PlanStep.of(Objects.requireNonNull(run.plan())))
+      assertThat(
+              run.plan().stream()
+                  .flatMap(
+                      fault -> Stream.of(fault.atNanos(), fault.atNanos() + fault.durationNanos())))
           .as(bug.name())
-          .extracting(PlanStep::atNanos)
           .doesNotHaveDuplicates();
       assertThat(FaultKinds.known()).containsAll(run.spec().faults());
       assertThat(WorkloadCheckers.of(run.spec().workload())).isPresent();

@@ -9,7 +9,6 @@ import dev.assay.cluster.fault.NodeFaults;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
@@ -168,7 +167,7 @@ public final class NodeDisks implements AutoCloseable {
 
     @Override
     public Evidence inject(FaultAction action) throws IOException, InterruptedException {
-      if (action.parameters().get(PlanStep.AT) instanceof String at) {
+      if (action.parameters().get(FaultAction.AT) instanceof String at) {
         return atCall(action, at);
       }
       List<String> down =
@@ -239,7 +238,7 @@ public final class NodeDisks implements AutoCloseable {
      * node, and gives a node that does not wait for its sync the time to acknowledge.
      */
     private void blockSyncs(FaultAction action) throws IOException, InterruptedException {
-      long millis = action.figure(PlanStep.WAIT_MILLIS, UNSYNCED_LIMIT.toMillis());
+      long millis = action.figure(FaultAction.WAIT_MILLIS, UNSYNCED_LIMIT.toMillis());
       List<String> running =
           action.nodes().stream()
               .filter(name -> processes.node(name).running().isPresent())
@@ -286,7 +285,7 @@ public final class NodeDisks implements AutoCloseable {
     }
 
     private Evidence powerLoss(FaultAction action) throws IOException, InterruptedException {
-      boolean sudden = Boolean.TRUE.equals(action.parameters().get(PlanStep.SUDDEN));
+      boolean sudden = Boolean.TRUE.equals(action.parameters().get(FaultAction.SUDDEN));
       Object blocked = action.parameters().get(SYNCS_BLOCKED);
       if (Boolean.FALSE.equals(blocked)) {
         blockSyncs(action);
@@ -294,7 +293,7 @@ public final class NodeDisks implements AutoCloseable {
       }
       Evidence killed = cutPower(action, sudden || blocked != null);
       Survivors survivors =
-          sudden || Boolean.TRUE.equals(action.parameters().get(PlanStep.LOSE_ALL))
+          sudden || Boolean.TRUE.equals(action.parameters().get(FaultAction.LOSE_ALL))
               ? Survivors.NONE
               : Survivors.random(new SplittableRandom(action.id()));
       List<String> seen = new ArrayList<>();
@@ -381,7 +380,7 @@ public final class NodeDisks implements AutoCloseable {
       if (!holds) {
         excuse(action);
       }
-      List<String> calls = new ArrayList<>(action.texts(PlanStep.AFTER));
+      List<String> calls = new ArrayList<>(action.texts(FaultAction.AFTER));
       calls.add(at);
       action
           .nodes()
@@ -392,7 +391,7 @@ public final class NodeDisks implements AutoCloseable {
     /** Waits until the fault has hit a call on each of its nodes. */
     private Evidence met(FaultAction action, String call, String fate)
         throws IOException, InterruptedException {
-      long millis = action.figure(PlanStep.WAIT_MILLIS, PATIENCE.toMillis());
+      long millis = action.figure(FaultAction.WAIT_MILLIS, PATIENCE.toMillis());
       boolean hit =
           Deadline.in(Duration.ofMillis(millis))
               .poll(() ->

@@ -9,7 +9,6 @@ import dev.assay.cluster.fault.NodeHealth;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.PlanStep;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +38,7 @@ record HostFaults(Map<String, RemoteNode> nodes, Set<ActionKind> kinds) implemen
             .poll(() -> action.nodes().stream().map(this::node).anyMatch(RemoteNode::runs));
     FaultAction parts = with(action, NodeFaults.PART, true);
     if (action.kind() == ActionKind.POWER_LOSS
-        && !Boolean.TRUE.equals(action.parameters().get(PlanStep.SUDDEN))) {
+        && !Boolean.TRUE.equals(action.parameters().get(FaultAction.SUDDEN))) {
       // A node that dies before all syncs are blocked leaves the others nothing to lose.
       var _ = merged(with(parts, NodeDisks.SYNCS_BLOCKED, false), inject);
       parts = with(parts, NodeDisks.SYNCS_BLOCKED, true);

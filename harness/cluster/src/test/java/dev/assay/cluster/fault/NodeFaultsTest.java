@@ -11,7 +11,6 @@ import dev.assay.cluster.linux.Signal;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.PlanStep;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,7 +78,8 @@ class NodeFaultsTest {
       busy.write("log" + file, 0, new byte[4_096], false);
     }
     FaultFamily disks = UnmountedDisk.faults(Map.of("n1", busy, "n2", idle), faults).getFirst();
-    Map<String, Object> sudden = Map.of(PlanStep.SUDDEN, true, PlanStep.WAIT_MILLIS, 600_000L);
+    Map<String, Object> sudden =
+        Map.of(FaultAction.SUDDEN, true, FaultAction.WAIT_MILLIS, 600_000L);
     Evidence loss =
         disks.inject(
             new FaultAction(1, ActionKind.POWER_LOSS, List.of("n1", "n2"), List.of(), sudden));
@@ -115,7 +115,13 @@ class NodeFaultsTest {
 
   private static FaultAction powerLossStep(boolean blocked) {
     Map<String, Object> parameters =
-        Map.of(NodeDisks.SYNCS_BLOCKED, blocked, PlanStep.WAIT_MILLIS, 1L, PlanStep.LOSE_ALL, true);
+        Map.of(
+            NodeDisks.SYNCS_BLOCKED,
+            blocked,
+            FaultAction.WAIT_MILLIS,
+            1L,
+            FaultAction.LOSE_ALL,
+            true);
     return new FaultAction(1, ActionKind.POWER_LOSS, List.of("n1"), List.of(), parameters);
   }
 

@@ -13,6 +13,20 @@ import java.util.TreeMap;
  */
 public record FaultAction(
     int id, ActionKind kind, List<String> nodes, List<Link> links, Map<String, Object> parameters) {
+  /** The disk call that a fault holds or fails, and the calls that must pass before it. */
+  public static final String AT = "at";
+
+  public static final String AFTER = "after";
+
+  /** The timeout of a wait for such a call, or for unsynced data. */
+  public static final String WAIT_MILLIS = "waitMillis";
+
+  /** If true, a power loss waits for nothing, and discards all unsynced data. */
+  public static final String SUDDEN = "sudden";
+
+  /** True if a power loss discards all unsynced data, instead of a random part. */
+  public static final String LOSE_ALL = "loseAll";
+
   public FaultAction {
     nodes = List.copyOf(nodes);
     links = List.copyOf(links);

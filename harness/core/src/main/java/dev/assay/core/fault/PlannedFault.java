@@ -1,18 +1,16 @@
 package dev.assay.core.fault;
 
 import dev.assay.checker.fault.QualifiedName;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One entry of the fault plan, which is drawn from the seed before the run.
+ * A fault and its two steps, as {@code run.json}, schedules and histories store them. Only {@code
+ * PlanCodec} interprets the parameters that describe the steps.
  *
- * @param id counts from 0, in time order
  * @param kind the command-line name: {@code partition}, {@code etcd:kill-leader}, ...
  * @param atNanos the start time, relative to the start of the main phase
- * @param parameters other random choices: the selector, a permutation of the nodes, milliseconds
  */
 public record PlannedFault(
     int id, String kind, long atNanos, long durationNanos, Map<String, Object> parameters) {
@@ -23,23 +21,6 @@ public record PlannedFault(
   /** The group of nodes that the fault targets; empty for the main group. */
   public String group() {
     return QualifiedName.parse(kind).group();
-  }
-
-  /** The first fields of the history entries of its {@code begin} or {@code end}; modifiable. */
-  public Map<String, Object> fields(String phase) {
-    Map<String, Object> value = new LinkedHashMap<>();
-    value.put("fault", (long) id);
-    value.put("phase", phase);
-    return value;
-  }
-
-  /** The first fields of a completion; modifiable. */
-  public Map<String, Object> fields(String phase, Evidence evidence) {
-    Map<String, Object> value = fields(phase);
-    value.put("applied", !evidence.wasSkipped());
-    value.put("proven", evidence.proven());
-    value.put("proof", evidence.proof());
-    return value;
   }
 
   /** The same fault with another id and start time. */

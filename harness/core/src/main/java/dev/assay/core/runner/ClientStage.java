@@ -202,7 +202,7 @@ final class ClientStage {
   }
 
   private void complete(OpenOperation open, Outcome outcome) {
-    turns.soon(() -> {
+    turns.post(() -> {
       if (!over) {
         scheduler.completed(turns.now(), open.op(), outcome);
         pump();
@@ -214,7 +214,7 @@ final class ClientStage {
   @SuppressWarnings("ReferenceEquality") // This very client, not one like it.
   private void noticed(OpenOperation first, Client client, Client.Notice notice) {
     String session = client.session();
-    turns.soon(() -> {
+    turns.post(() -> {
       if (!over && clients[first.slot()] == client) {
         Entry event = journal.noticed(first.process(), first.node(), session, notice);
         scheduler.noticed(turns.now(), event);

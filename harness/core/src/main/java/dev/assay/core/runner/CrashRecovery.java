@@ -10,6 +10,7 @@ import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
+import dev.assay.core.view.ClusterView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ public final class CrashRecovery implements Execution {
     this.nodes = parts.cluster().nodes();
     this.turns = new RunnerTasks(parts.driver(), this::failed);
     this.journal = new Journal(parts.driver(), parts.sink());
-    this.watch = new StatusWatch(turns, parts.cluster(), journal);
+    this.watch = new StatusWatch(new ClusterView(turns, parts.cluster()), journal);
     this.steps =
         new RecoverySteps(
             parts.workload(),
@@ -80,18 +81,18 @@ public final class CrashRecovery implements Execution {
 
   @Override
   public CompletableFuture<RunCompletion> start() {
-    turns.soon(this::begin);
+    turns.post(this::begin);
     return ended;
   }
 
   @Override
   public void cancel() {
-    turns.soon(() -> end("interrupted", new RunCompletion.Interrupted()));
+    turns.post(() -> end("interrupted", new RunCompletion.Interrupted()));
   }
 
   private void begin() {
     before.forEach(journal::copy);
-    parts.cluster().listen(event -> turns.soon(() -> nodeEvent(event)));
+    parts.cluster().listen(event -> turns.post(() -> nodeEvent(event)));
     watch.limitTo(List.of());
     watch.spareQueries();
     watch.start();
@@ -104,7 +105,7 @@ public final class CrashRecovery implements Execution {
     } else if (first.containsAll(nodes)) {
       startAll();
     } else {
-      parts.cluster().resume(first, problem -> turns.soon(() -> quorumStarted(first, problem)));
+      parts.cluster().resume(first, problem -> turns.post(() -> quorumStarted(first, problem)));
     }
   }
 
@@ -141,7 +142,7 @@ public final class CrashRecovery implements Execution {
   private Runnable step(Runnable step) {
     long stage = healedNanos;
     return () ->
-        turns.soon(() -> {
+        turns.post(() -> {
           if (stage == healedNanos) {
             step.run();
             clients.start();
@@ -176,7 +177,7 @@ public final class CrashRecovery implements Execution {
 
   private Consumer<String> whenAllServe(Runnable then) {
     return problem ->
-        turns.soon(() -> {
+        turns.post(() -> {
           if (problem.isEmpty()) {
             watch.limitTo(nodes);
             watch.awaitHealth(step(then));

@@ -9,7 +9,6 @@ import dev.assay.checker.history.Events;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Decides whether the next fault may begin. A plan cannot know how long proofs, healing and
@@ -86,11 +85,10 @@ final class FaultGate {
   }
 
   /**
-   * The previous fault's nodes that are down now that another has {@code begun} without hitting
-   * them. A node may answer for a moment before it starts its repair.
+   * The previous fault's nodes that are down now that another has begun on the nodes {@code hit}. A
+   * node may answer for a moment before it starts its repair.
    */
-  List<String> downAgain(Map<String, Object> begun) {
-    List<String> hit = Events.texts(begun, "nodes");
+  List<String> downAgain(List<String> hit) {
     return stillDown().stream()
         .filter(node -> lastHit.contains(node) && !hit.contains(node))
         .toList();

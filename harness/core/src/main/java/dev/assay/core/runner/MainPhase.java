@@ -1,22 +1,33 @@
 package dev.assay.core.runner;
 
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.fault.Stretch;
 import dev.assay.core.generator.Generators;
+import dev.assay.core.plan.FailoverFaults;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.Step;
+import dev.assay.core.plan.Stretch;
+import dev.assay.core.plan.Times;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Generator;
+import dev.assay.core.steer.ClientSteering;
+import dev.assay.core.steer.Steering;
+import dev.assay.core.view.ClusterView;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the faults of the main phase, and decides when it ends. Stretches come first, if there are
- * any, and then the timed plan. After the time limit, the phase continues for a bounded time until
- * every kind of operation and fault has succeeded and failover is tested. Confined to the driver.
+ * Gives the interpreter the steps of the main phase, and decides when the phase ends. Stretches
+ * come first, if there are any, and then the rest of the plan. After the time limit, the phase
+ * continues for a bounded time until every kind of operation and fault has succeeded and failover
+ * is tested. Confined to the driver.
  */
 final class MainPhase {
   /** How often an extended main phase checks whether it has the required coverage. */
@@ -26,64 +37,161 @@ final class MainPhase {
   private static final long MOST_SLOW_FAULTS_NANOS = 180_000_000_000L;
 
   private final Runner.RunParts run;
-  private final Swarm.Parts parts;
-  private final RunnerTasks turns;
   private final RunnerSettings settings;
-  private final FaultTrack faults;
+  private final RunnerTasks turns;
   private final Journal journal;
+  private final ClusterView view;
+  private final Plan plan;
+  private final FaultTurns faultTurns;
+  private final Interpreter faults;
   private final TimeLimitExtension exercise;
-  private final @Nullable FailoverSteering failover;
-  private final boolean scripted;
+  private final @Nullable FailoverProducer failover;
   private Stretch.@Nullable Source source;
-  private @Nullable Swarm swarm;
+  private @Nullable StretchProducer stretches;
+
+  /** Null unless stretches are running, or about to. */
+  private @Nullable Steering steering;
+
   private @Nullable ClientStage clients;
-  private List<PlannedFault> timed;
+
+  /** The steps that follow the stretches. */
+  private Plan rest;
+
   private long slowFaultsNanos;
+  private boolean stepsLeft;
   private boolean stopped;
 
+  /** The runner's components that the phase uses. */
+  record Parts(
+      RunnerTasks turns,
+      Journal journal,
+      ClusterView view,
+      StatusWatch watch,
+      WorkloadTracker tracker) {}
+
+  /** See {@link Runner#Runner} for {@code removals}. */
   MainPhase(
       Runner.RunParts run,
-      Swarm.Parts parts,
-      Journal journal,
-      TimeLimitExtension exercise,
-      @Nullable FailoverSteering failover) {
+      RunnerSettings settings,
+      Parts parts,
+      @Nullable FailoverFaults removals) {
     this.run = run;
-    this.parts = parts;
+    this.settings = settings;
     this.turns = parts.turns();
-    this.settings = parts.settings();
-    this.faults = parts.faults();
-    this.timed = parts.timed();
-    this.journal = journal;
-    this.exercise = exercise;
-    this.failover = failover;
-    this.scripted = PlanStep.isStepwise(run.plan());
+    this.journal = parts.journal();
+    this.view = parts.view();
+    this.plan = Plan.of(run.plan());
+    FaultGate gate = new FaultGate(turns, run.spec(), parts.watch());
+    this.faultTurns = new FaultTurns(turns, gate);
+    this.faults =
+        new Interpreter(
+            view, run.nemesis().apply(view), journal, faultTurns, settings.nemesisNanos());
+    this.exercise = new TimeLimitExtension(run.workload().operations(), parts.tracker());
+    boolean testsFailover =
+        !plan.isSchedule()
+            && settings.failoverMillis() > 0
+            && run.cluster().ours()
+            && run.spec().concurrency() > 1;
+    this.failover =
+        removals != null && testsFailover
+            ? new FailoverProducer(view, faults, gate, settings, removals, plan)
+            : null;
+    List<Step> steps = new ArrayList<>(plan.only(Fault.Single.PLANNED).steps());
+    steps.addAll(failover == null ? plan.only(Fault.Single.FAILOVER).steps() : List.of());
+    this.rest = new Plan(steps, plan.schedule());
+    faults.listen(this::reported);
   }
 
-  void drawFrom(Stretch.Source stretches) {
-    source = stretches;
+  Interpreter faults() {
+    return faults;
+  }
+
+  void drawFrom(Stretch.Source drawn) {
+    source = drawn;
+  }
+
+  /** Whether the plan is a schedule. */
+  boolean isScripted() {
+    return plan.isSchedule();
+  }
+
+  /** Adds to the run's first event what the checkers must require. */
+  void describe(Map<String, Object> event) {
+    if (failover != null) {
+      failover.describe(event);
+    }
+  }
+
+  /** Receives every history entry. */
+  void accept(Entry entry) {
+    faultTurns.gate().accept(entry);
+    faults.accept(entry);
+    if (failover != null) {
+      failover.accept(entry);
+    }
+    if (entry.actor() instanceof Actor.Client && entry.type().completes()) {
+      exercise.completed(entry);
+    }
+  }
+
+  private void reported(Interpreter.Reported answer) {
+    if (answer.begins()) {
+      exercise.begun(answer.fault().kind(), answer.report());
+    }
+    if (stretches != null && steering != null) {
+      stretches.reported(answer);
+    }
+    if (failover != null) {
+      failover.reported(answer);
+    }
   }
 
   /** The faults that the run injected or planned, in a form that repeats them. */
   List<PlannedFault> plan() {
-    Stream<PlannedFault> own =
-        swarm == null || source == null
-            ? run.plan().stream()
-            : Stream.concat(swarm.taken().stream(), timed.stream());
-    return Stream.concat(own, failover == null ? Stream.empty() : failover.added().stream())
-        .toList();
+    List<PlannedFault> all = new ArrayList<>(run.plan());
+    if (stretches != null && source != null) {
+      all = new ArrayList<>(stretches.taken());
+      all.addAll(rest.stored());
+    }
+    all.addAll(failover == null ? List.of() : failover.added());
+    return all;
   }
 
   long mostOvertimeNanos() {
-    long steps = run.plan().stream().filter(fault -> scripted || Stretch.includes(fault)).count();
+    long awaited =
+        plan.faults().stream()
+            .filter(fault -> isScripted() || fault.origin() instanceof Fault.InStretch)
+            .count();
     return settings.graceNanos()
-        + 2 * steps * settings.nemesisNanos()
+        + 2 * awaited * settings.nemesisNanos()
         + (source == null ? 0 : settings.recoveryNanos())
         + (waitsForSlowFaults() ? MOST_SLOW_FAULTS_NANOS : 0)
         + (failover == null ? 0 : failover.mostNanos());
   }
 
   private boolean waitsForSlowFaults() {
-    return settings.graceNanos() > 0 && !scripted;
+    return settings.graceNanos() > 0 && !isScripted();
+  }
+
+  /** Runs {@code start} now or, if the plan runs during the start, once its first fault waits. */
+  void beforeStart(Runnable start) {
+    if (!plan.runsDuringStart()) {
+      start.run();
+      return;
+    }
+    runSteps(rest);
+    rest = new Plan(List.of());
+    turns.after(run.plan().getFirst().atNanos() + LOOK_NANOS, start);
+  }
+
+  /** Whether a schedule has steps left. */
+  boolean hasStepsLeft() {
+    return stepsLeft;
+  }
+
+  private void runSteps(Plan steps) {
+    stepsLeft = steps.isSchedule();
+    faults.run(steps, () -> stepsLeft = false);
   }
 
   /** Creates the clients, which the caller starts. They run {@code done} when they have stopped. */
@@ -91,20 +199,34 @@ final class MainPhase {
     RunSpec spec = run.spec();
     Generator work =
         run.workload().main(new Seed(spec.seed()).fork("workload"), spec.concurrency());
-    if (run.cluster().traffic().isPresent()
-        && (source != null || run.plan().stream().anyMatch(Stretch::includes))) {
-      swarm = new Swarm(run, parts, work, source);
-      timed = List.of();
-    }
+    List<Stretch> given = plan.stretches();
+    boolean steers = run.cluster().traffic().isPresent() && (source != null || !given.isEmpty());
     var schedule =
         new Scheduler.Settings(
             spec.concurrency(), 0, run.cluster().nodes(), settings.operationNanos());
     Generator limited =
         Generators.timeLimit(
             settings.timeLimitNanos() + mostOvertimeNanos(),
-            swarm == null ? rated(work) : swarm.clients());
-    clients = new ClientStage(turns, run, schedule, limited, journal, this::begun, done);
-    return clients;
+            steers ? steered(work, given) : rated(work));
+    ClientStage stage = new ClientStage(turns, run, schedule, limited, journal, this::begun, done);
+    clients = stage;
+    return stage;
+  }
+
+  private Generator steered(Generator work, List<Stretch> given) {
+    Steering cues =
+        new Steering(
+            view,
+            elections -> new ClientSteering(run.spec(), run.workload(), work, view, elections),
+            StretchProducer.limits(settings, given.isEmpty()),
+            stalled -> journal.event(Events.STALL, stalled));
+    var calm = new CalmStretch(rest.stored(), run.spec().faultPolicy(), settings.timeLimitNanos());
+    int firstId = FailoverProducer.firstUnusedId(plan, run.cluster().nodes().size());
+    stretches = new StretchProducer(view, cues, calm, given, source, firstId);
+    steering = cues;
+    rest = new Plan(List.of());
+    faults.steerWith(cues);
+    return cues.clients();
   }
 
   private Generator rated(Generator work) {
@@ -115,42 +237,51 @@ final class MainPhase {
   }
 
   private void begun() {
+    faultTurns.start(failover == null ? (_, _) -> false : failover::holds, waitsForSlowFaults());
     if (failover != null) {
       failover.mainBegun();
-      faults.holdWhile(failover::holds);
     }
-    Swarm first = swarm;
-    if (first == null) {
-      startPlan(0);
+    StretchProducer first = stretches;
+    Steering cues = steering;
+    if (first == null || cues == null) {
+      startRest(0);
       return;
     }
     long since = turns.now();
-    first.start(
-        Objects.requireNonNull(clients),
-        rest -> {
-          journal.event(Events.PACE, first.summary());
-          first.clients().release(this::rated);
-          if (first.isStuck()) {
+    ClientStage stage = Objects.requireNonNull(clients);
+    cues.start(new Steering.Stage(stage::giveUp, () -> stage.steer(true)));
+    faults.run(
+        first,
+        () -> {
+          endStretches();
+          cues.clients().release(this::rated);
+          if (cues.isStuck()) {
             // A further restart might hide that from the check of the recovery.
             stop();
           } else {
-            timed = rest;
-            startPlan(turns.now() - since);
+            rest = Plan.of(first.rest());
+            startRest(turns.now() - since);
           }
+          stage.steer(false);
         });
   }
 
-  private void startPlan(long elapsedNanos) {
-    if (waitsForSlowFaults()) {
-      faults.yieldToSlowFaults();
-      slowFaultsNanos = MOST_SLOW_FAULTS_NANOS;
-    }
-    List<PlannedFault> plan = PlanStep.all(timed, PlanStep.DURING_START) ? List.of() : timed;
+  private void endStretches() {
+    journal.event(Events.PACE, Objects.requireNonNull(stretches).summary());
+    Objects.requireNonNull(steering).stop();
+    steering = null;
+  }
+
+  private void startRest(long elapsedNanos) {
+    slowFaultsNanos = waitsForSlowFaults() ? MOST_SLOW_FAULTS_NANOS : 0;
     long left = Math.max(0, settings.timeLimitNanos() - elapsedNanos);
-    exercise.expect(plan);
-    faults.start(
-        plan.stream().map(fault -> fault.at(fault.id(), fault.atNanos() - elapsedNanos)).toList(),
-        left);
+    exercise.expect(rest.faults());
+    List<Step> steps = new ArrayList<>(rest.steps());
+    if (rest.isSchedule()) {
+      // A schedule's clock stands still during each step, and the phase ends by that clock.
+      steps.add(Step.await(new Times.After(left - rest.pausesNanos())));
+    }
+    runSteps(new Plan(steps, rest.schedule()));
     if (mostOvertimeNanos() > 0) {
       long latest = turns.now() + left + settings.graceNanos();
       turns.after(left, () -> stopWhenExercised(latest));
@@ -161,7 +292,8 @@ final class MainPhase {
     if (stopped) {
       return;
     }
-    if (scripted && faults.unfinished()) {
+    boolean unfinished = faultTurns.gate().paced() && !faults.isHealing();
+    if (stepsLeft) {
       // Each step has a deadline of its own, and the grace period counts from the last one.
       turns.after(LOOK_NANOS, () -> stopWhenExercised(turns.now() + settings.graceNanos()));
     } else if (exercise.awaitsFaults() && faults.isCalling() && slowFaultsNanos > 0) {
@@ -172,24 +304,25 @@ final class MainPhase {
             slowFaultsNanos -= turns.now() - since;
             stopWhenExercised(latestNanos + turns.now() - since);
           });
-    } else if ((!exercise.complete() || faults.unfinished()) && turns.now() < latestNanos) {
+    } else if ((!exercise.complete() || unfinished) && turns.now() < latestNanos) {
       turns.after(LOOK_NANOS, () -> stopWhenExercised(latestNanos));
     } else if (failover == null) {
       stop();
     } else {
-      failover.finish(faults, this::stop);
+      faultTurns.dropPlan();
+      faults.run(failover, this::stop);
     }
   }
 
-  /** Notes that a node has died unprovoked. */
+  /** Notes that a node has died unprovoked, so that a further fault might leave no quorum. */
   void crashed(String node) {
-    if (swarm != null) {
-      swarm.crashed(node);
+    if (steering != null) {
+      steering.giveUp(node + " died unexpectedly", true);
     }
   }
 
   boolean hasStretches() {
-    return swarm != null;
+    return stretches != null;
   }
 
   /** Lets the open operations complete, if the phase is running. */
@@ -206,9 +339,8 @@ final class MainPhase {
     if (failover != null) {
       failover.cancel();
     }
-    if (swarm != null && !swarm.isOver()) {
-      journal.event(Events.PACE, swarm.summary());
-      swarm.cancel();
+    if (steering != null) {
+      endStretches();
       // Requests that wait behind a cut would otherwise time out first.
       faults.healAll(() -> {});
     }

@@ -7,12 +7,10 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
-import dev.assay.core.fault.FailoverFaults;
-import dev.assay.core.fault.NodeGroups;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.fault.Stretch;
 import dev.assay.core.generator.Generators;
+import dev.assay.core.plan.FailoverFaults;
+import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.Client;
@@ -22,11 +20,13 @@ import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
+import dev.assay.core.view.ClusterView;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,19 +60,16 @@ public final class Runner implements Execution {
   private final RunnerTasks turns;
   private final Journal journal;
   private final StatusWatch watch;
-  private final TimeLimitExtension exercise;
+
   private final WorkloadTracker tracker;
   private final RecoveryClock recovery;
   private final ErrorCounts probeErrors = new ErrorCounts();
-  private final FaultGate gate;
-  private final FaultTrack faults;
-  private final @Nullable FailoverSteering failover;
-  private final List<PlannedFault> planned;
+  private final ClusterView view;
+  private final Interpreter faults;
 
   /** A scripted run ends once a node is permanently dead, instead of waiting for deadlines. */
   private final boolean scripted;
 
-  private final boolean duringStart;
   private boolean struck;
   private boolean cutShort;
   private final KeysSeen keys = new KeysSeen();
@@ -96,7 +93,7 @@ public final class Runner implements Execution {
   }
 
   /**
-   * Creates a runner that tests failover with {@code removals} (see {@link FailoverSteering}). It
+   * Creates a runner that tests failover with {@code removals} (see {@link FailoverProducer}). It
    * only follows its plan if they are null, the system declares no failover, the cluster is
    * external, or there is only one client, which may be attached to the removed node.
    */
@@ -105,50 +102,20 @@ public final class Runner implements Execution {
     this.settings = settings;
 
     this.turns = new RunnerTasks(parts.driver(), this::crashed);
-    FailoverSteering steering = steering(removals);
-    this.failover = steering;
-    this.planned =
-        parts.plan().stream()
-            .filter(fault -> steering == null || !FailoverSteering.isAdded(fault))
-            .filter(fault -> !Stretch.includes(fault))
-            .toList();
-    this.scripted = PlanStep.isStepwise(parts.plan());
-    this.duringStart = PlanStep.all(planned, PlanStep.DURING_START);
     this.journal = new Journal(parts.driver(), this::record);
-    this.watch = new StatusWatch(turns, parts.cluster(), journal);
-    this.gate = new FaultGate(turns, parts.spec(), watch);
+    this.view = new ClusterView(turns, parts.cluster());
+    this.watch = new StatusWatch(view, journal);
     this.recovery = new RecoveryClock(settings, parts.spec().concurrency());
     this.tracker =
         parts.workload() instanceof WorkloadTracker.Source source
             ? source.tracker()
             : WorkloadTracker.NONE;
-    this.exercise = new TimeLimitExtension(parts.workload().operations(), tracker);
-    this.faults =
-        new FaultTrack(
-            turns,
-            parts.nemesis(),
-            journal,
-            settings.nemesisNanos(),
-            exercise::begun,
-            this::healFailed,
-            gate);
     this.main =
         new MainPhase(
-            parts,
-            new Swarm.Parts(turns, journal, settings, faults, watch, planned),
-            journal,
-            exercise,
-            failover);
-  }
-
-  private @Nullable FailoverSteering steering(@Nullable FailoverFaults removals) {
-    return removals != null
-            && settings.failoverMillis() > 0
-            && parts.cluster().ours()
-            && parts.spec().concurrency() > 1
-        ? new FailoverSteering(
-            turns, settings, removals, parts.plan(), parts.cluster().nodes().size())
-        : null;
+            parts, settings, new MainPhase.Parts(turns, journal, view, watch, tracker), removals);
+    this.scripted = main.isScripted();
+    this.faults = main.faults();
+    faults.listen(this::reported);
   }
 
   /** Begins the main phase with stretches, if the cluster supports them. Call before the start. */
@@ -158,21 +125,21 @@ public final class Runner implements Execution {
 
   private void record(Entry entry) {
     parts.sink().append(entry);
-    gate.accept(entry);
+    main.accept(entry);
     if (stage == Stage.MAIN || stage == Stage.HEALING) {
       recovery.accept(entry);
     }
-    struck |=
-        entry.actor() instanceof Actor.Nemesis
-            && Boolean.TRUE.equals(Events.fields(entry).get("proven"));
-    if (failover != null) {
-      failover.accept(entry);
-    }
-    boolean ofClient = entry.actor() instanceof Actor.Client;
-    if (ofClient && entry.type() == EntryType.INVOKE) {
+    if (entry.actor() instanceof Actor.Client && entry.type() == EntryType.INVOKE) {
       keys.note(entry.key());
-    } else if (ofClient && entry.type().completes()) {
-      exercise.completed(entry);
+    }
+  }
+
+  private void reported(Interpreter.Reported answer) {
+    struck |= answer.report().proven();
+    if (answer.report().healFailed()) {
+      // The verdict can no longer be valid, so finish soon and report what is still broken.
+      mostWaitNanos = UNHEALED_WAIT_NANOS;
+      stopMain();
     }
   }
 
@@ -188,7 +155,7 @@ public final class Runner implements Execution {
 
   @Override
   public CompletableFuture<RunCompletion> start() {
-    turns.soon(this::begin);
+    turns.post(this::begin);
     return ended;
   }
 
@@ -198,26 +165,19 @@ public final class Runner implements Execution {
    */
   @Override
   public void cancel() {
-    turns.soon(this::interrupt);
+    turns.post(this::interrupt);
   }
 
   @Override
   public void enough() {
-    turns.soon(this::stopMain);
+    turns.post(this::stopMain);
   }
 
   private void begin() {
     stage = Stage.STARTING;
     journal.event("run", description());
-    parts.cluster().listen(event -> turns.soon(() -> nodeEvent(event)));
-    Runnable start = () -> parts.cluster().start(problem -> turns.soon(() -> started(problem)));
-    if (duringStart) {
-      // The first fault must be waiting before the nodes make their first calls.
-      faults.start(planned, 0);
-      turns.after(planned.getFirst().atNanos() + LOOK_NANOS, start);
-    } else {
-      start.run();
-    }
+    parts.cluster().listen(event -> turns.post(() -> nodeEvent(event)));
+    main.beforeStart(() -> parts.cluster().start(problem -> turns.post(() -> started(problem))));
     turns.after(settings.startNanos(), () -> tooLate(Stage.STARTING, "launch did not finish"));
   }
 
@@ -251,9 +211,7 @@ public final class Runner implements Execution {
     } else if (settings.failoverMillis() >= 0) {
       value.put(Events.FAILOVER, settings.failoverMillis());
     }
-    if (failover != null) {
-      failover.describe(value);
-    }
+    main.describe(value);
     return value;
   }
 
@@ -268,7 +226,7 @@ public final class Runner implements Execution {
       interrupt();
     }
     if (event.kind().equals(Events.DIED)) {
-      watch.died(event.node());
+      view.died(event.node());
     }
     if (event.kind().equals(Events.DIED) && !event.provoked()) {
       main.crashed(event.node());
@@ -286,7 +244,7 @@ public final class Runner implements Execution {
     if (stage != Stage.STARTING) {
       return;
     }
-    if (duringStart && faults.unfinished()) {
+    if (main.hasStepsLeft()) {
       turns.after(LOOK_NANOS, () -> started(problem));
       return;
     }
@@ -349,12 +307,6 @@ public final class Runner implements Execution {
     main.stop();
   }
 
-  /** The verdict can no longer be valid, so finish soon and report what is still broken. */
-  private void healFailed() {
-    mostWaitNanos = UNHEALED_WAIT_NANOS;
-    stopMain();
-  }
-
   private void enterHealing() {
     stage = Stage.HEALING;
     main.cancel();
@@ -399,7 +351,7 @@ public final class Runner implements Execution {
   private void giveUpIfDead() {
     if ((scripted || main.hasStretches())
         && stage == Stage.RECOVERING
-        && !NodeGroups.of(parts.cluster()).all().stream().allMatch(parts.cluster()::runs)) {
+        && !view.groups().all().stream().allMatch(parts.cluster()::runs)) {
       // Leaves time to record the exit.
       turns.after(LOOK_NANOS, this::giveUpRecovery);
     }
@@ -520,7 +472,7 @@ public final class Runner implements Execution {
       List<PlannedFault> plan,
       Driver driver,
       Cluster cluster,
-      Nemesis nemesis,
+      Function<ClusterView, Nemesis> nemesis,
       Workload workload,
       Client.Factory clients,
       HistorySink sink) {

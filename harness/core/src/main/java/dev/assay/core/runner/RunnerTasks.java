@@ -4,7 +4,7 @@ import dev.assay.core.spi.Driver;
 import java.util.function.Consumer;
 
 /** Runs the runner's tasks on the driver until the run ends. A task that throws fails the run. */
-final class RunnerTasks {
+final class RunnerTasks implements Driver {
   private final Driver driver;
   private final Consumer<Throwable> crashed;
   private boolean over;
@@ -14,21 +14,19 @@ final class RunnerTasks {
     this.crashed = crashed;
   }
 
-  long now() {
+  @Override
+  public long now() {
     return driver.now();
   }
 
-  /** Runs a task soon; callable from any thread. */
-  void soon(Runnable turn) {
+  @Override
+  public void post(Runnable turn) {
     driver.post(() -> take(turn));
   }
 
-  void at(long nanos, Runnable turn) {
+  @Override
+  public void at(long nanos, Runnable turn) {
     driver.at(nanos, () -> take(turn));
-  }
-
-  void after(long nanos, Runnable turn) {
-    at(now() + nanos, turn);
   }
 
   /** Discards all further tasks. */

@@ -2,25 +2,24 @@ package dev.assay.core.runner;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Events;
-import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.spi.Driver;
+import dev.assay.core.view.ClusterView;
+import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls every node's status, and records each leader of the main group when it is first seen. An
- * unanswered query is repeated after a timeout, and its late answer ignored. Late polls are
- * recorded too.
+ * Polls every node's status throughout a run, awaits the cluster's health, and records each new
+ * leader. An unanswered query is repeated after a timeout. Late polls are recorded too.
  */
-final class StatusWatch {
+final class StatusWatch implements ClusterView.Listener {
   private static final long CALM_NANOS = 250_000_000;
   private static final long KEEN_NANOS = 100_000_000;
   private static final long SPARING_NANOS = 2_000_000_000;
@@ -29,47 +28,47 @@ final class StatusWatch {
   /** A poll this late shows that the machine is overloaded, which also affects the nodes. */
   private static final long LATE_NANOS = 250_000_000;
 
-  /** The maximum number of leaders remembered; further ones are still recorded. */
-  private static final int MOST_LEADERS = 10_000;
-
   private static final String FOLLOW =
       "; if only the leader serves requests, clients must follow it (docs/describing.md)";
 
-  private final RunnerTasks turns;
+  private final Driver driver;
+  private final ClusterView view;
   private final Cluster cluster;
-  private List<String> nodes;
   private final Journal journal;
-  private final Map<String, Asked> asked = new LinkedHashMap<>();
+  private List<String> nodes;
 
-  /** The newest answered query for each node. */
-  private final Map<String, Asked> answers = new TreeMap<>();
+  /** When each node was last asked. */
+  private final Map<String, Long> asked = new TreeMap<>();
 
-  private final Set<Leader> leaders = new LinkedHashSet<>();
-
-  /** When each node was last seen to begin or to end a term. */
-  private final Map<String, Long> changedNanos = new TreeMap<>();
-
+  private final Set<String> unanswered = new TreeSet<>();
   private boolean stopped;
   private boolean sparing;
   private long due;
   private @Nullable Watching keen;
 
-  private record Leader(String node, long epoch) {}
-
   private record Watching(long sinceNanos, Runnable healthy) {}
 
-  /** A status query; {@code answer} is null until the node replies. */
-  private record Asked(long atNanos, @Nullable NodeStatus answer) {}
-
-  StatusWatch(RunnerTasks turns, Cluster cluster, Journal journal) {
-    this.turns = turns;
-    this.cluster = cluster;
-    this.nodes = NodeGroups.of(cluster).all();
+  StatusWatch(ClusterView view, Journal journal) {
+    this.driver = view.driver();
+    this.view = view;
+    this.cluster = view.cluster();
+    this.nodes = view.groups().all();
     this.journal = journal;
+    view.listen(this);
+  }
+
+  @Override
+  public void termBegun(String node, long epoch) {
+    Map<String, Object> value = new LinkedHashMap<>();
+    value.put("node", node);
+    value.put("epoch", epoch);
+    if (!stopped) {
+      journal.event(new Actor.Node(node), Events.LEADER, value);
+    }
   }
 
   void start() {
-    due = turns.now();
+    due = driver.now();
     tick();
   }
 
@@ -92,14 +91,9 @@ final class StatusWatch {
     }
     return keen == null
         || nodes.stream()
-            .filter(this::wasNotServing)
+            .filter(each -> !view.is(each, 0, NodeStatus::serves))
             .limit(1)
             .anyMatch(first -> !first.equals(node));
-  }
-
-  private boolean wasNotServing(String node) {
-    Asked last = answers.get(node);
-    return last == null || !Objects.requireNonNull(last.answer()).serves();
   }
 
   void stop() {
@@ -117,7 +111,7 @@ final class StatusWatch {
       healthy.run();
       return;
     }
-    keen = new Watching(turns.now(), healthy);
+    keen = new Watching(driver.now(), healthy);
   }
 
   void giveUpWaiting() {
@@ -129,8 +123,7 @@ final class StatusWatch {
     StringBuilder text = new StringBuilder();
     Map<String, String> troubles = troubles(clients);
     for (String node : nodes) {
-      Asked last = answers.get(node);
-      String why = troubles.getOrDefault(node, state(last == null ? null : last.answer()));
+      String why = troubles.getOrDefault(node, state(status(node, 0)));
       text.append("; ").append(node).append(": ").append(why);
     }
     boolean pinned = cluster.ours() && !cluster.clientsFollowLeader();
@@ -151,6 +144,10 @@ final class StatusWatch {
     return troubles;
   }
 
+  private @Nullable NodeStatus status(String node, long sinceNanos) {
+    return view.answer(node, sinceNanos).map(ClusterView.Answer::status).orElse(null);
+  }
+
   private static String state(@Nullable NodeStatus answer) {
     if (answer == null || !answer.reachable()) {
       return answer == null ? "no answer" : "down";
@@ -163,102 +160,55 @@ final class StatusWatch {
     if (stopped) {
       return;
     }
-    long now = turns.now();
+    long now = driver.now();
     long late = now - due;
     if (late >= LATE_NANOS) {
       journal.event(Events.LATE, Map.of("millis", late / 1_000_000));
     }
     // Answers that take longer than a tick could otherwise never all be complete at once.
-    boolean aligning =
-        keen != null
-            && healthy(answers, keen.sinceNanos())
-            && asked.values().stream().anyMatch(each -> each.answer() == null);
+    boolean aligning = keen != null && healthy(keen.sinceNanos()) && !unanswered.isEmpty();
     for (String node : nodes) {
-      @Nullable Asked before = asked.get(node);
+      Long before = asked.get(node);
       if (before == null
-          || (before.answer() != null && !aligning && !isSpared(node, now - before.atNanos()))
-          || now - before.atNanos() >= GIVE_UP_NANOS) {
-        ask(node, now);
+          || (!unanswered.contains(node) && !aligning && !isSpared(node, now - before))
+          || now - before >= GIVE_UP_NANOS) {
+        asked.put(node, now);
+        unanswered.add(node);
+        view.ask(node, () -> answered(node, now));
       }
     }
     long pause = keen == null && !sparing ? CALM_NANOS : KEEN_NANOS;
     due = now + pause;
-    turns.at(due, this::tick);
+    driver.at(due, this::tick);
   }
 
-  private void ask(String node, long now) {
-    Asked question = new Asked(now, null);
-    asked.put(node, question);
-    cluster.status(node, status -> turns.soon(() -> answered(node, question, status)));
-  }
-
-  private void answered(String node, Asked question, NodeStatus status) {
-    @Nullable Asked latest = asked.get(node);
-    if (stopped || latest == null || latest.atNanos() != question.atNanos()) {
+  private void answered(String node, long askedNanos) {
+    if (stopped || asked.getOrDefault(node, askedNanos) != askedNanos) {
       return;
     }
-    Asked complete = new Asked(question.atNanos(), status);
-    asked.put(node, complete);
-    answers.put(node, complete);
-    note(node, status, question.atNanos());
-    @Nullable Watching watching = keen;
-    if (watching != null && healthy(asked, watching.sinceNanos())) {
+    unanswered.remove(node);
+    Watching watching = keen;
+    if (watching != null
+        && Collections.disjoint(nodes, unanswered)
+        && healthy(watching.sinceNanos())) {
       keen = null;
       watching.healthy().run();
     }
   }
 
-  /**
-   * Records a new leader, if this status shows one. Without epochs, a node begins a second term
-   * only after it has reported another role or has died; a query that it missed shows neither.
-   */
-  void note(String node, NodeStatus status, long askedNanos) {
-    if (status.epoch() < 0 && askedNanos < changedNanos.getOrDefault(node, Long.MIN_VALUE)) {
-      // The answer may be older than the one that showed the change.
-      return;
-    }
-    if (status.leads() && cluster.nodes().contains(node)) {
-      noteLeader(new Leader(node, status.epoch()));
-    } else if (!status.mode().isEmpty() && leaders.remove(new Leader(node, -1))) {
-      changedNanos.put(node, turns.now());
-    }
-  }
-
-  /** Ends the node's term, if it leads. */
-  void died(String node) {
-    leaders.remove(new Leader(node, -1));
-    changedNanos.put(node, turns.now());
-  }
-
-  private void noteLeader(Leader leader) {
-    if (leaders.contains(leader)) {
-      return;
-    }
-    if (leader.epoch() < 0) {
-      changedNanos.put(leader.node(), turns.now());
-    }
-    if (leaders.size() < MOST_LEADERS) {
-      leaders.add(leader);
-    }
-    Map<String, Object> value = new LinkedHashMap<>();
-    value.put("node", leader.node());
-    value.put("epoch", leader.epoch());
-    journal.event(new Actor.Node(leader.node()), "leader", value);
-  }
-
   /** The nodes that are down, if clients follow the leader and so cannot show that. */
   List<String> downUnnoticed() {
-    return !cluster.ours() || !cluster.clientsFollowLeader()
-        ? List.of()
-        : answers.entrySet().stream()
-            .filter(each -> !Objects.requireNonNull(each.getValue().answer()).reachable())
-            .map(Map.Entry::getKey)
-            .toList();
+    return cluster.ours() && cluster.clientsFollowLeader()
+        ? nodes.stream()
+            .filter(node -> view.is(node, 0, status -> !status.reachable()))
+            .sorted()
+            .toList()
+        : List.of();
   }
 
   /** Whether the newest answers show health and were all requested since {@code sinceNanos}. */
   boolean lastSeenHealthy(long sinceNanos) {
-    return !cluster.ours() || healthy(answers, sinceNanos);
+    return !cluster.ours() || healthy(sinceNanos);
   }
 
   /**
@@ -269,9 +219,7 @@ final class StatusWatch {
     Map<String, String> all = new TreeMap<>();
     Map<String, String> idle = new TreeMap<>();
     for (String node : nodes) {
-      Asked last = answers.get(node);
-      NodeStatus answer =
-          last == null || turns.now() - last.atNanos() > 2 * GIVE_UP_NANOS ? null : last.answer();
+      NodeStatus answer = status(node, driver.now() - 2 * GIVE_UP_NANOS);
       String detail = answer == null ? "" : answer.detail().strip().replaceAll("\\s+", " ");
       String said = state(answer) + (detail.isEmpty() ? "" : " (" + detail + ")");
       all.put(node, said);
@@ -282,16 +230,12 @@ final class StatusWatch {
     return keen == null ? Map.of() : idle.isEmpty() ? all : idle;
   }
 
-  private boolean healthy(Map<String, Asked> known, long sinceNanos) {
+  private boolean healthy(long sinceNanos) {
     int leading = 0;
     int unled = 0;
     Set<Long> epochs = new TreeSet<>();
     for (String node : nodes) {
-      @Nullable Asked question = known.get(node);
-      if (question == null || question.atNanos() < sinceNanos) {
-        return false;
-      }
-      NodeStatus answer = question.answer();
+      NodeStatus answer = status(node, sinceNanos);
       if (answer == null || !answer.serves()) {
         return false;
       }

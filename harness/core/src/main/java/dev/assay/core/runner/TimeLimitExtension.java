@@ -3,8 +3,8 @@ package dev.assay.core.runner;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
-import dev.assay.checker.history.Events;
-import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.FaultReport;
+import dev.assay.core.plan.Fault;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +29,7 @@ final class TimeLimitExtension {
   }
 
   /** Awaits one fault of each kind in this plan. */
-  void expect(List<PlannedFault> plan) {
+  void expect(List<Fault> plan) {
     plan.forEach(fault -> faults.merge(fault.kind(), 1, Integer::sum));
   }
 
@@ -41,11 +41,10 @@ final class TimeLimitExtension {
   }
 
   /** Notes a fault's start. If it is unproven, awaits the next of its kind, unless futile. */
-  void begun(String kind, Map<String, Object> answer) {
-    if (answer.containsKey(Events.BYPASS)) {
+  void begun(String kind, FaultReport answer) {
+    if (answer.bypassed()) {
       faults.keySet().removeIf(FaultKind::hitsPeerLinks);
-    } else if (Boolean.TRUE.equals(answer.get("proven"))
-        || Events.IDLE_ALL.equals(answer.get(Events.IDLE))) {
+    } else if (answer.proven() || answer.allLinksIdle()) {
       faults.remove(kind);
     } else {
       faults.computeIfPresent(kind, (_, left) -> left == 1 ? null : left - 1);

@@ -1,14 +1,13 @@
 package dev.assay.core.spi;
 
-import dev.assay.core.fault.PlannedFault;
-import java.util.Map;
+import dev.assay.core.fault.FaultReport;
+import dev.assay.core.fault.Injection;
 import java.util.function.Consumer;
 
-/** Carries out planned faults: finds the targets, asks the cluster, and reports what was proven. */
+/** Injects and heals single faults. Called on the driver, where it also answers, once per call. */
 public interface Nemesis {
-  /** Injects the fault. {@code done} receives the value of the completion in the history. */
-  void begin(PlannedFault fault, Consumer<Map<String, Object>> done);
+  void begin(Injection fault, Consumer<FaultReport> done);
 
-  /** Heals the fault. Has nothing to do if the fault never took effect. */
-  void end(PlannedFault fault, Consumer<Map<String, Object>> done);
+  /** Heals a fault. If its {@link #begin} has not been answered yet, that answer comes first. */
+  void end(int id, Consumer<FaultReport> done);
 }

@@ -4,11 +4,16 @@ import static dev.assay.core.runner.World.MILLI;
 import static dev.assay.core.runner.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Events;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.Evidence;
+import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
-import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.FaultReport;
 import dev.assay.core.fault.Traffic;
-import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.view.ClusterView;
+import dev.assay.core.view.Elections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -18,7 +23,6 @@ import org.junit.jupiter.api.Test;
 /** The history's leaders and the count of elections, for nodes that report no epoch. */
 final class ElectionCountTest {
   private static final String NO_ANSWER = "";
-  private static final PlannedFault CUT = new PlannedFault(0, "partition-one", 0, 0, Map.of());
 
   private final World world = new World(1);
   private final RunnerTasks turns =
@@ -27,11 +31,10 @@ final class ElectionCountTest {
           crash -> {
             throw new AssertionError(crash);
           });
+  private final ClusterView view = new ClusterView(turns, world.cluster);
   private final StatusWatch watch =
-      new StatusWatch(turns, world.cluster, new Journal(world.driver, world.history::add));
-  private final Reachability reach = new Reachability(World.NODES);
-  private final LeaderWatch leaders =
-      new LeaderWatch(turns, world.cluster, new Silence(), reach, watch::note);
+      new StatusWatch(view, new Journal(world.driver, world.history::add));
+  private final Elections elections = new Elections(view, new Silence(), () -> {});
 
   private static final class Silence implements Traffic {
     @Override
@@ -58,12 +61,13 @@ final class ElectionCountTest {
   void electN1() {
     world.cluster.epoch = -1;
     watch.start();
+    elections.start();
     poll();
     reports("n1", "leader", SECOND);
   }
 
   private void poll() {
-    leaders.poll();
+    elections.poll();
     turns.after(2 * MILLI, this::poll);
   }
 
@@ -77,13 +81,17 @@ final class ElectionCountTest {
     assertThat(Events.of(world.history, Events.LEADER).map(each -> Events.fields(each).get("node")))
         .map(String::valueOf)
         .containsExactly(nodes);
-    assertThat(leaders.elections()).isEqualTo(nodes.length - 1);
+    assertThat(elections.count()).isEqualTo(nodes.length - 1);
+  }
+
+  private void begun(FaultKind kind, List<String> stopped, List<Link> links) {
+    var action =
+        new FaultAction(0, ActionKind.of(kind.action()).orElseThrow(), stopped, links, Map.of());
+    view.begun(kind, new FaultReport(new Evidence(true, "", Map.of()), action, stopped));
   }
 
   private void replaceN1() {
-    List<List<String>> links = List.of(List.of("n1", "n2"), List.of("n1", "n3"));
-    reach.begun(CUT, Map.of("applied", true, "links", links));
-    leaders.update();
+    begun(FaultKind.PARTITION_ONE, List.of(), List.of(new Link("n1", "n2"), new Link("n1", "n3")));
     reports("n2", "follower", SECOND);
     reports("n2", "leader", SECOND);
   }
@@ -93,7 +101,7 @@ final class ElectionCountTest {
     reports("n1", NO_ANSWER, SECOND);
     reports("n1", "leader", SECOND);
     assertLeaders("n1");
-    assertThat(leaders.isLed()).isTrue();
+    assertThat(view.isLed()).isTrue();
   }
 
   @Test
@@ -106,12 +114,9 @@ final class ElectionCountTest {
   @Test
   void aLeaderThatDiedCanBeElectedAgain() {
     world.cluster.modes.put("n1", NO_ANSWER);
-    PlannedFault kill = new PlannedFault(1, "kill", 0, 0, Map.of());
-    reach.begun(kill, Map.of("applied", true, "nodes", List.of("n1")));
-    leaders.update();
-    watch.died("n1");
+    begun(FaultKind.KILL, List.of("n1"), List.of());
     reports("n1", NO_ANSWER, SECOND);
-    reach.healed(kill);
+    view.healed(0);
     reports("n1", "leader", SECOND);
     assertLeaders("n1", "n1");
   }
@@ -121,10 +126,9 @@ final class ElectionCountTest {
     replaceN1();
     reports("n1", NO_ANSWER, SECOND);
     reports("n2", NO_ANSWER, SECOND);
-    reach.healed(CUT);
-    leaders.update();
+    view.healed(0);
     reports("n1", "leader", 150 * MILLI);
-    assertThat(leaders.leader()).isEqualTo("n2");
+    assertThat(view.leader()).isEqualTo("n2");
     reports("n1", "follower", SECOND);
     reports("n2", "leader", SECOND);
     assertLeaders("n1", "n2");
@@ -132,10 +136,11 @@ final class ElectionCountTest {
 
   @Test
   void aLateAnswerFromBeforeTheElectionDoesNotEndTheTerm() {
-    long asked = world.driver.now();
+    world.cluster.statusNanos.put("n2", 2_500 * MILLI);
+    view.ask("n2", () -> {});
+    world.cluster.statusNanos.clear();
     reports("n1", "follower", SECOND);
     reports("n2", "leader", SECOND);
-    watch.note("n2", new NodeStatus(true, "follower", -1, ""), asked);
     reports("n2", "leader", SECOND);
     assertLeaders("n1", "n2");
   }

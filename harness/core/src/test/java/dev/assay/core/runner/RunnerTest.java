@@ -149,8 +149,24 @@ class RunnerTest {
     assertThat(lines.get(1).value())
         .isEqualTo(
             Map.of(
-                "fault", 0L, "phase", "begin", "applied", true, "proven", true, "proof", "seen",
-                "n", 3L));
+                "fault",
+                0L,
+                "phase",
+                "begin",
+                "applied",
+                true,
+                "proven",
+                true,
+                "proof",
+                "seen",
+                "n",
+                3L,
+                "nodes",
+                List.of("n1"),
+                "links",
+                List.of(),
+                "waitedMillis",
+                0L));
     long firstOperation = Operations.ofClients(world.history).getFirst().invoke().time();
     assertThat(lines.get(0).time()).isEqualTo(firstOperation + SECOND);
     assertThat(world.nemesis.calls).containsExactly("begin 0", "end 0", "begin 1", "end 1");
@@ -248,7 +264,9 @@ class RunnerTest {
   void aNemesisThatHangsEndsInTimeAsUnknown() {
     World world = new World(1);
     world.nemesis.hangs = true;
-    world.plan = World.faults(2);
+    world.plan =
+        List.of(
+            World.faults(1).getFirst(), new PlannedFault(1, "delay", 2 * SECOND, SECOND, Map.of()));
     assertThat(world.run(TEN_SECONDS, 120 * SECOND)).isEqualTo(new RunCompletion.Completed());
     wellFormed(world);
     assertThat(nemesisLines(world)).hasSize(8);

@@ -4,6 +4,7 @@ import static dev.assay.core.runner.World.MILLI;
 import static dev.assay.core.runner.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.core.view.ClusterView;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,8 @@ final class StatusWatchTest {
             throw new AssertionError(crash);
           });
   private final StatusWatch watch =
-      new StatusWatch(turns, world.cluster, new Journal(world.driver, world.history::add));
+      new StatusWatch(
+          new ClusterView(turns, world.cluster), new Journal(world.driver, world.history::add));
   private boolean healthy;
 
   /** Queries of n1 and n2 take two polls each, and n2's start one poll later than n1's. */

@@ -5,14 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
-import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.fault.Evidence;
+import dev.assay.core.fault.FaultReport;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.FaultTarget;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TimeLimitExtensionTest {
-  private static PlannedFault fault(int id, String kind) {
-    return new PlannedFault(id, kind, 0, 1, Map.of());
+  private static Fault fault(int id, String kind) {
+    return new Fault(id, kind, FaultTarget.Named.ANY, Map.of(), Fault.Single.PLANNED);
+  }
+
+  private static FaultReport proven(boolean proven) {
+    return new FaultReport(new Evidence(proven, "", Map.of()), null, List.of());
   }
 
   private static Entry completion(EntryType type, String f) {
@@ -24,7 +31,7 @@ class TimeLimitExtensionTest {
     TimeLimitExtension exercise = new TimeLimitExtension(List.of("read"), WorkloadTracker.NONE);
     exercise.expect(List.of(fault(0, "kill")));
     exercise.completed(completion(EntryType.FAIL, "read"));
-    exercise.begun("kill", Map.of("proven", true));
+    exercise.begun("kill", proven(true));
     assertThat(exercise.complete()).isFalse();
     exercise.completed(completion(EntryType.OK, "read"));
     assertThat(exercise.complete()).isTrue();
@@ -34,9 +41,9 @@ class TimeLimitExtensionTest {
   void waitsForTheNextFaultOfAKindAfterAnUnprovenOne() {
     TimeLimitExtension exercise = new TimeLimitExtension(List.of(), WorkloadTracker.NONE);
     exercise.expect(List.of(fault(0, "kill"), fault(1, "kill")));
-    exercise.begun("kill", Map.of("proven", false));
+    exercise.begun("kill", proven(false));
     assertThat(exercise.complete()).isFalse();
-    exercise.begun("kill", Map.of("proven", false));
+    exercise.begun("kill", proven(false));
     assertThat(exercise.complete()).isTrue();
   }
 

@@ -5,8 +5,11 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
+import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.FaultReport;
+import dev.assay.core.fault.Injection;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.HistorySink;
@@ -16,6 +19,7 @@ import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.Runner.RunParts;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Operation;
@@ -154,7 +158,7 @@ final class World {
     final List<String> calls = new ArrayList<>();
 
     @Override
-    public void begin(PlannedFault fault, Consumer<Map<String, Object>> done) {
+    public void begin(Injection fault, Consumer<FaultReport> done) {
       calls.add("begin " + fault.id());
       if (throwsAtBegin) {
         throw new IllegalStateException("no such thing");
@@ -165,21 +169,27 @@ final class World {
     }
 
     @Override
-    public void end(PlannedFault fault, Consumer<Map<String, Object>> done) {
-      calls.add("end " + fault.id());
+    public void end(int id, Consumer<FaultReport> done) {
+      calls.add("end " + id);
       if (healFails) {
-        done.accept(Map.of("applied", true, "proven", false, "healFailed", true));
+        done.accept(report(Evidence.unproven("still there").with("healFailed", true)));
       } else {
         answer(done);
       }
     }
 
-    private void answer(Consumer<Map<String, Object>> done) {
+    private void answer(Consumer<FaultReport> done) {
       if (!hangs) {
-        Map<String, Object> value =
-            Map.of("applied", true, "proven", true, "proof", "seen", "n", 3);
-        driver.at(driver.now() + 50 * MILLI, () -> done.accept(value));
+        driver.after(
+            50 * MILLI, () -> done.accept(report(new Evidence(true, "seen", Map.of("n", 3)))));
       }
+    }
+
+    private static FaultReport report(Evidence evidence) {
+      return new FaultReport(
+          evidence,
+          new FaultAction(0, ActionKind.KILL, List.of("n1"), List.of(), Map.of()),
+          List.of());
     }
   }
 
@@ -308,7 +318,7 @@ final class World {
           return new FakeClient(process);
         };
     return new Runner(
-        new RunParts(spec, plan, driver, cluster, nemesis, new RegisterWork(), factory, sink),
+        new RunParts(spec, plan, driver, cluster, _ -> nemesis, new RegisterWork(), factory, sink),
         settings,
         null);
   }

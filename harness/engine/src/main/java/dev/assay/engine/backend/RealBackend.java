@@ -7,7 +7,7 @@ import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.cluster.reaper.Reaper;
 import dev.assay.core.fault.ActionKind;
-import dev.assay.core.fault.PlanStep;
+import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.Bounds;
@@ -190,7 +190,7 @@ abstract class RealBackend implements Backend {
   final Set<ActionKind> planned(TestDefinition test) {
     Set<ActionKind> planned = new TreeSet<>(FaultKinds.actions(test.spec().faults()));
     if (test.faults().fixed()
-        && PlanStep.all(test.faults().plan(), PlanStep.WATCH_DISKS)
+        && Plan.of(test.faults().plan()).watchesDisks()
         && hasDisks(test.spec())) {
       planned.add(ActionKind.DISK_SLOW);
     }

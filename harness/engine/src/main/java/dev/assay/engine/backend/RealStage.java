@@ -5,9 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.NodeGroups;
-import dev.assay.core.fault.PlanStep;
-import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.fault.Stretch;
+import dev.assay.core.plan.Plan;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.LogTimesRecorder;
@@ -23,7 +21,6 @@ import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
-import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.stall.DriverWatchdog;
 import dev.assay.core.stall.OpenClients;
@@ -37,8 +34,6 @@ import dev.assay.engine.Sharding;
 import dev.assay.engine.StalledRunException;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.nemesis.ClientLines;
-import dev.assay.nemesis.PlannedNemesis;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -112,7 +107,7 @@ final class RealStage implements Stage {
       throw failed;
     }
     if (test.state() != null
-        || (test.faults().fixed() && PlanStep.isStepwise(test.faults().plan()))) {
+        || (test.faults().fixed() && Plan.of(test.faults().plan()).isSchedule())) {
       cluster.skipShutdown();
     }
   }
@@ -153,9 +148,9 @@ final class RealStage implements Stage {
 
   @Override
   public HistorySink observing(HistorySink sink) {
-    List<PlannedFault> plan = test.faults().plan();
+
     // A plan of stretches alone is repeated only to reproduce a violation.
-    boolean repeats = !plan.isEmpty() && plan.stream().allMatch(Stretch::includes);
+    boolean repeats = Plan.of(test.faults().plan()).hasOnlyStretches();
     boolean early =
         (listener.stopEarly() || repeats) && EarlyStop.workloads().contains(spec.workload());
     HistorySink checked = early ? new EarlyStop(spec.workload(), this::stopEarly) : _ -> {};
@@ -185,11 +180,7 @@ final class RealStage implements Stage {
   /** Continues a history that ends with a crash. */
   void recover(List<Entry> before, HistorySink sink) throws IOException, InterruptedException {
     Parts parts = parts();
-    ClientLines lines = new ClientLines(observing(sink), driver);
-    Nemesis idle = new PlannedNemesis(cluster, driver, List.of(), lines);
-    var run =
-        new Runner.RunParts(
-            spec, List.of(), driver, cluster, idle, parts.workload(), parts.clients(), lines);
+    var run = parts.of(spec, List.of(), Set.of(), observing(sink));
     run(new CrashRecovery(run, parts.settings(), before));
   }
 

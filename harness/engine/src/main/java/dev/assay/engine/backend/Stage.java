@@ -1,27 +1,24 @@
 package dev.assay.engine.backend;
 
-import dev.assay.core.fault.FailoverFaults;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.FailoverFaults;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.Runner;
-import dev.assay.core.runner.Runner.RunParts;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
-import dev.assay.core.spi.Nemesis;
 import dev.assay.core.spi.Workload;
-import dev.assay.nemesis.ClientLines;
+import dev.assay.nemesis.ClusterNemesis;
 import dev.assay.nemesis.MinorityFaults;
-import dev.assay.nemesis.PlannedNemesis;
 import dev.assay.nemesis.Shortlist;
 import dev.assay.nemesis.Stretches;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /** The cluster and the driver of one run. Used by the thread that opened it. */
 public interface Stage extends AutoCloseable {
@@ -32,7 +29,21 @@ public interface Stage extends AutoCloseable {
       Workload workload,
       Client.Factory clients,
       RunnerSettings settings,
-      boolean steers) {}
+      boolean steers) {
+    /** The run may do without the {@code optional} kinds of fault if they do not apply. */
+    Runner.RunParts of(
+        RunSpec spec, List<PlannedFault> plan, Set<String> optional, HistorySink sink) {
+      return new Runner.RunParts(
+          spec,
+          plan,
+          driver,
+          cluster,
+          view -> new ClusterNemesis(view, optional),
+          workload,
+          clients,
+          sink);
+    }
+  }
 
   Parts parts();
 
@@ -55,28 +66,17 @@ public interface Stage extends AutoCloseable {
       RunSpec spec, List<String> words, List<PlannedFault> plan, boolean replay, HistorySink sink)
       throws IOException, InterruptedException {
     Parts parts = parts();
-    Driver driver = parts.driver();
-    Cluster cluster = parts.cluster();
-    ClientLines lines = new ClientLines(observing(sink), driver);
-    boolean stepwise = PlanStep.isStepwise(plan);
-    Nemesis nemesis =
-        new PlannedNemesis(cluster, driver, plan, lines, Shortlist.implied(words, spec.faults()));
     Duration limit = Duration.ofMillis(spec.timeLimitMillis());
     FailoverFaults failover =
-        stepwise || !parts.steers()
-            ? null
-            : replay
-                ? MinorityFaults.NONE
-                : MinorityFaults.of(spec.faults(), spec.nodeNames(), limit);
+        replay ? MinorityFaults.NONE : MinorityFaults.of(spec.faults(), spec.nodeNames(), limit);
     Runner runner =
         new Runner(
-            new RunParts(
-                spec, plan, driver, cluster, nemesis, parts.workload(), parts.clients(), lines),
+            parts.of(spec, plan, Shortlist.implied(words, spec.faults()), observing(sink)),
             parts.settings(),
-            failover);
-    List<String> swarm = spec.faultPolicy().swarm();
-    if (!replay && !swarm.isEmpty()) {
-      runner.drawFrom(new Stretches(swarm, cluster.voters().size(), new Seed(spec.seed())));
+            parts.steers() ? failover : null);
+    List<String> kinds = spec.faultPolicy().swarm();
+    if (!replay && !kinds.isEmpty()) {
+      runner.drawFrom(new Stretches(kinds, parts.cluster().voters().size(), new Seed(spec.seed())));
     }
     execute(runner);
     return runner.plan();

@@ -1,7 +1,10 @@
 package dev.assay.lab.explore;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.core.fault.PlanStep;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.plan.NodeSignal;
+import dev.assay.core.plan.Serving;
+import dev.assay.core.plan.WithNext;
 import dev.assay.lab.explore.Script.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -131,8 +134,7 @@ enum Crash {
     List<String> others = target.without(List.of(point.node()));
     List<String> away = others.subList(0, target.minority());
     List<String> behind = others.subList(others.size() - target.minority(), others.size());
-    Script lagging =
-        start.begin(Scenarios.KILL, behind).set(PlanStep.SERVE, target.without(behind));
+    Script lagging = start.begin(Scenarios.KILL, behind).set(Serving.SERVE, target.without(behind));
     Script alone = lagging.work(AFFECTED_MILLIS).begin(Scenarios.KILL, away);
     // The latest writes are probably near the end of the file.
     long millionths = (long) (999_999 * (1 - Math.pow(random.nextDouble(), 2)));
@@ -141,10 +143,10 @@ enum Crash {
             .set("named", point.file())
             .set("millionths", millionths)
             .end(start.next())
-            .set(PlanStep.REJOIN, target.without(away))
+            .set(Serving.REJOIN, target.without(away))
             .work(Scenarios.WORK_MILLIS)
             .end(lagging.next())
-            .set(PlanStep.REJOIN, others);
+            .set(Serving.REJOIN, others);
     return healed(handedOn.work(Scenarios.WORK_MILLIS), target, "recovery from " + word);
   }
 
@@ -165,10 +167,10 @@ enum Crash {
     Script armed =
         before
             .begin((holds ? FaultKind.DISK_SLOW : kind).word(), List.of(point.node()))
-            .set(point.atDiskCall() ? PlanStep.AT : PlanStep.WHEN, point.event())
-            .set(PlanStep.AFTER, point.repeated() ? point.previous() : "")
+            .set(point.atDiskCall() ? FaultAction.AT : NodeSignal.NAME, point.event())
+            .set(FaultAction.AFTER, point.repeated() ? point.previous() : "")
             .set(
-                PlanStep.WAIT_MILLIS,
+                FaultAction.WAIT_MILLIS,
                 Math.min(MOST_WAIT_MILLIS, (2 * point.delayMillis() + SPARE_MILLIS) / 100 * 100))
             .set("restart", this == LASTING_ERROR ? "false" : "");
     if (point.step() < 0) {
@@ -177,11 +179,9 @@ enum Crash {
     // The node cannot serve while its call is blocked, so the step must not wait for it to serve.
     Step cause = base.steps().get(point.step());
     Map<String, String> parameters = new TreeMap<>(cause.parameters());
-    parameters.keySet().removeAll(List.of(PlanStep.SERVE, PlanStep.REJOIN));
+    parameters.keySet().removeAll(List.of(Serving.SERVE, Serving.REJOIN));
     int number = cause.begins() ? armed.next() : cause.fault();
-    return armed
-        .set(PlanStep.WITH_NEXT, true)
-        .plus(new Step(number, cause.kind(), parameters, 0, ""));
+    return armed.set(WithNext.NAME, true).plus(new Step(number, cause.kind(), parameters, 0, ""));
   }
 
   /** Ends all faults, and waits until all nodes serve. */
@@ -195,7 +195,7 @@ enum Crash {
     }
     boolean restarts =
         script.open().stream().noneMatch(fault -> fault.parameters().containsKey("restart"));
-    return (restarts ? healed.set(PlanStep.REJOIN, target.roles(false)).phase(phase) : healed)
+    return (restarts ? healed.set(Serving.REJOIN, target.roles(false)).phase(phase) : healed)
         .work(Scenarios.WORK_MILLIS);
   }
 
@@ -222,7 +222,7 @@ enum Crash {
       alone = alone.end(fault.fault());
     }
     Script served =
-        alone.set(PlanStep.REJOIN, List.copyOf(quorum)).phase(phase + " with a bare quorum");
+        alone.set(Serving.REJOIN, List.copyOf(quorum)).phase(phase + " with a bare quorum");
     return healed(served.work(Scenarios.WORK_MILLIS), target, "");
   }
 }

@@ -1,7 +1,7 @@
 package dev.assay.lab.explore;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.core.fault.PlanStep;
+import dev.assay.core.fault.FaultAction;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Script.Step;
 import java.util.Collection;
@@ -45,7 +45,7 @@ final class FaultFamilies {
     return faults.stream()
         .filter(step ->
             !step.kind().equals(FaultKind.DISK_SLOW.word())
-                || !step.parameters().containsKey(PlanStep.AT))
+                || !step.parameters().containsKey(FaultAction.AT))
         .map(step -> of(step.kind()))
         .collect(Collectors.toCollection(TreeSet::new));
   }

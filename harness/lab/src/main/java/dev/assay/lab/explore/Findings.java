@@ -1,6 +1,7 @@
 package dev.assay.lab.explore;
 
-import dev.assay.core.fault.PlanStep;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.plan.WithNext;
 import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Purpose;
 import dev.assay.lab.explore.Script.Step;
@@ -183,14 +184,14 @@ final class Findings implements TrialSource {
       // A fault that waits for a call is not tried without the step that causes the call.
       Set<Integer> causes = new HashSet<>();
       for (int at = 1; at < script.steps().size(); at++) {
-        if (script.steps().get(at - 1).parameters().containsKey(PlanStep.WITH_NEXT)) {
+        if (script.steps().get(at - 1).parameters().containsKey(WithNext.NAME)) {
           causes.add(script.steps().get(at).fault());
         }
       }
       Stream<Script> fewer =
           script.faults().reversed().stream()
               // Without the step that blocks the call, a crash would hit that call only by chance.
-              .filter(step -> !exitAtCrashPoint || !step.parameters().containsKey(PlanStep.AT))
+              .filter(step -> !exitAtCrashPoint || !step.parameters().containsKey(FaultAction.AT))
               .map(Step::fault)
               .filter(fault -> !causes.contains(fault))
               .map(script::without);

@@ -7,7 +7,8 @@ import static dev.assay.checker.fault.FaultKind.Track.PROCESS;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
-import dev.assay.core.fault.PlanStep;
+import dev.assay.core.plan.Serving;
+import dev.assay.core.plan.WithNext;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.lab.explore.Script.Step;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ record Mutations(
             begin(script, kind)
                 .work(brief ? BRIEF_MILLIS : outageMillis)
                 .end()
-                .set(PlanStep.REJOIN, target.roles(false))
+                .set(Serving.REJOIN, target.roles(false))
                 .work(Scenarios.WORK_MILLIS);
       }
     }
@@ -136,8 +137,8 @@ record Mutations(
     List<Integer> places =
         IntStream.range(1, steps.size())
             .filter(at -> !steps.get(at).works())
-            .filter(at -> !steps.get(at).parameters().containsKey(PlanStep.WITH_NEXT))
-            .filter(at -> !steps.get(at - 1).parameters().containsKey(PlanStep.WITH_NEXT))
+            .filter(at -> !steps.get(at).parameters().containsKey(WithNext.NAME))
+            .filter(at -> !steps.get(at - 1).parameters().containsKey(WithNext.NAME))
             .boxed()
             .toList();
     if (places.isEmpty()) {
@@ -146,7 +147,7 @@ record Mutations(
     int at = any(places);
     Step covered = steps.get(at);
     Map<String, String> parameters = new TreeMap<>(covered.parameters());
-    parameters.keySet().removeAll(List.of(PlanStep.SERVE, PlanStep.REJOIN));
+    parameters.keySet().removeAll(List.of(Serving.SERVE, Serving.REJOIN));
     Script varied = script.first(at).plus(begin(script, kind).steps().getLast());
     varied = varied.plus(covered.with(parameters, "")).work(outageMillis);
     varied = varied.end(script.next()).work(outageMillis);

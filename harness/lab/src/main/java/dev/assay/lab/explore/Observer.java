@@ -13,7 +13,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.disk.CallLog;
 import dev.assay.cluster.disk.DiskPlayback;
 import dev.assay.cluster.disk.DiskPlayback.Call;
-import dev.assay.core.fault.PlanStep;
+import dev.assay.core.plan.Serving;
 import dev.assay.core.run.HostClock;
 import dev.assay.engine.RunResult;
 import dev.assay.lab.RunFindings;
@@ -280,7 +280,7 @@ final class Observer {
       for (Entry asked : steps) {
         Map<?, ?> fields = Events.fields(asked);
         if (asked.op() == answer.op()
-            && fields.containsKey(PlanStep.SERVE)
+            && fields.containsKey(Serving.SERVE)
             && FaultFields.BEGIN.equals(fields.get(FaultFields.PHASE))) {
           longest = Math.max(longest, (answer.time() - asked.time()) / MILLI);
         }

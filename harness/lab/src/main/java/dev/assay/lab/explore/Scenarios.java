@@ -1,7 +1,7 @@
 package dev.assay.lab.explore;
 
-import static dev.assay.core.fault.PlanStep.REJOIN;
-import static dev.assay.core.fault.PlanStep.SERVE;
+import static dev.assay.core.plan.Serving.REJOIN;
+import static dev.assay.core.plan.Serving.SERVE;
 
 import dev.assay.checker.fault.FaultKind;
 import java.util.ArrayList;

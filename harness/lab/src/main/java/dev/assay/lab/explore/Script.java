@@ -3,9 +3,11 @@ package dev.assay.lab.explore;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.fault.Stretch;
+import dev.assay.core.plan.Cue;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.plan.Stretch;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +44,7 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
     }
 
     List<String> roles() {
-      return List.of(parameters.getOrDefault(PlanStep.ROLES, "").split("\\+"));
+      return List.of(parameters.getOrDefault(PlanCodec.ROLES, "").split("\\+"));
     }
 
     long stretch() {
@@ -80,8 +82,9 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
 
   Script plus(Stretch stretch) {
     Script script = this;
-    for (PlanStep step : PlanStep.of(stretch.faults())) {
-      PlannedFault fault = step.fault();
+    List<PlannedFault> stored = new Plan(stretch.steps()).stored();
+    for (dev.assay.core.plan.Step step : stretch.steps()) {
+      PlannedFault fault = stored.get(Plan.faultOf(step));
       Map<String, String> parameters = new TreeMap<>();
       fault
           .parameters()
@@ -89,7 +92,7 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
           .forEach(name -> parameters.put(name, String.join("+", fault.texts(name))));
       int number = next() + fault.id();
       script =
-          step.begins()
+          step instanceof dev.assay.core.plan.Step.Inject
               ? script.plus(new Step(number, fault.kind(), parameters, 0, ""))
               : script.end(number);
     }
@@ -123,7 +126,7 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
 
   /** Begins a fault. If {@code roles} is empty, the fault kind chooses the nodes. */
   Script begin(String kind, List<String> roles) {
-    return plus(new Step(next(), kind, Map.of(), 0, "")).set(PlanStep.ROLES, roles);
+    return plus(new Step(next(), kind, Map.of(), 0, "")).set(PlanCodec.ROLES, roles);
   }
 
   Script end(int fault) {
@@ -172,7 +175,7 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
     for (Step step : steps.stream().filter(each -> !each.works()).toList()) {
       Step begin = Objects.requireNonNull(begun.get(step.fault()));
       Map<String, String> parameters = new TreeMap<>(begin.parameters());
-      String name = step.begins() ? Stretch.AWAIT : Stretch.UNTIL;
+      String name = step.begins() ? Cue.AWAIT : Cue.UNTIL;
       if (parameters.containsKey(name)) {
         due.merge(begin.stretch(), parameters.get(name), (earlier, own) -> earlier + "+" + own);
       }

@@ -1,7 +1,7 @@
 package dev.assay.lab.explore;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.core.fault.PlanStep;
+import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.Workload;
@@ -227,8 +227,8 @@ public record Target(
             place.nodes(),
             place.concurrency(),
             rate(script),
-            watchesDisks() && script.stretches().isEmpty() ? PlanStep.WATCH_DISKS + "=true\n" : "",
-            script.duringStart() ? PlanStep.DURING_START + "=true\n" : "",
+            watchesDisks() && script.stretches().isEmpty() ? PlanCodec.WATCH_DISKS + "=true\n" : "",
+            script.duringStart() ? PlanCodec.DURING_START + "=true\n" : "",
             script.lines());
   }
 

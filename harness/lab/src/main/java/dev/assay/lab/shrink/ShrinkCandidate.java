@@ -1,15 +1,16 @@
 package dev.assay.lab.shrink;
 
-import dev.assay.checker.fault.Parameters;
-import dev.assay.core.fault.PlanStep;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.fault.Stretch;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A run to try while shrinking. Its spec's fault kinds are derived from its plan. */
@@ -21,7 +22,7 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
     spec =
         spec.withFaults(kinds(plan.stream()))
             .withFaultPolicy(
-                spec.faultPolicy().withSwarm(kinds(plan.stream().filter(Stretch::includes))));
+                spec.faultPolicy().withSwarm(kinds(inStretches(plan, _ -> true).stream())));
   }
 
   private static List<String> kinds(Stream<PlannedFault> faults) {
@@ -30,44 +31,35 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
 
   /** The numbers of its stretches. */
   public List<Long> stretches() {
-    return Stretch.of(plan).stream().map(Stretch::number).toList();
+    return Plan.of(plan).stretches().stream().map(Stretch::number).toList();
   }
 
   /** Only these stretches, repeated for a while, since each shows a violation only sometimes. */
   ShrinkCandidate repeating(List<Long> numbers) {
     return new ShrinkCandidate(
-        spec.withTimeLimitMillis(Stretch.REPEAT_MILLIS),
-        plan.stream().filter(fault -> numbers.contains(stretch(fault))).toList());
+        spec.withTimeLimitMillis(Stretch.REPEAT_MILLIS), inStretches(plan, numbers::contains));
   }
 
   ShrinkCandidate withoutStretches(List<Long> numbers) {
-    return new ShrinkCandidate(
-        spec, plan.stream().filter(fault -> !numbers.contains(stretch(fault))).toList());
+    List<PlannedFault> kept = new ArrayList<>(plan);
+    kept.removeAll(new HashSet<>(inStretches(plan, numbers::contains)));
+    return new ShrinkCandidate(spec, kept);
   }
 
-  /**
-   * The fault's cues move to the next steps of its stretch, which rely on their writes and waits.
-   */
+  /** See {@link Plan#without}. */
   ShrinkCandidate without(PlannedFault removed) {
-    Map<Integer, PlannedFault> kept = new LinkedHashMap<>();
-    plan.forEach(fault -> kept.put(fault.id(), fault));
-    kept.remove(removed.id());
-    List<String> cues = new ArrayList<>();
-    for (PlanStep step :
-        PlanStep.of(plan.stream().filter(fault -> stretch(fault) == stretch(removed)).toList())) {
-      String name = step.begins() ? Stretch.AWAIT : Stretch.UNTIL;
-      cues.addAll(step.fault().texts(name));
-      PlannedFault fault = kept.get(step.fault().id());
-      if (fault != null && !cues.isEmpty()) {
-        kept.put(fault.id(), fault.with(name, List.copyOf(cues)));
-        cues.clear();
+    return new ShrinkCandidate(spec, Plan.of(plan).without(removed.id()).stored());
+  }
+
+  /** The faults of the stretches with such numbers. */
+  public static List<PlannedFault> inStretches(List<PlannedFault> plan, Predicate<Long> numbers) {
+    Set<Integer> ids = new HashSet<>();
+    for (Fault fault : Plan.of(plan).faults()) {
+      if (fault.origin() instanceof Fault.InStretch in && numbers.test(in.number())) {
+        ids.add(fault.id());
       }
     }
-    return new ShrinkCandidate(spec, List.copyOf(kept.values()));
-  }
-
-  private static long stretch(PlannedFault fault) {
-    return fault.figure(Parameters.STRETCH, 0);
+    return plan.stream().filter(fault -> ids.contains(fault.id())).toList();
   }
 
   /** When the last fault ends, in milliseconds of the main phase; 0 without faults. */

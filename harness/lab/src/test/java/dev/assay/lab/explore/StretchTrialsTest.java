@@ -2,8 +2,9 @@ package dev.assay.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.core.fault.PlanStep;
-import dev.assay.core.fault.Stretch;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.Seed;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.Outcome.Job;
@@ -13,8 +14,8 @@ import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,7 +95,7 @@ class StretchTrialsTest {
       List<String> kinds = Stretches.usable(allowed);
       for (int number = 1; number <= 22 && !kinds.isEmpty(); number++) {
         Stretch stretch = new Stretches(kinds, nodes, new Seed(seed)).draw(number, seed % 2 == 0);
-        assertThat(stretch.faults())
+        assertThat(new Plan(stretch.steps()).stored())
             .as("seed %d", seed)
             .allMatch(fault -> allowed.contains(fault.kind()) && fault.durationNanos() > 0);
         assertRoundTrip(target, stretch);
@@ -103,24 +104,15 @@ class StretchTrialsTest {
   }
 
   private static void assertRoundTrip(Target target, Stretch stretch) {
-    List<PlanStep> drawn = PlanStep.of(stretch.faults());
-    List<PlanStep> read =
-        PlanStep.of(
-            Objects.requireNonNull(
-                target.run(Script.of("register").plus(stretch).work(1), 1).plan()));
-    assertThat(read).hasSameSizeAs(drawn);
-    for (int at = 0; at < drawn.size(); at++) {
-      Set<String> names = drawn.get(at).fault().parameters().keySet();
-      assertThat(meaning(read.get(at), names)).isEqualTo(meaning(drawn.get(at), names));
-    }
-  }
-
-  private static List<Object> meaning(PlanStep step, Set<String> names) {
-    return List.of(
-        step.begins(),
-        step.fault().kind(),
-        Stretch.cues(step),
-        names.stream().map(step.fault()::texts).toList());
+    Plan read = Plan.of(target.run(Script.of("register").plus(stretch).work(1), 1).plan());
+    List<PlannedFault> drawn = new Plan(stretch.executed(0, 0)).stored();
+    assertThat(new Plan(read.stretches().getFirst().executed(0, 0)).stored())
+        .zipSatisfy(
+            drawn,
+            (actual, expected) -> {
+              assertThat(actual.with(Map.of())).isEqualTo(expected.with(Map.of()));
+              assertThat(actual.parameters()).containsAllEntriesOf(expected.parameters());
+            });
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.assay.lab.shrink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.fault.Stretch;
+import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.RunSpec;
 import dev.assay.lab.Trials;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Plan;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
@@ -81,7 +82,7 @@ final class PinnedRunsTest {
     for (List<String> kinds : List.of(KINDS, cuts, List.of("kill"))) {
       Stretches source = new Stretches(kinds, spec.nodes(), new Seed(spec.seed()));
       for (long number = 1; number <= 200; number++) {
-        all.addAll(source.draw(number, number % 3 == 0).faults());
+        all.addAll(new Plan(source.draw(number, number % 3 == 0).steps()).stored());
       }
     }
     pins.add("seed %d, stretches: %08x".formatted(spec.seed(), digest(all)));

@@ -8,7 +8,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.fault.PlannedFault;
-import dev.assay.core.fault.Stretch;
+import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
@@ -177,7 +177,7 @@ class SimulatedStretchesTest {
     String seed = "seed " + result.spec().seed() + ": " + result.judgement().reason();
     assertThat(result.invariants()).as(seed).isEmpty();
     assertThat(result.judgement().verdict()).as(seed).isEqualTo(Verdict.VALID);
-    assertThat(Stretch.of(result.plan())).as(seed).hasSizeGreaterThan(5);
+    assertThat(Plan.of(result.plan()).stretches()).as(seed).hasSizeGreaterThan(5);
     long end = pace(result).time();
     assertThat(result.history())
         .as(seed)

@@ -1,21 +1,21 @@
-package dev.assay.core.runner;
+package dev.assay.core.view;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** The latest measurements of a duration, such as that of an election. */
-final class Pace {
+public final class Pace {
   private static final int MOST = 15;
 
   private final Deque<Long> samples = new ArrayDeque<>();
   private long median;
 
   /** {@code assumedNanos} applies until the first measurement. */
-  Pace(long assumedNanos) {
+  public Pace(long assumedNanos) {
     this.median = assumedNanos;
   }
 
-  void add(long nanos) {
+  public void add(long nanos) {
     samples.add(nanos);
     if (samples.size() > MOST) {
       samples.remove();
@@ -23,12 +23,12 @@ final class Pace {
     median = samples.stream().sorted().toList().get((samples.size() - 1) / 2);
   }
 
-  boolean measured() {
+  public boolean measured() {
     return !samples.isEmpty();
   }
 
   /** The median. */
-  long nanos() {
+  public long nanos() {
     return median;
   }
 }

@@ -1,4 +1,4 @@
-package dev.assay.core.runner;
+package dev.assay.core.steer;
 
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -22,38 +22,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class PlannedNemesisTest {
+class ClusterNemesisTest {
   private static final long SECOND = 1_000_000_000;
 
-  private final VirtualTimeDriver driver = new VirtualTimeDriver();
-  private final FakeCluster cluster = new FakeCluster(driver);
-  private final PlannedNemesis nemesis = new PlannedNemesis(cluster, driver, List.of(), null);
-  private final List<Map<String, Object>> answers = new ArrayList<>();
+  private final PlanRun run = new PlanRun();
+  private final VirtualTimeDriver driver = run.driver;
+  private final FakeCluster cluster = run.cluster;
+  private final List<Map<String, Object>> answers = run.answers;
 
+  /** A fault that begins at once, and outlasts the test. */
   private static PlannedFault fault(int id, String kind, Map<String, Object> drawn) {
-    return new PlannedFault(id, kind, 0, SECOND, drawn);
+    return new PlannedFault(id, kind, 0, 500 * SECOND, drawn);
   }
 
-  private void begin(PlannedFault fault) {
-    driver.post(() -> nemesis.begin(fault, answers::add));
-  }
-
-  private void end(PlannedFault fault) {
-    driver.post(() -> nemesis.end(fault, answers::add));
-  }
-
-  private void runFor(long nanos) {
-    long until = driver.now() + nanos;
-    driver.at(until, () -> {});
-    boolean _ = driver.runUntil(() -> driver.now() >= until, until);
+  private static PlannedFault fault(int id, String kind, int atSeconds, Map<String, Object> drawn) {
+    return new PlannedFault(id, kind, atSeconds * SECOND, SECOND, drawn);
   }
 
   @Test
   void cutsTheDrawnMinorityOffAndHealsExactlyThat() {
     PlannedFault fault =
         fault(3, "partition", Map.of("order", List.of("n2", "n3", "n1"), "size", 1L));
-    begin(fault);
-    runFor(SECOND);
+    run.start(fault);
+    run.runFor(SECOND);
     Map<String, Object> begun = answers.getFirst();
     assertThat(begun)
         .containsEntry("fault", 3L)
@@ -66,16 +57,16 @@ class PlannedNemesisTest {
     assertThat(cluster.injected.getFirst().links())
         .containsExactlyInAnyOrder(
             new Link("n2", "n1"), new Link("n2", "n3"), new Link("n1", "n2"), new Link("n3", "n2"));
-    end(fault);
-    runFor(SECOND);
+    run.interrupt();
+    run.runFor(SECOND);
     assertThat(cluster.healed).isEqualTo(cluster.injected);
     assertThat(answers.getLast()).containsEntry("phase", "end").containsEntry("proven", true);
   }
 
   @Test
   void recordsTheObservedEffectRatherThanTheRequestedOne() {
-    begin(fault(0, "partition-one", Map.of("probes", 1L, "other", 2L)));
-    runFor(SECOND);
+    run.start(fault(0, "partition-one", Map.of("probes", 1L, "other", 2L)));
+    run.runFor(SECOND);
     assertThat(answers.getFirst()).containsEntry("probes", 6L).containsEntry("other", 2L);
   }
 
@@ -83,8 +74,8 @@ class PlannedNemesisTest {
   void killsTheLeaderOfTheHighestEpoch() {
     cluster.leads("n1", 4);
     cluster.leads("n3", 5);
-    begin(fault(0, "kill-leader", Map.of()));
-    runFor(SECOND);
+    run.start(fault(0, "kill-leader", Map.of()));
+    run.runFor(SECOND);
     assertThat(cluster.injected.getFirst().kind()).isEqualTo(ActionKind.KILL);
     assertThat(cluster.injected.getFirst().nodes()).containsExactly("n3");
   }
@@ -93,14 +84,11 @@ class PlannedNemesisTest {
   void aLeaderRestartHitsTheLeaderOrTheDrawnNodeIfThereIsNoLeader() {
     Map<String, Object> drawn =
         Map.of("leader", true, "size", 1L, "order", List.of("n1", "n2", "n3"));
-    begin(fault(0, "stop", drawn));
-    runFor(SECOND);
+    run.start(fault(0, "stop", 0, drawn), fault(1, "restart", 3, drawn));
+    run.runFor(2 * SECOND);
     assertThat(cluster.injected.getFirst().nodes()).containsExactly("n1");
-    end(fault(0, "stop", drawn));
-    runFor(SECOND);
     cluster.leads("n3", 5);
-    begin(fault(1, "restart", drawn));
-    runFor(SECOND);
+    run.runFor(2 * SECOND);
     assertThat(cluster.injected.getLast().nodes()).containsExactly("n3");
     assertThat(cluster.injected.getLast().parameters()).doesNotContainKey("leader");
   }
@@ -109,8 +97,8 @@ class PlannedNemesisTest {
   void aNodeThatDoesNotAnswerDoesNotHoldUpTheSearchForTheLeader() {
     cluster.leads("n2", 1);
     cluster.statuses.remove("n1");
-    begin(fault(0, "pause-leader", Map.of()));
-    runFor(SECOND);
+    run.start(fault(0, "pause-leader", Map.of()));
+    run.runFor(SECOND);
     assertThat(cluster.injected.getFirst().nodes()).containsExactly("n2");
   }
 
@@ -119,16 +107,16 @@ class PlannedNemesisTest {
     cluster.leads("n2", 1);
     cluster.statuses.remove("n1");
     cluster.statusMillis = 700;
-    begin(fault(0, "kill-leader", Map.of()));
-    runFor(2 * SECOND);
+    run.start(fault(0, "kill-leader", Map.of()));
+    run.runFor(2 * SECOND);
     assertThat(cluster.injected.getFirst().nodes()).containsExactly("n2");
   }
 
   @Test
   void aResetThatFoundNothingToResetIsTriedAgainWithinTheSameFault() {
     cluster.unprovenInjections = 3;
-    begin(fault(0, "reset", Map.of("size", 1L)));
-    runFor(5 * SECOND);
+    run.start(fault(0, "reset", Map.of("size", 1L)));
+    run.runFor(5 * SECOND);
     assertThat(cluster.injected).hasSize(4);
     assertThat(answers)
         .singleElement()
@@ -138,8 +126,8 @@ class PlannedNemesisTest {
   @Test
   void anotherFaultThatIsNotProvenIsReportedAsThat() {
     cluster.unprovenInjections = 1;
-    begin(fault(0, "pause", Map.of()));
-    runFor(5 * SECOND);
+    run.start(fault(0, "pause", Map.of()));
+    run.runFor(5 * SECOND);
     assertThat(cluster.injected).hasSize(1);
     assertThat(answers)
         .singleElement()
@@ -149,8 +137,8 @@ class PlannedNemesisTest {
   @Test
   void anUnprovenCutIsHealedAndRetried() {
     cluster.unprovenInjections = 1;
-    begin(fault(0, "partition-one", Map.of()));
-    runFor(5 * SECOND);
+    run.start(fault(0, "partition-one", Map.of()));
+    run.runFor(5 * SECOND);
     assertThat(cluster.asked).containsExactly("inject 0", "heal 0", "inject 0");
     assertThat(answers)
         .singleElement()
@@ -161,10 +149,10 @@ class PlannedNemesisTest {
   void aCutThatEndsBeforeItIsMadeAgainIsReportedAsItWas() {
     PlannedFault fault = fault(0, "partition-one", Map.of());
     cluster.unprovenInjections = 1;
-    begin(fault);
-    runFor(SECOND / 10);
-    end(fault);
-    runFor(5 * SECOND);
+    run.start(fault);
+    run.runFor(SECOND / 10);
+    run.interrupt();
+    run.runFor(5 * SECOND);
     assertThat(cluster.injected).hasSize(1);
     assertThat(answers).hasSize(2);
     assertThat(answers.getFirst())
@@ -186,15 +174,13 @@ class PlannedNemesisTest {
 
   @Test
   void waitsForALeaderAndReportsIfThereIsNone() {
-    begin(fault(0, "kill-leader", Map.of()));
-    driver.at(2 * SECOND, () -> cluster.leads("n2", 2));
-    runFor(3 * SECOND);
+    run.start(
+        fault(0, "kill-leader", 0, Map.of()), fault(1, "kill-leader", Map.of()).at(1, 5 * SECOND));
+    driver.after(2 * SECOND, () -> cluster.leads("n2", 2));
+    run.runFor(4 * SECOND);
     assertThat(cluster.injected.getFirst().nodes()).containsExactly("n2");
-    end(fault(0, "kill-leader", Map.of()));
-    runFor(SECOND);
     cluster.statuses.clear();
-    begin(fault(1, "kill-leader", Map.of()));
-    runFor(20 * SECOND);
+    run.runFor(20 * SECOND);
     assertThat(cluster.injected).hasSize(1);
     assertThat(answers.getLast())
         .containsEntry("applied", false)
@@ -204,24 +190,20 @@ class PlannedNemesisTest {
 
   @Test
   void aProcessFaultWaitsUntilTheOneBeforeIsHealed() {
-    PlannedFault first = fault(0, "kill", Map.of());
-    PlannedFault second = fault(1, "pause", Map.of());
     cluster.restartMillis = 4_000;
-    begin(first);
-    runFor(SECOND);
-    begin(second);
-    end(first);
-    runFor(3 * SECOND);
+    run.start(fault(0, "kill", 0, Map.of()), fault(1, "pause", Map.of()).at(1, SECOND));
+    run.runFor(4 * SECOND);
     assertThat(cluster.asked).containsExactly("inject 0", "heal 0");
-    runFor(3 * SECOND);
+    run.runFor(3 * SECOND);
     assertThat(cluster.asked).containsExactly("inject 0", "heal 0", "inject 1");
   }
 
   @Test
   void aNetworkFaultDoesNotWaitForAProcessFault() {
-    begin(fault(0, "kill", Map.of()));
-    begin(fault(1, "delay", Map.of("delayMillis", 100L, "jitterMillis", 10L, "size", 2L)));
-    runFor(SECOND);
+    run.start(
+        fault(0, "kill", Map.of()),
+        fault(1, "delay", Map.of("delayMillis", 100L, "jitterMillis", 10L, "size", 2L)));
+    run.runFor(SECOND);
     assertThat(cluster.asked).containsExactly("inject 0", "inject 1");
     assertThat(cluster.injected.getLast().parameters())
         .isEqualTo(Map.of("delayMillis", 100L, "jitterMillis", 10L));
@@ -230,14 +212,14 @@ class PlannedNemesisTest {
   @Test
   void aRestartIsKillAndStartAtOnceAndItsEndDoesNothing() {
     PlannedFault fault = fault(0, "restart", Map.of());
-    begin(fault);
-    runFor(SECOND);
+    run.start(fault);
+    run.runFor(SECOND);
     assertThat(cluster.asked).containsExactly("inject 0", "heal 0");
     assertThat(answers.getLast())
         .containsEntry("proven", true)
         .containsEntry("proof", "seen kill; then: gone kill");
-    end(fault);
-    runFor(SECOND);
+    run.interrupt();
+    run.runFor(SECOND);
     assertThat(cluster.asked).hasSize(2);
     assertThat(answers.getLast()).containsEntry("phase", "end").containsEntry("proven", true);
   }
@@ -246,20 +228,20 @@ class PlannedNemesisTest {
   void aRollingRestartGoesOnWhenTheNodeBeforeServesAndItsEndDoesNothing() {
     PlannedFault fault = fault(0, "rolling-restart", Map.of("order", List.of("n2", "n3", "n1")));
     cluster.statuses.put("n2", new NodeStatus(true, "looking", 1, ""));
-    begin(fault);
-    runFor(SECOND);
+    run.start(fault);
+    run.runFor(SECOND);
     assertThat(cluster.asked).containsExactly("inject 0", "heal 0");
     assertThat(answers).isEmpty();
     cluster.leads("n2", 2);
-    runFor(SECOND);
+    run.runFor(SECOND);
     assertThat(cluster.healed).isEqualTo(cluster.injected);
     assertThat(cluster.healed.stream().map(FaultAction::nodes))
         .containsExactly(List.of("n2"), List.of("n3"), List.of("n1"));
     assertThat(answers.getLast())
         .containsEntry("nodes", List.of("n2", "n3", "n1"))
         .containsEntry("proven", true);
-    end(fault);
-    runFor(SECOND);
+    run.interrupt();
+    run.runFor(SECOND);
     assertThat(cluster.asked).hasSize(6);
     assertThat(answers.getLast()).containsEntry("phase", "end").containsEntry("proven", true);
   }
@@ -268,10 +250,10 @@ class PlannedNemesisTest {
   void aRollingRestartThatEndsEarlyGivesEveryNodeItsTurnAllTheSame() {
     PlannedFault fault = fault(0, "rolling-restart", Map.of());
     cluster.statuses.put("n1", new NodeStatus(true, "looking", 1, ""));
-    begin(fault);
-    runFor(SECOND);
-    end(fault);
-    runFor(SECOND);
+    run.start(fault);
+    run.runFor(SECOND);
+    run.interrupt();
+    run.runFor(SECOND);
     assertThat(cluster.asked).hasSize(6);
     assertThat(answers.stream().map(answer -> answer.get("phase"))).containsExactly("begin", "end");
   }
@@ -279,66 +261,68 @@ class PlannedNemesisTest {
   @Test
   void aRollingRestartDoesNotWaitForeverForANodeThatDoesNotServe() {
     cluster.statuses.put("n1", new NodeStatus(false, "", -1, "unreachable"));
-    begin(fault(0, "rolling-restart", Map.of()));
-    runFor(6 * SECOND);
+    run.start(fault(0, "rolling-restart", Map.of()));
+    run.runFor(6 * SECOND);
     assertThat(cluster.asked).hasSize(6);
     assertThat(answers.getLast()).containsEntry("proven", true);
   }
 
   @Test
-  void aFaultThatEndsWhileItWaitsNeverBegins() {
-    PlannedFault first = fault(0, "kill", Map.of());
-    PlannedFault second = fault(1, "kill", Map.of());
-    begin(first);
-    begin(second);
-    end(second);
-    runFor(SECOND);
-    end(first);
-    runFor(SECOND);
+  void aFaultThatStillWaitsForItsTrackAtTheEndNeverBegins() {
+    run.start(fault(0, "kill", Map.of()), fault(1, "kill", Map.of()));
+    run.runFor(SECOND);
+    run.interrupt();
+    run.runFor(SECOND);
     assertThat(cluster.asked).containsExactly("inject 0", "heal 0");
-    assertThat(answers.stream().filter(answer -> Boolean.FALSE.equals(answer.get("applied"))))
-        .hasSize(2);
+    assertThat(answers).extracting(answer -> answer.get("fault")).containsExactly(0L, 0L);
   }
 
   @Test
   void aFaultWhoseBeginningWasNeverAnsweredIsHealedAllTheSame() {
     PlannedFault fault = fault(0, "pause", Map.of());
     cluster.injectHangs = true;
-    begin(fault);
-    runFor(SECOND);
+    run.start(fault);
+    run.runFor(SECOND);
     assertThat(answers).isEmpty();
-    end(fault);
-    runFor(SECOND);
+    run.interrupt();
+    run.runFor(SECOND);
     assertThat(cluster.asked).containsExactly("inject 0", "heal 0");
   }
 
   @Test
   void everyKindCanBeBegunAndEnded() {
     cluster.leads("n2", 1);
-    int id = 0;
+    List<PlannedFault> plan = new ArrayList<>();
     for (String word : FaultKinds.expand(List.of("all"), 5, FakeCluster.ACTIONS)) {
-      FaultKind kind = FaultKind.of(word).orElseThrow();
-      Map<String, Object> drawn = Parameters.draw(kind, FakeCluster.NODES, new Seed(id).random());
-      PlannedFault fault = fault(id++, word, drawn);
-      begin(fault);
-      runFor(SECOND);
-      end(fault);
-      runFor(SECOND);
+      int id = plan.size();
+      plan.add(
+          fault(
+              id,
+              word,
+              2 * id,
+              Parameters.draw(FaultKind.named(word), FakeCluster.NODES, new Seed(id).random())));
+    }
+    run.start(plan, Set.of());
+    run.runFor(SECOND * 3 / 2);
+    for (PlannedFault fault : plan) {
       assertThat(answers)
-          .as(word)
-          .hasSize(2 * id)
+          .as(fault.kind())
+          .hasSize(2 * fault.id() + 2)
           .allMatch(a -> Boolean.TRUE.equals(a.get("proven")));
       boolean links = !cluster.injected.getLast().links().isEmpty();
-      assertThat(links).as(word).isEqualTo(kind.track() == Track.NETWORK);
+      assertThat(links)
+          .as(fault.kind())
+          .isEqualTo(FaultKind.named(fault.kind()).track() == Track.NETWORK);
+      run.runFor(2 * SECOND);
     }
   }
 
   private void beginAndEnd(String kind) {
     PlannedFault fault = fault(0, kind, Map.of("size", 2L));
-    begin(fault);
-    runFor(60 * SECOND);
-    end(fault);
-    runFor(SECOND);
+    run.start(fault);
+    run.runFor(60 * SECOND);
+    run.interrupt();
+    run.runFor(SECOND);
   }
 
   @ParameterizedTest
@@ -374,9 +358,8 @@ class PlannedNemesisTest {
     cluster.skipsAfter = 0;
     cluster.skip = Evidence.inapplicable("only UDP");
     Set<String> optional = Shortlist.implied(List.of(word, "kill"), List.of("kill", "reset"));
-    new PlannedNemesis(cluster, driver, List.of(), null, optional)
-        .begin(fault(0, "reset", Map.of()), answers::add);
-    runFor(SECOND);
+    run.start(List.of(fault(0, "reset", Map.of())), optional);
+    run.runFor(SECOND);
     assertThat(cluster.injected).hasSize(1);
     assertThat(answers.getFirst()).containsEntry("proof", "only UDP");
     assertThat(answers.getFirst().containsKey(Events.OPTIONAL)).isEqualTo(word.equals("mixed"));
@@ -387,8 +370,8 @@ class PlannedNemesisTest {
     cluster.skipsAfter = 0;
     cluster.skip = Evidence.inapplicableNow("no connection");
     cluster.injectMillis = 2_000;
-    begin(fault(0, "reset", Map.of()));
-    runFor(15 * SECOND);
+    run.start(fault(0, "reset", Map.of()));
+    run.runFor(15 * SECOND);
     assertThat(cluster.injected).hasSizeGreaterThan(1);
     assertThat(answers.getFirst()).containsEntry("proof", "no connection");
   }
@@ -397,8 +380,8 @@ class PlannedNemesisTest {
   void slowRetriesEndBeforeTheRunnersDeadline() {
     cluster.unprovenInjections = Integer.MAX_VALUE;
     cluster.injectMillis = 5_000;
-    begin(fault(0, "reset", Map.of()));
-    runFor(45 * SECOND);
+    run.start(fault(0, "reset", Map.of()));
+    run.runFor(45 * SECOND);
     assertThat(answers.getFirst()).containsEntry("proof", "seen reset");
   }
 }

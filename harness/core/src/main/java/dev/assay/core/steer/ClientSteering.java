@@ -1,9 +1,8 @@
-package dev.assay.core.runner;
+package dev.assay.core.steer;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
-import dev.assay.core.fault.Cue;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
@@ -11,6 +10,11 @@ import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
+import dev.assay.core.spi.Workload;
+import dev.assay.core.view.ClusterView;
+import dev.assay.core.view.Elections;
+import dev.assay.core.view.Pace;
+import dev.assay.core.view.Reachability;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -33,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Unlike other generators it has state. That is safe because it emits only operations that are
  * due, which the scheduler never discards. Confined to the driver.
  */
-final class ClientSteering implements Generator {
+public final class ClientSteering implements Generator {
   private static final long MILLI = 1_000_000;
 
   /** The rate holds on average: its unused share of this period may be spent at once. */
@@ -48,7 +52,8 @@ final class ClientSteering implements Generator {
   /** The time to a new client's first answer. */
   private final Pace startLatency = new Pace(2_000 * MILLI);
 
-  private final LeaderWatch leaders;
+  private final ClusterView view;
+  private final Elections elections;
   private final Reachability reach;
   private final UnreadKeys unread;
   private final List<Slot> slots = new ArrayList<>();
@@ -64,7 +69,7 @@ final class ClientSteering implements Generator {
   private final boolean following;
   private final long gapNanos;
   private Generator work;
-  private Cue.Kind mix = Cue.Kind.USUAL;
+  private Mix mix = Mix.USUAL;
   private boolean released;
 
   /** For each node, when it first answered after it was last without the leader. */
@@ -124,18 +129,19 @@ final class ClientSteering implements Generator {
     }
   }
 
-  ClientSteering(Runner.RunParts parts, Generator work, LeaderWatch leaders, Reachability reach) {
-    RunSpec spec = parts.spec();
-    List<String> nodes = parts.cluster().nodes();
+  public ClientSteering(
+      RunSpec spec, Workload workload, Generator work, ClusterView view, Elections elections) {
+    List<String> nodes = view.cluster().nodes();
     this.work = work;
-    this.leaders = leaders;
-    this.reach = reach;
+    this.view = view;
+    this.elections = elections;
+    this.reach = view.reach();
     this.unread = new UnreadKeys(nodes);
     this.random = new Seed(spec.seed()).fork("steering").random();
-    this.reads = parts.workload().reads();
-    this.keyRead = parts.workload().keyRead().orElse("");
+    this.reads = workload.reads();
+    this.keyRead = workload.keyRead().orElse("");
     this.keyed = !keyRead.isEmpty();
-    this.following = parts.cluster().clientsFollowLeader();
+    this.following = view.cluster().clientsFollowLeader();
     this.gapNanos = spec.rate() > 0 ? Math.round(1e9 / spec.rate()) : 0;
     for (int slot = 0; slot < spec.concurrency(); slot++) {
       boolean reader = keyed && slot < nodes.size() && slot + nodes.size() < spec.concurrency();
@@ -144,18 +150,18 @@ final class ClientSteering implements Generator {
   }
 
   /** Hands the clients back to the workload, as {@code paced} wraps it. */
-  void release(UnaryOperator<Generator> paced) {
+  public void release(UnaryOperator<Generator> paced) {
     released = true;
     work = paced.apply(work);
     keys = 0;
     newKeys = true;
   }
 
-  Cue.Kind mix() {
+  Mix mix() {
     return mix;
   }
 
-  void mix(Cue.Kind other) {
+  void mix(Mix other) {
     mix = other;
   }
 
@@ -170,13 +176,13 @@ final class ClientSteering implements Generator {
     blind = tries;
   }
 
-  /** See {@link Cue.Kind#KEYS}. */
+  /** Uses this many new keys after each election, or with 0 stays on one key. */
   void keys(int count) {
     keys = count;
     newKeys = true;
   }
 
-  /** See {@link Cue.Kind#TAIL}. */
+  /** Sends this many writes to the latest leader, even if it is cut off. */
   void tail(int count) {
     tail = count;
   }
@@ -227,7 +233,7 @@ final class ClientSteering implements Generator {
   }
 
   boolean leaderAnswers() {
-    return answering.containsKey(leaders.leader());
+    return answering.containsKey(view.leader());
   }
 
   boolean checked(String node) {
@@ -254,14 +260,14 @@ final class ClientSteering implements Generator {
     List<Long> blocked = new ArrayList<>();
     for (Slot slot : slots) {
       Entry open = slot.open;
-      boolean astray = following && leaders.claims(slot.answeredBy) && !serves(slot.answeredBy);
+      boolean astray = following && view.claims(slot.answeredBy) && !serves(slot.answeredBy);
       if (!serves(slot.node)) {
         slot.absentNanos = nowNanos;
         answering.remove(slot.node);
       }
       // A follower's other clients wait for its first one, so no answer would mark its return.
       Long since =
-          slot.first && !leaders.claims(slot.node)
+          slot.first && !view.claims(slot.node)
               ? Long.valueOf(slot.absentNanos)
               : answering.get(slot.node);
       long limit = Math.min(patienceNanos, 100 * MILLI + 3 * latency.nanos());
@@ -274,7 +280,7 @@ final class ClientSteering implements Generator {
                   - (dropped ? Objects.requireNonNull(since) : Math.max(open.time(), changedNanos));
       if (open != null
           && waited > (dropped || astray ? limit : patienceNanos) + extraNanos(slot, open)
-          && (leaders.isLed() || !leaders.reportsRoles())
+          && (view.isLed() || !view.reportsRoles())
           && serves(slot.node)) {
         blocked.add(open.op());
       }
@@ -284,20 +290,19 @@ final class ClientSteering implements Generator {
 
   /** More time for a client that is starting, and for a write, the longer none has succeeded. */
   private long extraNanos(Slot slot, Entry open) {
-    long fruitless = blind || !leaders.isLed() ? open.time() - quotaNanos : 0;
+    long fruitless = blind || !view.isLed() ? open.time() - quotaNanos : 0;
     return (slot.started ? 0 : 3 * startLatency.nanos())
         + (reads.contains(open.f()) ? 0 : Math.max(2 * writeLatency.nanos(), fruitless));
   }
 
   private boolean serves(String node) {
-    return leaders.isLed()
-        ? reach.connects(node, leaders.leader())
-            || (leaders.claims(node) && reach.reachesQuorum(node))
-        : (blind || !leaders.reportsRoles()) && reach.reachesQuorum(node);
+    return view.isLed()
+        ? reach.connects(node, view.leader()) || (view.claims(node) && reach.reachesQuorum(node))
+        : (blind || !view.reportsRoles()) && reach.reachesQuorum(node);
   }
 
   private boolean isReadable(String node) {
-    return serves(node) && (!redirects || leaders.claims(node));
+    return serves(node) && (!redirects || view.claims(node));
   }
 
   @Override
@@ -331,20 +336,18 @@ final class ClientSteering implements Generator {
     if (reach.isDead(slot.node)) {
       return slot.connected && canRead() ? new Operation(keyRead, lastWritten, null) : null;
     }
-    if (tail > (slot.reader ? 2 : 0) && slot.node.equals(leaders.leader())) {
+    if (tail > (slot.reader ? 2 : 0) && slot.node.equals(view.leader())) {
       tail--;
       return fromWorkload(context, true);
     }
     if (!serves(slot.node)) {
       boolean behind =
-          slot.first && slot.seenWrites < writes && (!redirects || leaders.claims(slot.node));
+          slot.first && slot.seenWrites < writes && (!redirects || view.claims(slot.node));
       slot.seenWrites = writes;
-      return behind && canRead() && leaders.isLed()
-          ? new Operation(keyRead, lastWritten, null)
-          : null;
+      return behind && canRead() && view.isLed() ? new Operation(keyRead, lastWritten, null) : null;
     }
     slot.seenWrites = writes;
-    if (!leaders.isLed()) {
+    if (!view.isLed()) {
       // Only a write can show that there is a leader.
       return slot.reader ? null : fromWorkload(context, true);
     }
@@ -352,8 +355,8 @@ final class ClientSteering implements Generator {
   }
 
   private @Nullable Operation mixed(Slot slot, Context context) {
-    boolean quiet = mix == Cue.Kind.IDLE || mix == Cue.Kind.READONLY;
-    if (quiet && newWrites < wantedWrites && !slot.reader && slot.node.equals(leaders.leader())) {
+    boolean quiet = mix == Mix.IDLE || mix == Mix.READONLY;
+    if (quiet && newWrites < wantedWrites && !slot.reader && slot.node.equals(view.leader())) {
       long open =
           slots.stream()
               .filter(each ->
@@ -366,20 +369,20 @@ final class ClientSteering implements Generator {
     // A follower that does not know its leader yet may drop requests, so its reader goes first.
     boolean known =
         blind
-            || !leaders.reportsRoles()
-            || leaders.claims(slot.node)
-            || (answering.containsKey(slot.first || !keyed ? leaders.leader() : slot.node)
-                && context.nowNanos() - slot.absentNanos > leaders.election.nanos() / 4);
+            || !view.reportsRoles()
+            || view.claims(slot.node)
+            || (answering.containsKey(slot.first || !keyed ? view.leader() : slot.node)
+                && context.nowNanos() - slot.absentNanos > elections.pace().nanos() / 4);
     boolean called =
         silent.contains(slot.node) && slots.indexOf(slot) >= slots.size() - context.nodes().size();
-    if (mix == Cue.Kind.IDLE || !(known || (called && rollCall && redirects))) {
+    if (mix == Mix.IDLE || !(known || (called && rollCall && redirects))) {
       return null;
     }
-    if (canRead() && (!slot.started || (called && takeTurn(context))) && mix == Cue.Kind.USUAL) {
+    if (canRead() && (!slot.started || (called && takeTurn(context))) && mix == Mix.USUAL) {
       // Starts the client now rather than at the moment when it is needed.
       return new Operation(keyRead, lastWritten, null);
     }
-    return (slot.reader && mix != Cue.Kind.BURST) || mix == Cue.Kind.READONLY
+    return (slot.reader && mix != Mix.BURST) || mix == Mix.READONLY
         ? read(slot, context)
         : usual(slot, context);
   }
@@ -396,7 +399,7 @@ final class ClientSteering implements Generator {
     boolean wanted =
         slot.reader
             && (!answering.containsKey(slot.node)
-                || (mix == Cue.Kind.READONLY && leaders.claims(slot.node)));
+                || (mix == Mix.READONLY && view.claims(slot.node)));
     return wanted && takeTurn(context)
         ? new Operation(keyRead, recent.get(random.nextInt(recent.size())), null)
         : null;
@@ -407,12 +410,10 @@ final class ClientSteering implements Generator {
    */
   private @Nullable Operation usual(Slot slot, Context context) {
     boolean pinned = following && !blind && slots.size() >= context.nodes().size();
-    if (pinned && mix != Cue.Kind.BURST && !leaders.claims(slot.node)) {
+    if (pinned && mix != Mix.BURST && !view.claims(slot.node)) {
       return null;
     }
-    return mix == Cue.Kind.BURST || takeTurn(context)
-        ? fromWorkload(context, mix == Cue.Kind.BURST)
-        : null;
+    return mix == Mix.BURST || takeTurn(context) ? fromWorkload(context, mix == Mix.BURST) : null;
   }
 
   private boolean takeTurn(Context context) {
@@ -474,13 +475,13 @@ final class ClientSteering implements Generator {
       answering.putIfAbsent(slot.node, entry.time());
       silent.remove(slot.node);
     } else if (!Boolean.TRUE.equals(entry.answered())) {
-      leaders.doubt();
+      elections.askSoon(List.of(view.leader()));
     }
     slot.started = ok || (slot.started && entry.type() == EntryType.FAIL);
     slot.connected = entry.type() != EntryType.INFO && !reach.isDead(slot.node);
     if (ok && reads.contains(entry.f())) {
 
-      if (following && !answeredBy.isEmpty() && !leaders.claims(slot.node)) {
+      if (following && !answeredBy.isEmpty() && !view.claims(slot.node)) {
         redirects |= !answeredBy.equals(slot.node) && reach.runs(slot.node);
       }
     } else if (ok) {
@@ -488,8 +489,8 @@ final class ClientSteering implements Generator {
       writeLatency.add(entry.time() - invoked.time());
       newWrites += invoked.time() >= quotaNanos ? 1 : 0;
       lastWritten = keyed ? entry.key() : null;
-      leaders.written(invoked.time(), entry.answeredBy());
-      List<String> rivals = leaders.claimants().stream().filter(this::serves).toList();
+      elections.written(invoked.time(), entry.answeredBy());
+      List<String> rivals = view.claimants().stream().filter(this::serves).toList();
       String key = lastWritten;
       if (key != null && rivals.size() > 1) {
         rivals.forEach(node -> unread.add(node, key));

@@ -1,0 +1,136 @@
+package dev.assay.core.plan;
+
+import dev.assay.core.steer.CueWaits;
+import dev.assay.core.steer.Mix;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A condition of a {@link Stretch}: an event among the nodes, or a change in what the clients send.
+ * Its text is the kind and, for some kinds, a number: {@code leader}, {@code writes:5}.
+ */
+public record Cue(Kind kind, int number) implements Condition {
+  public static final String AWAIT = "await";
+  public static final String UNTIL = "until";
+  static final Spelling BEFORE_INJECTION = spelling(Place.BEFORE_INJECTION, AWAIT);
+  static final Spelling BEFORE_HEAL = spelling(Place.BEFORE_HEAL, UNTIL);
+
+  public static final Cue A_LEADER = new Cue(Kind.LEADER, 0);
+  public static final Cue CAMPAIGN = new Cue(Kind.CAMPAIGN, 0);
+  public static final Cue RESENT_WRITE = new Cue(Kind.RESENT, 0);
+  public static final Cue LEADER_READ = new Cue(Kind.READS, 0);
+  public static final Cue ALL_READ = new Cue(Kind.CHECK, 0);
+  public static final Cue SETTLED = new Cue(Kind.SETTLE, 0);
+  public static final Cue IDLE_CLIENTS = new Cue(Kind.IDLE, 0);
+  public static final Cue ONLY_READS = new Cue(Kind.READONLY, 0);
+  public static final Cue USUAL_MIX = new Cue(Kind.USUAL, 0);
+  public static final Cue WRITE_BURST = new Cue(Kind.BURST, 0);
+  public static final Cue SLOW_LINKS = new Cue(Kind.LAG, 0);
+
+  /** The list of cues, from which the schedules' syntax, the help and the manual derive. */
+  @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+  public enum Kind {
+    LEADER(CueWaits::leader, "Wait for a leader that can reach a quorum."),
+    CAMPAIGN(CueWaits::campaign, "Wait until the followers send to one another."),
+    MESSAGES(CueWaits::messages, "Wait for N messages between nodes."),
+    TIME(CueWaits::time, "Wait for N % of the election time."),
+    WRITES(CueWaits::writes, "Wait for N acknowledged writes; send them if the mix has none."),
+    RESENT(CueWaits::resent, "Wait for one write, until the leader has given up a connection."),
+    TAIL(CueWaits::tail, "Send up to N writes to the latest leader, and await no answers."),
+    READS(CueWaits::reads, "Read the latest keys from the leader."),
+    CHECK(CueWaits::check, "Read the latest keys from all reachable nodes."),
+    SETTLE(CueWaits::settle, "If no fault is active, wait for a write and for every node."),
+    IDLE(CueWaits.mix(Mix.IDLE), "Clients send nothing."),
+    READONLY(CueWaits.mix(Mix.READONLY), "Clients only read."),
+    USUAL(CueWaits.mix(Mix.USUAL), "Clients send the workload's mix."),
+    BURST(CueWaits::burst, "Clients only write, as fast as the unused rate allows; ends the lag."),
+    KEYS(CueWaits::keys, "Use N new keys after each election, or with 0 a single hot key."),
+    LAG(CueWaits::lag, "Delay all messages, so that a cut can catch them.");
+
+    private final CueWaits.Counted wait;
+    private final boolean counted;
+    private final String help;
+
+    Kind(CueWaits.Plain wait, String help) {
+      this((steering, _) -> wait.start(steering), false, help);
+    }
+
+    Kind(CueWaits.Counted wait, String help) {
+      this(wait, true, help);
+    }
+
+    Kind(CueWaits.Counted wait, boolean counted, String help) {
+      this.wait = wait;
+      this.counted = counted;
+      this.help = help;
+    }
+
+    /** Its text, with {@code number} if it takes one. */
+    public String text(String number) {
+      return name().toLowerCase(Locale.ROOT) + (counted ? ":" + number : "");
+    }
+
+    public String help() {
+      return help;
+    }
+  }
+
+  public static Cue writes(int acknowledged) {
+    return new Cue(Kind.WRITES, acknowledged);
+  }
+
+  public static Cue unansweredWrites(int count) {
+    return new Cue(Kind.TAIL, count);
+  }
+
+  public static Cue messages(int count) {
+    return new Cue(Kind.MESSAGES, count);
+  }
+
+  public static Cue percentOfElection(int percent) {
+    return new Cue(Kind.TIME, percent);
+  }
+
+  public static Cue keysPerLeader(int count) {
+    return new Cue(Kind.KEYS, count);
+  }
+
+  private static Spelling spelling(Place place, String name) {
+    String form =
+        Stream.of(Kind.values())
+            .map(kind -> kind.text("\\d{1,4}"))
+            .collect(Collectors.joining("|"));
+    return new Spelling(
+        place,
+        name,
+        form,
+        true,
+        List.of(),
+        stored -> stored.texts(name).stream().map(text -> parse(text, form)).toList());
+  }
+
+  private static Condition parse(String text, String form) {
+    if (!text.matches(form)) {
+      throw new IllegalArgumentException("unknown cue of a fault: " + text);
+    }
+    String[] parts = text.toUpperCase(Locale.ROOT).split(":", 2);
+    return new Cue(Kind.valueOf(parts[0]), parts.length == 1 ? 0 : Integer.parseInt(parts[1]));
+  }
+
+  @Override
+  public void await(Scene scene, Runnable met) {
+    scene.steering().await(() -> kind.wait.start(scene.steering(), number), met);
+  }
+
+  @Override
+  public void write(Place place, Map<String, Object> stored) {
+    stored.merge(
+        place == Place.BEFORE_INJECTION ? AWAIT : UNTIL,
+        List.of(kind.text(Integer.toString(number))),
+        (earlier, own) ->
+            Stream.concat(((List<?>) earlier).stream(), ((List<?>) own).stream()).toList());
+  }
+}

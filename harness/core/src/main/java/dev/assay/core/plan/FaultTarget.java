@@ -1,0 +1,103 @@
+package dev.assay.core.plan;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.fault.Aim;
+import dev.assay.core.view.ClusterView;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Chooses a fault's nodes when its step's conditions have been met. */
+public sealed interface FaultTarget {
+  /** Calls {@code found}, unless it has the scene miss or skip the fault. */
+  void locate(Fault fault, Scene scene, Consumer<Aim> found);
+
+  /**
+   * Nodes by name, as in {@link Aim}. The leader is looked up if the kind hits it, or if {@code
+   * leaderFirst}.
+   */
+  record Named(List<String> order, int size, boolean leaderFirst) implements FaultTarget {
+    /** Leaves the choice to the kind of fault. */
+    public static final Named ANY = new Named(List.of(), Aim.USUAL_SIZE, false);
+
+    @Override
+    public void locate(Fault fault, Scene scene, Consumer<Aim> found) {
+      scene.center(
+          needsLeader(fault), first -> found.accept(new Aim(order, size, first, List.of(), false)));
+    }
+
+    private boolean needsLeader(Fault fault) {
+      return leaderFirst || fault.definition().hitsLeader();
+    }
+  }
+
+  /** The nodes that have the roles which the named ones had when {@code thenLed} was the leader. */
+  record Replayed(Named named, String thenLed) implements FaultTarget {
+    @Override
+    public void locate(Fault fault, Scene scene, Consumer<Aim> found) {
+      if (named.needsLeader(fault)) {
+        named.locate(fault, scene, found);
+        return;
+      }
+      scene.center(
+          true,
+          leader -> {
+            List<String> order =
+                named.order.stream().map(node -> now(node, thenLed, leader, scene)).toList();
+            found.accept(new Aim(order, named.size, "", List.of(), false));
+          });
+    }
+
+    /** Swaps the former and the present leader. Histories record only the main group's leaders. */
+    static String now(String node, String thenLed, String leader, Scene scene) {
+      if (thenLed.isEmpty() || !scene.view().groups().main().contains(leader)) {
+        return node;
+      }
+      return node.equals(thenLed) ? leader : node.equals(leader) ? thenLed : node;
+    }
+  }
+
+  /** Roles that {@linkplain FirstRoles stay with their nodes} throughout a schedule. */
+  record Fixed(List<Role> roles) implements FaultTarget {
+    @Override
+    public void locate(Fault fault, Scene scene, Consumer<Aim> found) {
+      if (roles.stream().anyMatch(role -> scene.firstRoles().node(role).isEmpty())) {
+        scene.miss("no node was found for one of the roles " + Role.names(roles));
+        return;
+      }
+      List<String> hit = scene.firstRoles().nodes(roles);
+      Stream<String> others = scene.view().groups().containing(hit).flatMap(List::stream);
+      new Named(Stream.concat(hit.stream(), others).distinct().toList(), hit.size(), false)
+          .locate(fault, scene, found);
+    }
+  }
+
+  /**
+   * Roles that change at each election: {@code leader} was elected last, {@code f1} led before it,
+   * and so on. A process fault leaves out the nodes that are already stopped.
+   *
+   * @param peers the other side of a cut; empty for all other nodes
+   */
+  record Current(List<Role> roles, List<Role> peers) implements FaultTarget {
+    @Override
+    public void locate(Fault fault, Scene scene, Consumer<Aim> found) {
+      ClusterView view = scene.view();
+      boolean ofProcess = fault.definition().track() == FaultKind.Track.PROCESS;
+      List<String> hit =
+          nodes(roles, view).filter(node -> !ofProcess || view.reach().runs(node)).toList();
+      if (scene.steering().mustEnd() || hit.isEmpty()) {
+        scene.skip();
+        return;
+      }
+      List<String> order =
+          Stream.concat(hit.stream(), view.groups().main().stream()).distinct().toList();
+      found.accept(new Aim(order, hit.size(), hit.getFirst(), nodes(peers, view).toList(), true));
+    }
+
+    private static Stream<String> nodes(List<Role> roles, ClusterView view) {
+      return roles.stream()
+          .map(role -> role.rank() < 0 ? role.name() : view.formerLeader(role.rank()))
+          .distinct();
+    }
+  }
+}

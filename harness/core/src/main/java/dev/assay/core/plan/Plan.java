@@ -1,0 +1,138 @@
+package dev.assay.core.plan;
+
+import dev.assay.core.fault.PlannedFault;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A list of {@linkplain Step steps}. Stretches come first, and faults that test failover last.
+ *
+ * @param schedule the options of the schedule that it was written as; null if it is no schedule
+ */
+public record Plan(List<Step> steps, @Nullable Options schedule) {
+  /**
+   * A schedule's settings for all its faults.
+   *
+   * @param duringStart whether the steps run during the cluster's first start
+   * @param watchDisks whether the nodes' data are on the harness's file system where possible
+   */
+  public record Options(boolean duringStart, boolean watchDisks) {}
+
+  public Plan {
+    steps = List.copyOf(steps);
+  }
+
+  public Plan(List<Step> steps) {
+    this(steps, null);
+  }
+
+  /** Throws {@link IllegalArgumentException} if a condition is malformed. */
+  public static Plan of(List<PlannedFault> stored) {
+    return PlanCodec.read(stored);
+  }
+
+  public List<PlannedFault> stored() {
+    return PlanCodec.write(this);
+  }
+
+  public boolean isSchedule() {
+    return schedule != null;
+  }
+
+  public boolean watchesDisks() {
+    return schedule != null && schedule.watchDisks;
+  }
+
+  public boolean runsDuringStart() {
+    return schedule != null && schedule.duringStart;
+  }
+
+  /** The faults, in the order of their injections. */
+  public List<Fault> faults() {
+    return steps.stream()
+        .flatMap(
+            step -> step instanceof Step.Inject inject ? Stream.of(inject.fault()) : Stream.empty())
+        .toList();
+  }
+
+  /** The steps of the faults with this origin. */
+  public Plan only(Fault.Origin origin) {
+    Set<Integer> ids = new TreeSet<>();
+    faults().stream()
+        .filter(fault -> fault.origin().equals(origin))
+        .forEach(fault -> ids.add(fault.id()));
+    return new Plan(steps.stream().filter(step -> ids.contains(faultOf(step))).toList(), schedule);
+  }
+
+  /** The stretches, ordered by number. */
+  public List<Stretch> stretches() {
+    Map<Integer, Long> numbers = new TreeMap<>();
+    Map<Long, List<Step>> numbered = new TreeMap<>();
+    for (Step step : steps) {
+      if (step instanceof Step.Inject inject
+          && inject.fault().origin() instanceof Fault.InStretch in) {
+        numbers.put(inject.fault().id(), in.number());
+      }
+      Long number = numbers.get(faultOf(step));
+      if (number != null) {
+        numbered.computeIfAbsent(number, _ -> new ArrayList<>()).add(step);
+      }
+    }
+    return numbered.entrySet().stream()
+        .map(each -> new Stretch(each.getKey(), each.getValue()))
+        .toList();
+  }
+
+  /** Whether it has faults, and all are in stretches. */
+  public boolean hasOnlyStretches() {
+    return !steps.isEmpty()
+        && faults().stream().allMatch(fault -> fault.origin() instanceof Fault.InStretch);
+  }
+
+  /** The sum of the pauses between its steps. */
+  public long pausesNanos() {
+    return steps.stream()
+        .flatMap(step -> step.conditions().stream())
+        .mapToLong(each -> each instanceof Times.After after ? after.nanos() : 0)
+        .sum();
+  }
+
+  /**
+   * The plan without a fault. The fault's cues move to the next steps of its stretch, which rely on
+   * their writes and waits.
+   */
+  public Plan without(int id) {
+    List<Step> kept = new ArrayList<>();
+    List<Condition> due = new ArrayList<>();
+    Fault.Origin origin = Fault.Single.PLANNED;
+    for (Step step : steps) {
+      if (step instanceof Step.Inject inject && !inject.fault().origin().equals(origin)) {
+        origin = inject.fault().origin();
+        due.clear();
+      }
+      if (faultOf(step) == id) {
+        step.conditions().stream().filter(Cue.class::isInstance).forEach(due::add);
+      } else {
+        due.addAll(step.conditions());
+        kept.add(step.when(List.copyOf(due)));
+        due.clear();
+      }
+    }
+    return new Plan(kept, schedule);
+  }
+
+  /** The id of the fault that a step injects or heals; -1 if it only waits. */
+  public static int faultOf(Step step) {
+    return switch (step) {
+      case Step.Inject inject -> inject.fault().id();
+      case Step.Heal heal -> heal.id();
+      case Step.Wait _ -> -1;
+    };
+  }
+}

@@ -1,0 +1,39 @@
+package dev.assay.core.plan;
+
+import dev.assay.checker.fault.QualifiedName;
+import dev.assay.core.fault.PlannedFault;
+import java.util.List;
+
+/**
+ * Stands for a node: {@code leader}, a follower {@code f1}, {@code f2}, ..., or a node's name, each
+ * within a {@linkplain QualifiedName group}. The {@link FaultTarget} defines which follower is
+ * which.
+ */
+public record Role(String name) {
+  public static final Role LEADER = new Role("leader");
+  public static final Role F1 = follower(1);
+  public static final Role F2 = follower(2);
+
+  public static Role follower(int rank) {
+    return new Role("f" + rank);
+  }
+
+  /** The roles in a parameter of a stored fault. */
+  static List<Role> in(PlannedFault stored, String parameter) {
+    return stored.texts(parameter).stream().map(Role::new).toList();
+  }
+
+  static List<String> names(List<Role> roles) {
+    return roles.stream().map(Role::name).toList();
+  }
+
+  String group() {
+    return QualifiedName.parse(name).group();
+  }
+
+  /** 0 for the leader, N for {@code fN}, and -1 for a node's name. */
+  int rank() {
+    String word = QualifiedName.parse(name).word();
+    return word.equals(LEADER.name) ? 0 : word.matches("f[1-9]") ? word.charAt(1) - '0' : -1;
+  }
+}

@@ -1,0 +1,519 @@
+package dev.assay.core.runner;
+
+import dev.assay.checker.fault.FaultFields;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.core.fault.Aim;
+import dev.assay.core.fault.FaultReport;
+import dev.assay.core.fault.Injection;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Condition;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.FirstRoles;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.plan.Producer;
+import dev.assay.core.plan.Scene;
+import dev.assay.core.plan.Step;
+import dev.assay.core.plan.Times;
+import dev.assay.core.run.ErrorText;
+import dev.assay.core.spi.Driver;
+import dev.assay.core.spi.Nemesis;
+import dev.assay.core.steer.Steering;
+import dev.assay.core.view.ClusterView;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes the steps of all plans, and records each injection and heal. It knows only the driver's
+ * clock, so it works on real and on virtual time. A fault whose injection was never answered is
+ * still healed, since it may be in effect. After a failed heal no further step is taken. Confined
+ * to the driver.
+ */
+final class Interpreter {
+  private final Driver driver;
+  private final ClusterView view;
+  private final Nemesis nemesis;
+  private final Journal journal;
+  private final FaultTurns turns;
+  private final FirstRoles firstRoles;
+  private final long deadlineNanos;
+  private final Map<Integer, Active> active = new LinkedHashMap<>();
+  private final List<Consumer<Reported>> listeners = new ArrayList<>();
+  private final List<Consumer<Entry>> entryWaits = new ArrayList<>();
+  private final List<Runnable> whenHealed = new ArrayList<>();
+  private @Nullable Steering steering;
+  private boolean closed;
+
+  /** The recorded answer to an injection or a heal, and how long it took. */
+  record Reported(Fault fault, boolean begins, FaultReport report, long tookNanos) {}
+
+  private enum State {
+    /** Its time has come, but other conditions are open. */
+    WAITING,
+    BEGINNING,
+    ACTIVE,
+    ENDING
+  }
+
+  /** A fault from the time at which it is due until it is healed. */
+  private static final class Active {
+    private final Fault fault;
+    private final PlannedFault stored;
+    private State state = State.WAITING;
+
+    /** Null unless the nemesis was asked. */
+    private @Nullable Aim aim;
+
+    /** Completes the step that injects it, without further waiting. */
+    private Runnable hurry = () -> {};
+
+    private Active(Fault fault, PlannedFault stored) {
+      this.fault = fault;
+      this.stored = stored;
+    }
+  }
+
+  /** The nemesis has {@code deadlineNanos} for each answer. */
+  Interpreter(
+      ClusterView view, Nemesis nemesis, Journal journal, FaultTurns turns, long deadlineNanos) {
+    this.driver = view.driver();
+    this.view = view;
+    this.nemesis = nemesis;
+    this.journal = journal;
+    this.turns = turns;
+    this.firstRoles = new FirstRoles(view);
+    this.deadlineNanos = deadlineNanos;
+  }
+
+  void listen(Consumer<Reported> listener) {
+    listeners.add(listener);
+  }
+
+  /** Must precede any step that has a cue. */
+  void steerWith(Steering other) {
+    steering = other;
+  }
+
+  /** Receives every history entry. */
+  void accept(Entry entry) {
+    if (!entryWaits.isEmpty()) {
+      List.copyOf(entryWaits).forEach(wait -> wait.accept(entry));
+    }
+  }
+
+  /** Runs {@code done} when the producer has finished, unless {@link #healAll} comes first. */
+  void run(Producer producer, Runnable done) {
+    List<Step> steps = producer.next();
+    if (steps.isEmpty()) {
+      done.run();
+    } else {
+      run(new Plan(steps), () -> run(producer, done));
+    }
+  }
+
+  /** Runs {@code done} when all steps have completed, unless {@link #healAll} comes first. */
+  void run(Plan plan, Runnable done) {
+    Map<Integer, PlannedFault> stored = new TreeMap<>();
+    plan.stored().forEach(line -> stored.put(line.id(), line));
+    List<Sequence> sequences = new ArrayList<>();
+    int[] open = {0};
+    Runnable ended =
+        () -> {
+          if (--open[0] == 0) {
+            done.run();
+          }
+        };
+    for (Step step : plan.steps()) {
+      if (sequences.isEmpty() || step.conditions().stream().anyMatch(Times.Due.class::isInstance)) {
+        sequences.add(new Sequence(stored, ended));
+      }
+      sequences.getLast().left.add(step);
+    }
+    open[0] = sequences.size() + 1;
+    sequences.forEach(Sequence::next);
+    ended.run();
+  }
+
+  /** Whether a fault is being injected or healed. */
+  boolean isCalling() {
+    return active.values().stream().anyMatch(each -> each.state != State.ACTIVE);
+  }
+
+  boolean anyActive(Predicate<Fault> test) {
+    return active.values().stream()
+        .anyMatch(each -> each.state == State.ACTIVE && test.test(each.fault));
+  }
+
+  /** Whether every fault that was due is being healed or is over. */
+  boolean isHealing() {
+    return active.values().stream().allMatch(each -> each.state == State.ENDING);
+  }
+
+  boolean isIdle() {
+    return active.isEmpty();
+  }
+
+  /** Takes no more steps, heals the active faults, and then runs {@code healed}. */
+  void healAll(Runnable healed) {
+    closed = true;
+    turns.dropPlan();
+    whenHealed.add(healed);
+    List.copyOf(active.values()).forEach(fault -> heal(fault, Runnable::run, () -> {}));
+    settle();
+  }
+
+  private void heal(Active fault, Consumer<Runnable> outcome, Runnable done) {
+    if (fault.state == State.ENDING) {
+      return;
+    }
+    fault.hurry.run();
+    fault.state = State.ENDING;
+    int id = fault.fault.id();
+    Consumer<Consumer<FaultReport>> request =
+        fault.aim == null
+            ? answer -> answer.accept(FaultReport.notApplied("the fault never took effect"))
+            : answer -> nemesis.end(id, answer);
+    call(
+        fault,
+        false,
+        request,
+        outcome,
+        () -> {
+          active.remove(id);
+          if (!closed) {
+            turns.release(id);
+          }
+          done.run();
+          settle();
+        });
+  }
+
+  private void settle() {
+    if (closed && active.isEmpty()) {
+      List<Runnable> waiting = List.copyOf(whenHealed);
+      whenHealed.clear();
+      waiting.forEach(Runnable::run);
+    }
+  }
+
+  /**
+   * Records an invocation, makes the request, and records its completion after the {@code outcome}
+   * has been awaited. The first of answer and timeout counts.
+   */
+  private void call(
+      Active fault,
+      boolean begins,
+      Consumer<Consumer<FaultReport>> request,
+      Consumer<Runnable> outcome,
+      Runnable done) {
+    long op = journal.nextOperation();
+    long since = driver.now();
+    String kind = fault.fault.kind();
+    boolean alone = begins && active.size() == 1 && fault.aim != null && !fault.aim.exact();
+    Map<String, Object> asked = fields(fault, begins);
+    asked.putAll(PlanCodec.invocation(fault.stored, fault.aim));
+    journal.nemesis(
+        EntryType.INVOKE,
+        kind,
+        op,
+        withDown(asked, alone ? turns.gate().stillDown() : List.of()),
+        "");
+    boolean[] answered = {false};
+    BiConsumer<FaultReport, String> answer =
+        (report, error) -> {
+          // A failed heal counts even after the deadline.
+          closed |= report.healFailed();
+          Reported reported = new Reported(fault.fault, begins, report, driver.now() - since);
+          if (!answered[0]) {
+            answered[0] = true;
+            note(reported);
+            outcome.accept(() -> {
+              Map<String, Object> value = fields(fault, begins);
+              report.addTo(value);
+              List<String> down = alone ? turns.gate().downAgain(report.nodes()) : List.of();
+              journal.nemesis(EntryType.INFO, kind, op, withDown(value, down), error);
+              listeners.forEach(each -> each.accept(reported));
+              done.run();
+            });
+          } else if (report.healFailed()) {
+            listeners.forEach(each -> each.accept(reported));
+          }
+        };
+    ask(request, answer);
+  }
+
+  private void ask(
+      Consumer<Consumer<FaultReport>> request, BiConsumer<FaultReport, String> answer) {
+    Consumer<String> failed =
+        error ->
+            answer.accept(
+                FaultReport.notApplied("the fault's effect was not verified: " + error), error);
+    driver.after(deadlineNanos, () -> failed.accept("timeout"));
+    try {
+      request.accept(report -> driver.post(() -> answer.accept(report, "")));
+    } catch (RuntimeException | Error e) {
+      // The nemesis may have done something before it threw.
+      failed.accept("the nemesis threw " + ErrorText.of(e));
+    }
+  }
+
+  private void note(Reported reported) {
+    if (reported.begins) {
+      view.begun(reported.fault.definition(), reported.report);
+    } else {
+      view.healed(reported.fault.id());
+    }
+  }
+
+  private static Map<String, Object> fields(Active fault, boolean begins) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put(FaultFields.FAULT, (long) fault.fault.id());
+    fields.put(FaultFields.PHASE, begins ? FaultFields.BEGIN : FaultFields.END);
+    return fields;
+  }
+
+  private static Map<String, Object> withDown(Map<String, Object> fields, List<String> down) {
+    if (!down.isEmpty()) {
+      fields.put(Events.STILL_DOWN, down);
+    }
+    return fields;
+  }
+
+  /** Steps that follow one another. */
+  private final class Sequence {
+    private final Deque<Step> left = new ArrayDeque<>();
+    private final Map<Integer, PlannedFault> stored;
+    private final Runnable done;
+    private int open;
+
+    private Sequence(Map<Integer, PlannedFault> stored, Runnable done) {
+      this.stored = stored;
+      this.done = done;
+    }
+
+    private void next() {
+      if (closed) {
+        return;
+      }
+      Step step = left.poll();
+      if (step != null) {
+        open++;
+        new Taking(this, step).await(0);
+      } else if (open == 0) {
+        done.run();
+      }
+    }
+
+    private void completed() {
+      if (--open == 0) {
+        next();
+      }
+    }
+  }
+
+  /** One step, from its first condition to its completion. */
+  private final class Taking implements Scene {
+    private final Sequence sequence;
+    private final Step step;
+    private @Nullable String center;
+    private boolean acted;
+
+    private Taking(Sequence sequence, Step step) {
+      this.sequence = sequence;
+      this.step = step;
+    }
+
+    private void await(int at) {
+      if (closed || acted) {
+        return;
+      }
+      if (at < step.conditions().size()) {
+        Condition condition = step.conditions().get(at);
+        boolean time = condition instanceof Times.Due || condition instanceof Times.After;
+        condition.await(
+            this,
+            () -> {
+              if (time && !closed && step instanceof Step.Inject) {
+                var _ = due();
+              }
+              await(at + 1);
+            });
+      } else if (step instanceof Step.Inject inject) {
+        inject.fault().target().locate(inject.fault(), this, aim -> inject(inject, aim));
+      } else if (step instanceof Step.Heal heal && active.containsKey(heal.id())) {
+        Active fault = Objects.requireNonNull(active.get(heal.id()));
+        heal(fault, then -> awaitAll(heal.outcome(), then), sequence::completed);
+      } else {
+        skip();
+      }
+    }
+
+    private void awaitAll(List<Condition> conditions, Runnable then) {
+      if (conditions.isEmpty()) {
+        then.run();
+      } else {
+        conditions
+            .getFirst()
+            .await(this, () -> awaitAll(conditions.subList(1, conditions.size()), then));
+      }
+    }
+
+    private Fault fault() {
+      return ((Step.Inject) step).fault();
+    }
+
+    private Active due() {
+      return active.computeIfAbsent(
+          fault().id(),
+          id -> {
+            Active due = new Active(fault(), Objects.requireNonNull(sequence.stored.get(id)));
+            due.hurry = () -> notApplied("the fault's time ran out before it took effect");
+            return due;
+          });
+    }
+
+    private void inject(Step.Inject inject, Aim aim) {
+      Fault fault = inject.fault();
+      if (aim.first().isEmpty() && fault.definition().hitsLeader()) {
+        miss("no node reported being the leader");
+      } else if (!closed && !acted) {
+        Active begun = due();
+        begun.aim = aim;
+        var injection = new Injection(fault.id(), fault.kind(), aim, fault.parameters());
+        begin(begun, answer -> nemesis.begin(injection, answer), inject.outcome());
+      }
+    }
+
+    private void begin(
+        Active fault, Consumer<Consumer<FaultReport>> request, List<Condition> outcome) {
+      acted = true;
+      fault.state = State.BEGINNING;
+      fault.hurry = () -> {};
+      Consumer<Runnable> awaited =
+          record -> {
+            boolean[] recorded = {false};
+            fault.hurry =
+                () -> {
+                  if (!recorded[0]) {
+                    recorded[0] = true;
+                    record.run();
+                  }
+                };
+            awaitAll(fault.state == State.ENDING ? List.of() : outcome, fault.hurry);
+          };
+      call(
+          fault,
+          true,
+          request,
+          awaited,
+          () -> {
+            fault.state = fault.state == State.BEGINNING ? State.ACTIVE : fault.state;
+            sequence.completed();
+          });
+    }
+
+    private void notApplied(String why) {
+      begin(due(), answer -> answer.accept(FaultReport.notApplied(why)), List.of());
+    }
+
+    @Override
+    public void miss(String why) {
+      if (!closed && !acted) {
+        notApplied(why);
+        turns.release(fault().id());
+      }
+    }
+
+    @Override
+    public void skip() {
+      acted = true;
+      sequence.completed();
+    }
+
+    @Override
+    public ClusterView view() {
+      return view;
+    }
+
+    @Override
+    public FirstRoles firstRoles() {
+      return firstRoles;
+    }
+
+    @Override
+    public Steering steering() {
+      if (steering == null) {
+        throw new IllegalStateException("a step awaits a cue outside the stretches");
+      }
+      return steering;
+    }
+
+    @Override
+    public void awaitTurn(long atNanos, long lastsNanos, Runnable then) {
+      turns.await(fault(), atNanos, lastsNanos, then);
+    }
+
+    @Override
+    public void awaitFailover(Runnable then) {
+      turns.awaitEnd(Plan.faultOf(step), then);
+    }
+
+    @Override
+    public void awaitEntry(Predicate<Entry> test, long nanos, Runnable then) {
+      Consumer<Entry> wait =
+          new Consumer<>() {
+            @Override
+            public void accept(Entry entry) {
+              if (test.test(entry) && entryWaits.remove(this)) {
+                then.run();
+              }
+            }
+          };
+      entryWaits.add(wait);
+      driver.after(
+          nanos,
+          () -> {
+            if (entryWaits.remove(wait)) {
+              then.run();
+            }
+          });
+    }
+
+    @Override
+    public void center(boolean orLeader, Consumer<String> found) {
+      if (center != null || !orLeader) {
+        found.accept(Objects.requireNonNullElse(center, ""));
+        return;
+      }
+      view.findLeader(
+          fault().group(),
+          fault().definition().hitsLeader(),
+          leader -> {
+            center = leader;
+            found.accept(leader);
+          });
+    }
+
+    @Override
+    public void centerOn(String node) {
+      center = node;
+    }
+
+    @Override
+    public void startNext() {
+      sequence.next();
+    }
+  }
+}

@@ -1,0 +1,227 @@
+package dev.assay.core.steer;
+
+import static dev.assay.core.steer.Steering.MILLI;
+
+import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.view.Pace;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * Each method starts a cue, and returns the test of whether it is over. Every wait is bounded by
+ * the server's own pace.
+ */
+public final class CueWaits {
+  /** Long enough to ask a node for its status and cut its links while a message travels. */
+  private static final long LAG_NANOS = 8 * MILLI;
+
+  /** An election may need several rounds. */
+  private static final int MOST_ELECTIONS = 5;
+
+  /** The least time allowed per write. A server with slow elections gets more. */
+  private static final long WRITE_NANOS = 5 * MILLI;
+
+  /** A usual timeout of requests between nodes, with a margin. */
+  private static final long RESEND_NANOS = 2_500 * MILLI;
+
+  private static final BooleanSupplier OVER = () -> true;
+
+  private CueWaits() {}
+
+  /** A cue without a number. */
+  public interface Plain {
+    BooleanSupplier start(Steering run);
+  }
+
+  /** A cue with a number. */
+  public interface Counted {
+    BooleanSupplier start(Steering run, int number);
+  }
+
+  public static BooleanSupplier leader(Steering run) {
+    return run.inTurn(
+        List.of(() -> election(run), () -> run.view.isLed() ? OVER : Settling.outlastStall(run)));
+  }
+
+  /** The first election follows a cut if possible, which takes longer to detect than a crash. */
+  private static BooleanSupplier election(Steering run) {
+    Pace election = run.elections.pace();
+    if (run.firstElectionNanos == 0 && election.measured()) {
+      run.firstElectionNanos = election.nanos();
+    }
+    long usual = MOST_ELECTIONS * Math.max(run.firstElectionNanos, run.patienceNanos());
+    long most = run.limits.electionNanos();
+    return run.within(
+        election.measured() ? Math.min(usual, 2 * most) : most,
+        () -> run.view.isLed() || !run.view.reach().hasQuorum());
+  }
+
+  public static BooleanSupplier campaign(Steering run) {
+    List<Link> between =
+        links(run).stream()
+            .filter(link ->
+                run.view.reach().runs(link.from())
+                    && !List.of(link.from(), link.to()).contains(run.view.leader()))
+            .toList();
+    List<Long> before = between.stream().map(run.traffic::sent).toList();
+    // Earlier messages are probably those of the transport.
+    long earliest = run.driver.now() + run.electionNanos() / 2;
+    return run.within(
+        run.electionNanos() * 3 / 2,
+        () ->
+            run.driver.now() >= earliest
+                && IntStream.range(0, between.size())
+                    .allMatch(at -> run.traffic.sent(between.get(at)) > before.get(at)));
+  }
+
+  /** A message may take several packets, so a run of deliveries on one link counts once. */
+  public static BooleanSupplier messages(Steering run, int count) {
+    List<Link> links = links(run);
+    LongSupplier hops =
+        new LongSupplier() {
+          private final long[] delivered =
+              links.stream().mapToLong(run.traffic::delivered).toArray();
+          private int lastLink = -1;
+          private long seen;
+
+          @Override
+          public long getAsLong() {
+            for (int at = 0; at < delivered.length; at++) {
+              long now = run.traffic.delivered(links.get(at));
+              if (now > delivered[at] && at != lastLink) {
+                lastLink = at;
+                seen++;
+              }
+              delivered[at] = now;
+            }
+            return seen;
+          }
+        };
+    return counted(run, hops, count, run.view.isLed() ? 1 : 2);
+  }
+
+  /** A wait of more than one election is meant to outlast the nodes' timeouts. */
+  public static BooleanSupplier time(Steering run, int percent) {
+    long whole = Math.max(run.electionNanos(), percent > 100 ? run.firstElectionNanos : 0);
+    return run.within(whole * percent / 100, () -> false);
+  }
+
+  public static BooleanSupplier writes(Steering run, int count) {
+    long[] written = {0};
+    Supplier<BooleanSupplier> acknowledged =
+        () -> {
+          run.clients.quota(count, run.driver.now());
+          long each = Math.max(WRITE_NANOS, run.electionNanos() / 100);
+          return run.within(
+              Math.max(RESEND_NANOS, count * each) + run.patienceNanos(),
+              counted(run, () -> written[0] = run.clients.writes(), count, 2));
+        };
+    return run.inTurn(
+        List.of(acknowledged, () -> written[0] > 0 ? OVER : Settling.outlastStall(run)));
+  }
+
+  public static BooleanSupplier resent(Steering run) {
+    run.clients.quota(1, run.driver.now());
+    return run.within(
+        RESEND_NANOS + run.patienceNanos(), () -> run.clients.writes() > 0 || !run.view.isLed());
+  }
+
+  public static BooleanSupplier tail(Steering run, int count) {
+    run.clients.tail(count);
+    return run.within(
+        LAG_NANOS + Math.min(run.clients.latency.nanos(), 3 * LAG_NANOS),
+        () -> run.view.reach().isDead(run.view.leader()));
+  }
+
+  /** Only the first reads race with messages, so the others need no lag. */
+  public static BooleanSupplier reads(Steering run) {
+    run.clients.mix(Mix.READONLY);
+    BooleanSupplier read =
+        run.within(run.patienceNanos(), () -> run.clients.checked(run.view.leader()));
+    return () -> {
+      boolean over = read.getAsBoolean();
+      run.traffic.lag(over || !run.clients.leaderAnswers() ? run.lagNanos : 0);
+      return over;
+    };
+  }
+
+  public static BooleanSupplier check(Steering run) {
+    run.clients.mix(Mix.READONLY);
+    return run.within(run.patienceNanos() / 2, run.clients::checked);
+  }
+
+  public static BooleanSupplier settle(Steering run) {
+    return recover(run, true);
+  }
+
+  /**
+   * Reads from all nodes of the healed cluster, and waits until it acknowledges a write.
+   *
+   * @param rollCall see {@link ClientSteering#check}
+   */
+  public static BooleanSupplier recover(Steering run, boolean rollCall) {
+    long since = run.driver.now();
+    run.lag(0);
+    run.clients.check(rollCall);
+    run.elections.askSoon(run.view.cluster().voters());
+    return run.inTurn(
+        List.of(
+            () -> election(run),
+            () -> check(run),
+            () -> Settling.served(run),
+            () -> Settling.allUp(run, since)));
+  }
+
+  public static Plain mix(Mix mix) {
+    return run -> {
+      run.clients.mix(mix);
+      return OVER;
+    };
+  }
+
+  public static BooleanSupplier burst(Steering run) {
+    run.lag(0);
+    return mix(Mix.BURST).start(run);
+  }
+
+  public static BooleanSupplier keys(Steering run, int count) {
+    run.clients.keys(count);
+    return OVER;
+  }
+
+  public static BooleanSupplier lag(Steering run) {
+    run.lag(Math.clamp(run.electionNanos() / 100, LAG_NANOS, 4 * LAG_NANOS));
+    return OVER;
+  }
+
+  /** Over when a counter has grown by {@code count}, or has stood still for too long. */
+  private static BooleanSupplier counted(
+      Steering run, LongSupplier counter, int count, int patience) {
+    long first = counter.getAsLong();
+    return new BooleanSupplier() {
+      private long last = first;
+      private long sinceNanos = run.driver.now();
+
+      @Override
+      public boolean getAsBoolean() {
+        long now = counter.getAsLong();
+        sinceNanos = now == last ? sinceNanos : run.driver.now();
+        last = now;
+        return run.mustEnd()
+            || now - first >= count
+            || run.driver.now() - sinceNanos >= patience * run.patienceNanos();
+      }
+    };
+  }
+
+  private static List<Link> links(Steering run) {
+    List<String> voters = run.view.cluster().voters();
+    return voters.stream()
+        .flatMap(
+            from -> voters.stream().filter(to -> !to.equals(from)).map(to -> new Link(from, to)))
+        .toList();
+  }
+}

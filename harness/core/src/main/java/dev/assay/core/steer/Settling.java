@@ -1,0 +1,99 @@
+package dev.assay.core.steer;
+
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** The waits for a cluster that must serve. They last as long as its claims allow. */
+final class Settling {
+  private static final long SECOND = 1_000_000_000;
+
+  private Settling() {}
+
+  /**
+   * After a cue has brought no leader or no write: if the cluster must serve, changes nothing until
+   * it does or its deadline has passed. The next fault would hide a cluster that is stuck.
+   */
+  static BooleanSupplier outlastStall(Steering run) {
+    boolean faulty = !run.view.reach().isWhole();
+    long failover = run.limits.failoverNanos();
+    boolean claimed =
+        !faulty || (failover > 0 && run.view.reach().sparesQuorum() && run.clients.allAnswered());
+    if (!claimed || run.mustEnd() || run.elections.count() == 0) {
+      return () -> true;
+    }
+    Mix mix = run.clients.mix();
+    BooleanSupplier written =
+        written(run, faulty ? failover * 3 / 2 + SECOND : run.limits.recoveryNanos());
+    if (faulty) {
+      // A leader that cannot commit may still answer reads.
+      run.clients.mix(Mix.BURST);
+      run.stalled.accept(true);
+    }
+    return () -> {
+      boolean ended = written.getAsBoolean();
+      if (ended) {
+        run.clients.mix(mix);
+      }
+      if (ended && faulty) {
+        run.stalled.accept(false);
+      }
+      return ended;
+    };
+  }
+
+  /** Waits for a write, and briefly for all clients. Under a fault, the cluster need not serve. */
+  static BooleanSupplier served(Steering run) {
+    if (!run.view.reach().isWhole()) {
+      return () -> true;
+    }
+    long since = run.driver.now();
+    run.clients.keys(1);
+    run.view.reach().settled();
+    BooleanSupplier written = written(run, run.limits.recoveryNanos());
+    return () ->
+        written.getAsBoolean()
+            && (!run.obstacle().isEmpty()
+                || run.clients.ready(since)
+                || run.driver.now() - since > run.patienceNanos()
+                || !run.hasTime(0));
+  }
+
+  /**
+   * Clients that follow the leader are answered while their own node is still down. The next fault
+   * would then leave no majority, and {@code progress} would blame the server.
+   */
+  static BooleanSupplier allUp(Steering run, long askedSinceNanos) {
+    long deadline = run.driver.now() + run.limits.recoveryNanos();
+    return () -> {
+      List<String> down = run.view.down(run.view.cluster().voters(), askedSinceNanos);
+      if (down.isEmpty() || !run.view.reach().isWhole() || !run.view.reportsRoles()) {
+        return true;
+      }
+      if (run.driver.now() > deadline) {
+        run.giveUp(String.join(" and ", down) + " stayed down after all faults were healed", true);
+      }
+      return run.isStuck();
+    };
+  }
+
+  /** Lets the clients work until a write is acknowledged, and ends the stretches at the limit. */
+  private static BooleanSupplier written(Steering run, long limitNanos) {
+    long before = run.clients.writes();
+    long since = run.driver.now();
+    boolean whole = run.view.reach().isWhole();
+    run.clients.mix(Mix.USUAL);
+    return () -> {
+      boolean written = run.clients.writes() > before;
+      long waited = run.driver.now() - since;
+      run.clients.blind(!written && waited > Math.min(2 * run.patienceNanos(), limitNanos / 3));
+      if (!written && waited > limitNanos) {
+        run.giveUp(
+            whole
+                ? "the cluster acknowledged no write after all faults were healed"
+                : "a connected majority acknowledged no write",
+            whole);
+      }
+      return written || !run.obstacle().isEmpty();
+    };
+  }
+}

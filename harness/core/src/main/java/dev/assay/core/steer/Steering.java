@@ -1,0 +1,220 @@
+package dev.assay.core.steer;
+
+import dev.assay.core.fault.Traffic;
+import dev.assay.core.spi.Driver;
+import dev.assay.core.view.ClusterView;
+import dev.assay.core.view.Elections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The state that cues share while stretches run. It tests the current cue, and gives the clients
+ * their turn, every few milliseconds and at once after an election or a fault.
+ */
+public final class Steering {
+  static final long MILLI = 1_000_000;
+  private static final long LOOK_NANOS = 2 * MILLI;
+
+  final ClusterView view;
+  final Driver driver;
+  final Traffic traffic;
+  final Elections elections;
+  final ClientSteering clients;
+  final Limits limits;
+  final Consumer<Boolean> stalled;
+
+  /** The duration of the first election, and the messages' present travel time. */
+  long firstElectionNanos;
+
+  long lagNanos;
+
+  private Stage stage = new Stage(_ -> {}, () -> {});
+  private BooleanSupplier awaited = () -> false;
+  private Runnable then = () -> {};
+  private long changedNanos;
+  private long endNanos = Long.MAX_VALUE;
+  private long cutShortNanos = Long.MAX_VALUE;
+  private String obstacle = "";
+  private boolean stuck;
+  private boolean advancing;
+  private boolean over;
+
+  /**
+   * The deadlines of cues.
+   *
+   * @param failoverNanos the claimed failover time; not positive if there is none
+   * @param electionNanos the wait for a leader until an election has been measured
+   */
+  public record Limits(long failoverNanos, long recoveryNanos, long electionNanos) {}
+
+  /** The running clients: {@code giveUp} replaces the client of an operation. */
+  public record Stage(Consumer<Long> giveUp, Runnable sendDue) {}
+
+  /** Tells {@code stalled} when a majority's stall under faults begins and ends. */
+  public Steering(
+      ClusterView view,
+      Function<Elections, ClientSteering> clients,
+      Limits limits,
+      Consumer<Boolean> stalled) {
+    this.view = view;
+    this.driver = view.driver();
+    this.traffic = view.cluster().traffic().orElseThrow();
+    this.elections = new Elections(view, traffic, this::newLeader);
+    this.clients = clients.apply(elections);
+    this.limits = limits;
+    this.stalled = stalled;
+  }
+
+  public ClientSteering clients() {
+    return clients;
+  }
+
+  public Limits limits() {
+    return limits;
+  }
+
+  public Elections elections() {
+    return elections;
+  }
+
+  public void start(Stage running) {
+    stage = running;
+    elections.start();
+    view.listen(
+        new ClusterView.Listener() {
+          @Override
+          public void faultsChanged() {
+            changed();
+          }
+        });
+    driver.post(this::tick);
+  }
+
+  /** Meets no further cue. */
+  public void stop() {
+    over = true;
+    lag(0);
+  }
+
+  private void newLeader() {
+    clients.elected();
+    changed();
+  }
+
+  private void changed() {
+    changedNanos = driver.now();
+    driver.post(this::advance);
+  }
+
+  private void tick() {
+    if (!over) {
+      elections.poll();
+      clients.blocked(driver.now(), changedNanos, patienceNanos()).forEach(stage.giveUp);
+      advance();
+      driver.after(LOOK_NANOS, this::tick);
+    }
+  }
+
+  /** Starts a wait, and runs {@code met} when the test that it returns has passed. */
+  public void await(Supplier<BooleanSupplier> wait, Runnable met) {
+    awaited = inTurn(List.of(wait));
+    then = met;
+    advance();
+  }
+
+  /** Clients get no turn between cues that are met at once, so these take effect together. */
+  private void advance() {
+    if (advancing || over) {
+      return;
+    }
+    advancing = true;
+    while (!over && awaited.getAsBoolean()) {
+      awaited = () -> false;
+      then.run();
+    }
+    advancing = false;
+    stage.sendDue.run();
+  }
+
+  /** Starts each wait when the one before is over. The writes that a wait asked for end with it. */
+  BooleanSupplier inTurn(List<Supplier<BooleanSupplier>> waits) {
+    Iterator<Supplier<BooleanSupplier>> left = waits.iterator();
+    BooleanSupplier[] current = {() -> true};
+    return () -> {
+      while (current[0].getAsBoolean()) {
+        clients.tail(0);
+        clients.quota(0, driver.now());
+        if (!left.hasNext()) {
+          return true;
+        }
+        current[0] = left.next().get();
+      }
+      return false;
+    };
+  }
+
+  /** Over when the condition holds, the time has passed, or the stretch must end. */
+  BooleanSupplier within(long nanos, BooleanSupplier condition) {
+    long deadline = driver.now() + nanos;
+    return () -> mustEnd() || condition.getAsBoolean() || driver.now() >= deadline;
+  }
+
+  long electionNanos() {
+    return elections.pace().nanos();
+  }
+
+  /** How long a serving cluster may plausibly take to answer. */
+  long patienceNanos() {
+    return Math.max(100 * MILLI, Math.max(electionNanos(), 4 * clients.latency.nanos()));
+  }
+
+  void lag(long nanos) {
+    lagNanos = nanos;
+    traffic.lag(nanos);
+  }
+
+  /** From this time on, a stretch only heals its faults. */
+  public void endAt(long nanos) {
+    endNanos = nanos;
+  }
+
+  /** Whether this much time is left. */
+  public boolean hasTime(long nanos) {
+    return driver.now() + nanos < endNanos;
+  }
+
+  /** Whether the current stretch must await no more cues, and inject no more faults. */
+  public boolean mustEnd() {
+    boolean must = !obstacle.isEmpty() || !hasTime(0);
+    cutShortNanos = must ? Math.min(cutShortNanos, driver.now()) : Long.MAX_VALUE;
+    return must;
+  }
+
+  /** For how long the current stretch has been cut short. */
+  public long cutShortNanos() {
+    return Math.max(0, driver.now() - cutShortNanos);
+  }
+
+  /**
+   * Ends the current stretch early, and allows no other.
+   *
+   * @param stuck whether a node has crashed, or the healed cluster does not serve
+   */
+  public void giveUp(String why, boolean stuck) {
+    obstacle = obstacle.isEmpty() ? why : obstacle;
+    this.stuck |= stuck;
+  }
+
+  /** Why the stretches end before their time; else empty. */
+  public String obstacle() {
+    return obstacle;
+  }
+
+  public boolean isStuck() {
+    return stuck;
+  }
+}

@@ -1,0 +1,127 @@
+package dev.assay.core.view;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.fault.FaultReport;
+import dev.assay.core.fault.Traffic;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Which nodes the active faults leave running and connected. */
+public final class Reachability {
+  private final List<String> voters;
+  private final Map<Integer, Effect> active = new TreeMap<>();
+
+  /** The nodes and links of all faults since the cluster last served as a whole. */
+  private final Set<Effect> recent = new LinkedHashSet<>();
+
+  /** Derived from the active faults, since clients are steered by these every few milliseconds. */
+  private final Set<String> stopped = new TreeSet<>();
+
+  private final Set<String> dead = new TreeSet<>();
+  private final Map<String, Set<String>> cut = new TreeMap<>();
+  private List<String> withQuorum;
+
+  private record Effect(List<String> stopped, boolean dead, List<Link> links) {}
+
+  Reachability(List<String> voters) {
+    this.voters = voters;
+    this.withQuorum = voters;
+  }
+
+  void begun(FaultKind kind, FaultReport report) {
+    FaultAction action = report.action();
+    if (action != null && report.applied()) {
+      boolean severs =
+          kind.cutsPeers() && !Boolean.TRUE.equals(action.parameters().get(Traffic.OVERTAKE));
+      boolean kills = kind.has(FaultKind.Trait.RESTARTS);
+      active.put(
+          action.id(), new Effect(report.stopped(), kills, severs ? action.links() : List.of()));
+      recent.add(new Effect(report.stopped(), kills, action.links()));
+      derive();
+    }
+  }
+
+  void healed(int id) {
+    active.remove(id);
+    derive();
+  }
+
+  private void derive() {
+    stopped.clear();
+    dead.clear();
+    cut.clear();
+    for (Effect effect : active.values()) {
+      stopped.addAll(effect.stopped);
+      dead.addAll(effect.dead ? effect.stopped : List.of());
+      effect.links.forEach(
+          link -> cut.computeIfAbsent(link.from(), _ -> new TreeSet<>()).add(link.to()));
+    }
+    withQuorum = voters.stream().filter(node -> connectsToMajority(node)).toList();
+  }
+
+  /** Whether no fault is in effect. */
+  public boolean isWhole() {
+    return active.isEmpty();
+  }
+
+  /** Whether the node is neither dead nor paused. */
+  public boolean runs(String node) {
+    return !stopped.contains(node);
+  }
+
+  public boolean isDead(String node) {
+    return dead.contains(node);
+  }
+
+  /** Whether both nodes run, and messages pass in both directions. */
+  public boolean connects(String one, String other) {
+    return runs(one) && runs(other) && !isCut(one, other) && !isCut(other, one);
+  }
+
+  public boolean reachesQuorum(String node) {
+    return withQuorum.contains(node) || (!voters.contains(node) && connectsToMajority(node));
+  }
+
+  private boolean connectsToMajority(String node) {
+    return 2 * voters.stream().filter(other -> connects(node, other)).count() > voters.size();
+  }
+
+  public boolean hasQuorum() {
+    return !withQuorum.isEmpty();
+  }
+
+  /** Call when the healed cluster serves again. */
+  public void settled() {
+    recent.clear();
+  }
+
+  /**
+   * Whether a minority is wholly removed, and no fault has touched the others since {@link
+   * #settled}.
+   */
+  public boolean sparesQuorum() {
+    List<String> rest = withQuorum;
+    return 2 * rest.size() > voters.size()
+        && rest.size() < voters.size()
+        && voters.stream()
+            .filter(node -> !rest.contains(node) && runs(node))
+            .allMatch(
+                node -> rest.stream().allMatch(other -> isCut(node, other) && isCut(other, node)))
+        && recent.stream()
+            .allMatch(each ->
+                Collections.disjoint(each.stopped, rest)
+                    && each.links.stream()
+                        .noneMatch(link -> rest.contains(link.from()) && rest.contains(link.to())));
+  }
+
+  private boolean isCut(String from, String to) {
+    return cut.getOrDefault(from, Set.of()).contains(to);
+  }
+}
