@@ -1,19 +1,11 @@
 import dev.assay.checker.Checker;
-import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.Nil;
-import dev.assay.checker.history.OperationRecord;
-import dev.assay.checker.history.Operations;
+import dev.assay.checker.history.*;
 import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
-import dev.assay.core.spi.Generator;
-import dev.assay.core.spi.Operation;
-import dev.assay.core.spi.Workload;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import dev.assay.core.spi.*;
+import java.util.*;
 
 /** A swap stores a unique number and returns the previous one. No number may come back twice. */
 public final class SwapWorkload implements Workload {
@@ -37,7 +29,16 @@ public final class SwapWorkload implements Workload {
     return Generators.numbered(seed, (_, number) -> new Operation("swap", "slot", number));
   }
 
-  /** Any client may send any swap, and no swap depends on another. */
+  @Override
+  public Generator finalReads(List<String> keys) {
+    // One more swap per node. After an unknown outcome, the process and so the number are new.
+    return Generators.eachNode(Generators.untilOk(it -> lastSwap(it.free()).next(it)));
+  }
+
+  private static Generator lastSwap(List<Integer> free) {
+    return Generators.once(new Operation("swap", "slot", free.isEmpty() ? 0 : -1L - free.get(0)));
+  }
+
   @Override
   public Set<Ability> abilities() {
     return Set.of(Ability.STRETCHES, Ability.CRASH_STATES);

@@ -75,7 +75,8 @@ public interface Workload {
      * with a few later writes of a new {@link #main}, and with {@link #finalReads}. So no write may
      * depend on an earlier operation, and the generator gets no updates. Writes to new keys are
      * preferred, since another write to an old key may hide a loss. Final reads that are among the
-     * {@link #reads} may also be sent before the last writes.
+     * {@link #reads} may also be sent before the last writes. A recovery is valid only if a final
+     * read succeeds on every node.
      */
     CRASH_STATES
   }
