@@ -145,7 +145,8 @@ public final class HostStack extends LocalStack {
         || ranges(reserved).anyMatch(range -> range[0] <= first && range[1] >= last)) {
       return "";
     }
-    return "the node's connections may get the ports of Assay's probes: add %d-%d to net.ipv4.ip_local_reserved_ports"
+    return ("the node's connections may get the ports of Assay's probes: add %d-%d to"
+            + " net.ipv4.ip_local_reserved_ports")
         .formatted(first, last);
   }
 
