@@ -12,6 +12,7 @@ import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.system.Clients;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,7 +110,7 @@ public abstract class BuiltInWorkload
 
   @Override
   public Set<Ability> abilities() {
-    return abilities;
+    return Collections.unmodifiableSet(abilities);
   }
 
   @Override

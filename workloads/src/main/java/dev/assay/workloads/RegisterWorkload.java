@@ -12,9 +12,9 @@ import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ public class RegisterWorkload extends BuiltInWorkload {
     needs = List.of(operations);
     calls = Calls.DATA;
     independentKeys = true;
-    abilities = Set.of(Ability.STRETCHES, Ability.CRASH_STATES);
+    abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
     keyRead = "read";
   }
 

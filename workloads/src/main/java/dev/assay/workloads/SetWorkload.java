@@ -9,6 +9,7 @@ import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +40,7 @@ public class SetWorkload extends BuiltInWorkload {
   private SetWorkload(String name) {
     super(name, "add", "read");
     calls = Calls.DATA;
-    abilities = Set.of(Ability.STRETCHES, Ability.CRASH_STATES);
+    abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
     needs = List.of("elements", "add");
   }
 
