@@ -1,5 +1,6 @@
 package dev.assay.systems.mysql;
 
+import dev.assay.core.plan.Role;
 import dev.assay.systems.sql.SqlOptions;
 import dev.assay.systems.sql.SqlSystem;
 import java.sql.Connection;
@@ -41,6 +42,12 @@ public final class MySqlSystem extends SqlSystem {
   /** {@code ER_SUBQUERY_NO_1_ROW}, which only {@link #IF_WRITABLE} can cause. */
   private static final int NOT_WRITABLE = 1242;
 
+  /**
+   * Galera may roll a transaction back after one statement of a request, and still acknowledge the
+   * commit that follows in that request (docs/found.md).
+   */
+  private volatile boolean galera;
+
   public MySqlSystem() {
     super("root", "assay");
   }
@@ -64,8 +71,18 @@ public final class MySqlSystem extends SqlSystem {
     properties.setProperty("allowMultiQueries", "true");
     // Otherwise the driver changes the session's sql_mode.
     properties.setProperty("jdbcCompliantTruncation", "false");
-    return Objects.requireNonNull(
-        new Driver().connect("jdbc:mariadb://" + address + "/", properties));
+    Connection connection =
+        Objects.requireNonNull(new Driver().connect("jdbc:mariadb://" + address + "/", properties));
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SHOW GLOBAL VARIABLES LIKE 'wsrep_on'")) {
+      if (row.next() && row.getString(2).equals("ON")) {
+        galera = true;
+      }
+    } catch (SQLException e) {
+      connection.close();
+      throw e;
+    }
+    return connection;
   }
 
   /**
@@ -89,7 +106,11 @@ public final class MySqlSystem extends SqlSystem {
   @Override
   public void commit(Connection connection, boolean wrote) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      statement.execute(wrote ? IF_WRITABLE + "COMMIT" : "COMMIT");
+      if (wrote && galera) {
+        // A write that slips in after this check harms nothing, since every Galera node may write.
+        statement.execute(IF_WRITABLE);
+      }
+      statement.execute(wrote && !galera ? IF_WRITABLE + "COMMIT" : "COMMIT");
     }
   }
 
