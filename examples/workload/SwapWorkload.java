@@ -1,11 +1,19 @@
 import dev.assay.checker.Checker;
-import dev.assay.checker.history.*;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Nil;
+import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.history.Operations;
 import dev.assay.checker.verdict.Finding;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
-import dev.assay.core.spi.*;
-import java.util.*;
+import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Operation;
+import dev.assay.core.spi.Workload;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** A swap stores a unique number and returns the previous one. No number may come back twice. */
 public final class SwapWorkload implements Workload {

@@ -4,6 +4,7 @@ import dev.assay.checker.fault.FaultNames;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
+import dev.assay.core.plan.Cue;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.system.Systems;
 import dev.assay.engine.workload.WorkloadCatalog;
@@ -14,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.ResourceBundle;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,10 +23,11 @@ import picocli.CommandLine.Parameters;
 /** Lists the names in one of Assay's registries, each with a description. */
 @Command(name = "list")
 final class ListCommand extends Subcommand.WithJson {
-  static final List<String> CATALOGUES = List.of("workloads", "faults", "systems", "models");
+  static final List<String> CATALOGUES =
+      List.of("workloads", "faults", "cues", "systems", "models");
 
   @Parameters(
-      paramLabel = "workloads|faults|systems|models",
+      paramLabel = "workloads|faults|cues|systems|models",
       descriptionKey = "catalogue",
       completionCandidates = Catalogues.class)
   private String catalogue = "";
@@ -62,6 +65,11 @@ final class ListCommand extends Subcommand.WithJson {
           .toList();
     }
     UsageException.refuse(!plugin.isEmpty(), "--plugin works only with assay list workloads");
+    if (catalogue.equals("cues")) {
+      return Stream.of(Cue.Kind.values())
+          .map(kind -> new Listed(kind.text("N"), kind.help()))
+          .toList();
+    }
     if (catalogue.equals("faults")) {
       return FaultNames.descriptions().entrySet().stream()
           .map(name -> new Listed(name.getKey(), name.getValue()))
@@ -82,6 +90,7 @@ final class ListCommand extends Subcommand.WithJson {
       return switch (catalogue) {
         case "workloads" -> Workloads.all().stream().sorted().toList();
         case "faults" -> FaultNames.all();
+        case "cues" -> Stream.of(Cue.Kind.values()).map(kind -> kind.text("N")).toList();
         case "systems" -> Systems.names();
         case "models" -> ModelCheckers.names();
         default -> throw UsageException.unknown("argument", catalogue, CATALOGUES);

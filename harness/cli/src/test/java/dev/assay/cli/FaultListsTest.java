@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultNames;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.plan.Cue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The lists that derive from {@link FaultKind}. {@code -Dassay.record=true} rewrites the files. */
+/**
+ * The lists that derive from {@link FaultKind} and {@link Cue}. {@code -Dassay.record=true}
+ * rewrites the files.
+ */
 final class FaultListsTest {
   private static final String MANUAL = "docs/faults.md";
   private static final String RECORD =
@@ -32,14 +36,24 @@ final class FaultListsTest {
   @Test
   void theManualListsTheKindsOfEveryGroup() throws IOException {
     Stream<String> rows = FaultKind.GROUPS.stream().map(group -> row(group, members(group)));
-    assertTable("| group | kinds |", Stream.concat(rows, Stream.of(row("none", "no faults"))));
+    assertTable(
+        MANUAL, "| group | kinds |", Stream.concat(rows, Stream.of(row("none", "no faults"))));
   }
 
   @Test
   void theManualDescribesEveryKind() throws IOException {
     assertTable(
+        MANUAL,
         "| kind | effect |",
         Stream.of(FaultKind.values()).map(kind -> row(kind.word(), kind.description() + ".")));
+  }
+
+  @Test
+  void theManualDescribesEveryCue() throws IOException {
+    assertTable(
+        "docs/stretches.md",
+        "| cue | meaning |",
+        Stream.of(Cue.Kind.values()).map(kind -> row(kind.text("N"), kind.help() + ".")));
   }
 
   @Test
@@ -68,9 +82,9 @@ final class FaultListsTest {
     return "| `%s` | %s |\n".formatted(name, text);
   }
 
-  private void assertTable(String heading, Stream<String> rows) throws IOException {
+  private void assertTable(String page, String heading, Stream<String> rows) throws IOException {
     String table = heading + "\n|---|---|\n" + rows.collect(joining());
-    assertCurrent(MANUAL, Pattern.quote(heading) + "\n(\\|.*\n)*", table);
+    assertCurrent(page, Pattern.quote(heading) + "\n(\\|.*\n)*", table);
   }
 
   /** Compares the only match of a pattern in a file with the generated text. */

@@ -8,23 +8,12 @@ import java.util.TreeMap;
 
 /**
  * The text of one fault: its kind, start and duration in milliseconds, and {@code name=value}
- * pairs.
+ * pairs. List elements are joined by plus signs.
  */
-public final class FaultLine {
+final class FaultLine {
   private static final long MILLI = 1_000_000;
 
   private FaultLine() {}
-
-  /** List elements are joined by plus signs. */
-  public static String text(PlannedFault fault) {
-    StringBuilder line =
-        new StringBuilder(
-            fault.kind() + " " + fault.atNanos() / MILLI + " " + fault.durationNanos() / MILLI);
-    for (String name : fault.parameters().keySet()) {
-      line.append(' ').append(name).append('=').append(String.join("+", fault.texts(name)));
-    }
-    return line.toString();
-  }
 
   /** Throws {@link IllegalArgumentException}, which names the malformed part. */
   static PlannedFault parse(String text) {

@@ -60,8 +60,7 @@ public final class Run {
     TestDefinition test = hosting.prepare(asked, out, listener);
     Stopwatch clock = clock(test.state());
     RunDescription run = describe(test, version, clock);
-    boolean seeded =
-        test.state() == null && run.plan().equals(hosting.plan(run.spec(), test.nodeGroups()));
+    boolean seeded = isSeeded(test);
     RunFiles files = RunFiles.create(out, run.spec(), run.faultWords(), clock.began());
     try (var _ = new DescriptionFiles(test, files, listener)) {
       RunSpecJson.write(files.run(), run);
@@ -87,6 +86,21 @@ public final class Run {
       }
       throw failed;
     }
+  }
+
+  /** Whether the run's options and seed lead to its plan, and to stretches only if it has them. */
+  private static boolean isSeeded(TestDefinition test) {
+    RunSpec spec = test.spec();
+    boolean gainsStretches =
+        spec.faultPolicy().swarm().isEmpty()
+            && !spec.faultPolicy().paced()
+            && test.faults().words().equals(spec.faults())
+            && StretchDecision.of(Origin.SEED, test.hosting(), test.workload(), spec, spec.faults())
+                .reason()
+                .isEmpty();
+    return test.state() == null
+        && !gainsStretches
+        && test.faults().plan().equals(test.hosting().plan(spec, test.nodeGroups()));
   }
 
   /** Checks a history with its workload's checkers. */

@@ -228,7 +228,8 @@ public final class StretchSteps {
       case "readonly" -> "allowed only reads";
       case "usual" -> "allowed all operations";
       case "burst" -> "started a burst of writes";
-      default -> "";
+      case "keys", "lag" -> "";
+      default -> "waited for the cue " + cue;
     };
   }
 

@@ -33,22 +33,22 @@ public record Cue(Kind kind, int number) implements Condition {
   /** The list of cues, from which the schedules' syntax, the help and the manual derive. */
   @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
   public enum Kind {
-    LEADER(CueWaits::leader, "Wait for a leader that can reach a quorum."),
-    CAMPAIGN(CueWaits::campaign, "Wait until the followers send to one another."),
-    MESSAGES(CueWaits::messages, "Wait for N messages between nodes."),
-    TIME(CueWaits::time, "Wait for N % of the election time."),
-    WRITES(CueWaits::writes, "Wait for N acknowledged writes; send them if the mix has none."),
-    RESENT(CueWaits::resent, "Wait for one write, until the leader has given up a connection."),
-    TAIL(CueWaits::tail, "Send up to N writes to the latest leader, and await no answers."),
-    READS(CueWaits::reads, "Read the latest keys from the leader."),
-    CHECK(CueWaits::check, "Read the latest keys from all reachable nodes."),
-    SETTLE(CueWaits::settle, "If no fault is active, wait for a write and for every node."),
-    IDLE(CueWaits.mix(Mix.IDLE), "Clients send nothing."),
-    READONLY(CueWaits.mix(Mix.READONLY), "Clients only read."),
-    USUAL(CueWaits.mix(Mix.USUAL), "Clients send the workload's mix."),
-    BURST(CueWaits::burst, "Clients only write, as fast as the unused rate allows; ends the lag."),
-    KEYS(CueWaits::keys, "Use N new keys after each election, or with 0 a single hot key."),
-    LAG(CueWaits::lag, "Delay all messages, so that a cut can catch them.");
+    LEADER(CueWaits::leader, "Wait for a leader that can reach a quorum"),
+    CAMPAIGN(CueWaits::campaign, "Wait until the followers send to one another"),
+    MESSAGES(CueWaits::messages, "Wait for N messages between nodes"),
+    TIME(CueWaits::time, "Wait for N % of the election time"),
+    WRITES(CueWaits::writes, "Wait for N acknowledged writes; send them if the mix has none"),
+    RESENT(CueWaits::resent, "Wait for one write, until the leader has given up a connection"),
+    TAIL(CueWaits::tail, "Send up to N writes to the latest leader, and await no answers"),
+    READS(CueWaits::reads, "Read the latest keys from the leader"),
+    CHECK(CueWaits::check, "Read the latest keys from all reachable nodes"),
+    SETTLE(CueWaits::settle, "If no fault is active, wait for a write and for every node"),
+    IDLE(CueWaits.mix(Mix.IDLE), "Clients send nothing"),
+    READONLY(CueWaits.mix(Mix.READONLY), "Clients only read"),
+    USUAL(CueWaits.mix(Mix.USUAL), "Clients send the workload's mix"),
+    BURST(CueWaits::burst, "Clients only write, as fast as the unused rate allows; ends the lag"),
+    KEYS(CueWaits::keys, "Use N new keys after each election, or with 0 a single hot key"),
+    LAG(CueWaits::lag, "Delay all messages, so that a cut can catch them");
 
     private final CueWaits.Counted wait;
     private final boolean counted;

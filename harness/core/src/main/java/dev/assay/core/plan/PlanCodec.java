@@ -99,34 +99,33 @@ public final class PlanCodec {
       var origin = new Fault.InStretch(number, edges.getFirst().atNanos);
       edges.forEach(edge -> steps.add(step(edge, origin, List.of(), List.of())));
     });
-    List<String> groups = groupsOfRoles(others);
     Predicate<String> all =
         name -> !stored.isEmpty() && stored.stream().allMatch(line -> line.has(name));
     if (all.test(STEPWISE)) {
-      long clock = 0;
-      for (Edge edge : inTimeOrder(others)) {
-        steps.add(
-            step(
-                edge,
-                Fault.Single.PLANNED,
-                List.of(new Times.After(edge.atNanos - clock)),
-                groups));
-        clock = edge.atNanos;
-      }
+      steps.addAll(scheduled(others));
       return new Plan(steps, new Plan.Options(all.test(DURING_START), all.test(WATCH_DISKS)));
     }
+    List<String> groups = groupsOfRoles(others);
     for (PlannedFault line : others) {
       Fault.Origin origin = line.has(FAILOVER) ? Fault.Single.FAILOVER : Fault.Single.PLANNED;
       long nanos = line.durationNanos();
-      steps.add(
-          step(
-              new Edge(line, true, 0),
-              origin,
-              List.of(new Times.Due(line.atNanos(), nanos)),
-              groups));
+      Condition due = new Times.Due(line.atNanos(), nanos);
+      steps.add(step(new Edge(line, true, 0), origin, List.of(due), groups));
       steps.add(step(new Edge(line, false, 0), origin, List.of(new Times.Lasted(nanos)), groups));
     }
     return new Plan(steps);
+  }
+
+  private static List<Step> scheduled(List<PlannedFault> lines) {
+    List<String> groups = groupsOfRoles(lines);
+    List<Step> steps = new ArrayList<>();
+    long clock = 0;
+    for (Edge edge : inTimeOrder(lines)) {
+      Condition pause = new Times.After(edge.atNanos - clock);
+      steps.add(step(edge, Fault.Single.PLANNED, List.of(pause), groups));
+      clock = edge.atNanos;
+    }
+    return steps;
   }
 
   private static List<Edge> inTimeOrder(List<PlannedFault> lines) {

@@ -224,12 +224,8 @@ final class Interpreter {
     boolean alone = begins && active.size() == 1 && fault.aim != null && !fault.aim.exact();
     Map<String, Object> asked = fields(fault, begins);
     asked.putAll(PlanCodec.invocation(fault.stored, fault.aim));
-    journal.nemesis(
-        EntryType.INVOKE,
-        kind,
-        op,
-        withDown(asked, alone ? turns.gate().stillDown() : List.of()),
-        "");
+    addDown(asked, alone ? turns.gate().stillDown() : List.of());
+    journal.nemesis(EntryType.INVOKE, kind, op, asked, "");
     boolean[] answered = {false};
     BiConsumer<FaultReport, String> answer =
         (report, error) -> {
@@ -242,8 +238,8 @@ final class Interpreter {
             outcome.accept(() -> {
               Map<String, Object> value = fields(fault, begins);
               report.addTo(value);
-              List<String> down = alone ? turns.gate().downAgain(report.nodes()) : List.of();
-              journal.nemesis(EntryType.INFO, kind, op, withDown(value, down), error);
+              addDown(value, alone ? turns.gate().downAgain(report.nodes()) : List.of());
+              journal.nemesis(EntryType.INFO, kind, op, value, error);
               listeners.forEach(each -> each.accept(reported));
               done.run();
             });
@@ -284,11 +280,10 @@ final class Interpreter {
     return fields;
   }
 
-  private static Map<String, Object> withDown(Map<String, Object> fields, List<String> down) {
+  private static void addDown(Map<String, Object> fields, List<String> down) {
     if (!down.isEmpty()) {
       fields.put(Events.STILL_DOWN, down);
     }
-    return fields;
   }
 
   /** Steps that follow one another. */

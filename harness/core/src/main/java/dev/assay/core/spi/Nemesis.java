@@ -4,7 +4,9 @@ import dev.assay.core.fault.FaultReport;
 import dev.assay.core.fault.Injection;
 import java.util.function.Consumer;
 
-/** Injects and heals single faults. Called on the driver, where it also answers, once per call. */
+/**
+ * Injects and heals single faults. Called on the driver; answers each call once, from any thread.
+ */
 public interface Nemesis {
   void begin(Injection fault, Consumer<FaultReport> done);
 

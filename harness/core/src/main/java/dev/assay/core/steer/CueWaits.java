@@ -27,8 +27,6 @@ public final class CueWaits {
   /** A usual timeout of requests between nodes, with a margin. */
   private static final long RESEND_NANOS = 2_500 * MILLI;
 
-  private static final BooleanSupplier OVER = () -> true;
-
   private CueWaits() {}
 
   /** A cue without a number. */
@@ -43,7 +41,8 @@ public final class CueWaits {
 
   public static BooleanSupplier leader(Steering run) {
     return run.inTurn(
-        List.of(() -> election(run), () -> run.view.isLed() ? OVER : Settling.outlastStall(run)));
+        List.of(
+            () -> election(run), () -> run.view.isLed() ? () -> true : Settling.outlastStall(run)));
   }
 
   /** The first election follows a cut if possible, which takes longer to detect than a crash. */
@@ -120,7 +119,7 @@ public final class CueWaits {
               counted(run, () -> written[0] = run.clients.writes(), count, 2));
         };
     return run.inTurn(
-        List.of(acknowledged, () -> written[0] > 0 ? OVER : Settling.outlastStall(run)));
+        List.of(acknowledged, () -> written[0] > 0 ? () -> true : Settling.outlastStall(run)));
   }
 
   public static BooleanSupplier resent(Steering run) {
@@ -178,7 +177,7 @@ public final class CueWaits {
   public static Plain mix(Mix mix) {
     return run -> {
       run.clients.mix(mix);
-      return OVER;
+      return () -> true;
     };
   }
 
@@ -189,12 +188,12 @@ public final class CueWaits {
 
   public static BooleanSupplier keys(Steering run, int count) {
     run.clients.keys(count);
-    return OVER;
+    return () -> true;
   }
 
   public static BooleanSupplier lag(Steering run) {
     run.lag(Math.clamp(run.electionNanos() / 100, LAG_NANOS, 4 * LAG_NANOS));
-    return OVER;
+    return () -> true;
   }
 
   /** Over when a counter has grown by {@code count}, or has stood still for too long. */

@@ -7,6 +7,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.plan.Step.Inject;
 import dev.assay.core.plan.Stretch;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A trial's faults as a sequence of steps. Immutable.
+ * A trial's schedule while it is written, in the form that a search's journal stores. Immutable.
  *
  * @param busy whether clients work at several times the usual rate
  * @param duringStart whether the steps are taken while the cluster starts for the first time
@@ -83,7 +84,7 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
   Script plus(Stretch stretch) {
     Script script = this;
     List<PlannedFault> stored = new Plan(stretch.steps()).stored();
-    for (dev.assay.core.plan.Step step : stretch.steps()) {
+    for (var step : stretch.steps()) {
       PlannedFault fault = stored.get(Plan.faultOf(step));
       Map<String, String> parameters = new TreeMap<>();
       fault
@@ -92,7 +93,7 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
           .forEach(name -> parameters.put(name, String.join("+", fault.texts(name))));
       int number = next() + fault.id();
       script =
-          step instanceof dev.assay.core.plan.Step.Inject
+          step instanceof Inject
               ? script.plus(new Step(number, fault.kind(), parameters, 0, ""))
               : script.end(number);
     }

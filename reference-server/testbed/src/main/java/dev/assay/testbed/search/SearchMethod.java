@@ -92,7 +92,8 @@ public sealed interface SearchMethod {
     /** Real runs are not deterministic, so a bug gets this many runs per base seed. */
     static final int TRIES = 6;
 
-    private static final SearchRunner.Load LOAD = new SearchRunner.Load(10, 0, 20_000);
+    /** Too short for stretches, so that the printed command repeats the same timed plan. */
+    private static final SearchRunner.Load LOAD = new SearchRunner.Load(10, 0, 19_000);
 
     @Override
     public Setup setup() {
