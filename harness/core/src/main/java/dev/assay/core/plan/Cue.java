@@ -5,6 +5,7 @@ import dev.assay.core.steer.Mix;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -103,17 +104,18 @@ public record Cue(Kind kind, int number) implements Condition {
         Stream.of(Kind.values())
             .map(kind -> kind.text("\\d{1,4}"))
             .collect(Collectors.joining("|"));
+    Pattern pattern = Pattern.compile(form);
     return new Spelling(
         place,
         name,
         form,
         true,
         List.of(),
-        stored -> stored.texts(name).stream().map(text -> parse(text, form)).toList());
+        stored -> stored.texts(name).stream().map(text -> parse(text, pattern)).toList());
   }
 
-  private static Condition parse(String text, String form) {
-    if (!text.matches(form)) {
+  private static Condition parse(String text, Pattern form) {
+    if (!form.matcher(text).matches()) {
       throw new IllegalArgumentException("unknown cue of a fault: " + text);
     }
     String[] parts = text.toUpperCase(Locale.ROOT).split(":", 2);

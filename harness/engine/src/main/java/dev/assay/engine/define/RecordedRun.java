@@ -9,6 +9,7 @@ import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
@@ -114,6 +115,8 @@ public record RecordedRun(
         file,
         () -> {
           RunDescription run = RunSpecJson.read(file);
+          // Refuses a malformed plan as bad input.
+          var _ = Plan.of(run.plan());
           Path history = new RunFiles(file.toAbsolutePath().resolveSibling("")).history();
           if (Backends.named(run.spec().cluster()).deterministic()
               || !Files.isRegularFile(history)) {
