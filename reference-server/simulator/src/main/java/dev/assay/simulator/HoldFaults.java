@@ -131,7 +131,7 @@ final class HoldFaults extends WorldFaults implements Traffic {
               hold.probesArrived >= open,
               "the test messages arrived on the " + open + " links that no other fault holds");
           findings.mention(
-              "%d messages of the servers were held, and %d are now released"
+              "%s messages of the servers were held, and %s are now released"
                   .formatted(held, released));
           findings.figure("held", held);
           findings.figure("delivered", released);

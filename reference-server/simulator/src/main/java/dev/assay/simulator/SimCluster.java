@@ -242,7 +242,7 @@ public final class SimCluster implements Cluster, Coordination.Factory {
           (node, seen) ->
               seen.expect(
                   down.down(node),
-                  "%s is down, and has lost its %d unsynced bytes"
+                  "%s is down, and has lost its %s unsynced bytes"
                       .formatted(node, lost.get(node))));
     }
 

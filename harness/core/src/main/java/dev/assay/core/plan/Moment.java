@@ -38,7 +38,7 @@ public record Moment(String name, long delayNanos, boolean hitsNode, long within
         node -> {
           if (node.isEmpty()) {
             scene.miss(
-                "the trigger '%s' did not occur within %d ms"
+                "the trigger '%s' did not occur within %s ms"
                     .formatted(name, withinNanos / 1_000_000));
           } else {
             scene.centerOn(hitsNode ? node : "");

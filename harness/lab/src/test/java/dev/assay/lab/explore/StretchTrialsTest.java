@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.Step;
 import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.Seed;
 import dev.assay.lab.Shard;
@@ -106,7 +107,9 @@ class StretchTrialsTest {
   private static void assertRoundTrip(Target target, Stretch stretch) {
     Plan read = Plan.of(target.run(Script.of("register").plus(stretch).work(1), 1).plan());
     List<PlannedFault> drawn = new Plan(stretch.executed(0, 0)).stored();
-    assertThat(new Plan(read.stretches().getFirst().executed(0, 0)).stored())
+    List<Step> steps =
+        read.stretches().stream().flatMap(each -> each.executed(0, 0).stream()).toList();
+    assertThat(new Plan(steps).stored())
         .zipSatisfy(
             drawn,
             (actual, expected) -> {
