@@ -1,5 +1,4 @@
 import dev.assay.checker.Checker;
-import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
@@ -39,12 +38,11 @@ public final class SwapWorkload implements Workload {
 
   @Override
   public Generator finalReads(List<String> keys) {
-    // One more swap per node. After an unknown outcome, the process and so the number are new.
-    return Generators.eachNode(Generators.untilOk(it -> lastSwap(it.free()).next(it)));
-  }
-
-  private static Generator lastSwap(List<Integer> free) {
-    return Generators.once(new Operation("swap", "slot", free.isEmpty() ? 0 : -1L - free.get(0)));
+    return Generators.eachNode(
+        Generators.untilOk(it -> {
+          long last = it.free().isEmpty() ? 0 : -1L - it.free().getFirst(); // Unique per process.
+          return Generators.once(new Operation("swap", "slot", last)).next(it);
+        }));
   }
 
   @Override
@@ -54,25 +52,21 @@ public final class SwapWorkload implements Workload {
 
   @Override
   public List<Checker> checkers() {
-    return List.of((history, _) -> List.of(check(history)));
+    return List.of((history, _) -> List.of(check(Operations.ofClients(history))));
   }
 
-  private static Guarantee check(List<Entry> history) {
-    List<OperationRecord> swaps = Operations.ofClients(history);
-    Map<Object, OperationRecord> stored = new HashMap<>();
-    // A swap with an unknown outcome may have stored its number.
+  private static Guarantee check(List<OperationRecord> swaps) {
+    Map<Object, OperationRecord> stored = new HashMap<>(); // Includes swaps of unknown outcome.
     swaps.stream().filter(it -> !it.failed()).forEach(it -> stored.put(it.invoke().value(), it));
     Map<Object, OperationRecord> returned = new HashMap<>();
     for (OperationRecord swap : swaps.stream().filter(OperationRecord::ok).toList()) {
       Object old = swap.result().value();
       OperationRecord source = stored.get(old);
-      boolean possible =
-          source != null && !source.equals(swap) && source.invokeIndex() < swap.returnIndex();
-      if (old != Nil.NIL && !possible) {
+      boolean inTime = source != null && source.invokeIndex() < swap.returnIndex();
+      if (old != Nil.NIL && (!inTime || swap.equals(source))) {
         return invalid("phantom", "A swap returned " + old + ", which no other had stored.", swap);
       }
-      OperationRecord first = returned.put(old, swap);
-      if (first != null) {
+      if (returned.put(old, swap) instanceof OperationRecord first) {
         return invalid("lost-update", "Two swaps both replaced " + old + ".", first, swap);
       }
     }
@@ -80,7 +74,7 @@ public final class SwapWorkload implements Workload {
   }
 
   private static Guarantee invalid(String anomaly, String reason, OperationRecord... swaps) {
-    List<Entry> evidence = new Finding(reason, List.of(), Finding.lines(swaps)).evidence();
+    var evidence = new Finding(reason, List.of(), Finding.lines(swaps)).evidence();
     return Guarantee.invalid("atomic-swap", anomaly, reason, List.of(), evidence);
   }
 }

@@ -38,9 +38,7 @@ final class OwnWorkloadIT {
       Files.copy(example.resolve(file), folder.resolve(file));
     }
     Path source = folder.resolve("SwapWorkload.java");
-    assertThat(Files.readAllLines(source))
-        .filteredOn(line -> !line.startsWith("import "))
-        .hasSizeLessThanOrEqualTo(70);
+    assertThat(Files.readAllLines(source)).hasSizeLessThanOrEqualTo(80);
     Files.writeString(source, change.apply(Files.readString(source)));
     Path classes = folder.resolve("classes");
     try (Stream<Path> jars = Files.list(AssayProcess.distribution().resolve("lib"))) {
