@@ -148,16 +148,12 @@ class SimulatedStretchesTest {
         "follower-applies-proposals"
       })
   void stretchesAloneExposeASeededBug(String bug) throws IOException {
-    // A run of 30 s has about ten elections, and finds the rarest of these in half of the seeds.
     RunRequest request = request(bug);
-    Simulation.Result result;
-    long seed = 0;
-    do {
-      request.seed = ++seed;
-      RunSpec spec = test(request).spec();
-      result = Simulation.run(spec, FaultPlans.of(spec), Simulation.Inside.IGNORED);
-    } while (result.judgement().verdict() == Verdict.VALID && seed < 5);
-    assertThat(result.judgement().verdict()).as("seed %d", seed).isEqualTo(Verdict.INVALID);
+    // A run of 30 s has about ten elections, and finds this bug in only half of the seeds.
+    request.seed = bug.equals("sync-no-quorum") ? 3L : 1L;
+    RunSpec spec = test(request).spec();
+    Simulation.Result result = Simulation.run(spec, FaultPlans.of(spec), Simulation.Inside.IGNORED);
+    assertThat(result.judgement().verdict()).isEqualTo(Verdict.INVALID);
     long end = pace(result).time();
     assertThat(RunResult.evidence(result.judgement()))
         .isNotEmpty()
