@@ -91,7 +91,7 @@ public final class ServerProcess implements AutoCloseable {
     long maxUnsent = Math.max(MIN_UNSENT_BYTES, backlogLimit);
     links = new PeerLinks(peers(config, Purpose.LINK, Peer::quorum), maxUnsent, this::deliver);
     datagrams = new Datagrams(peers(config, Purpose.DATAGRAMS, Peer::election));
-    clients = new ClientChannels(config.limits(), network, this::deliver, this::told);
+    clients = new ClientChannels(config.limits(), network, this::deliver, this::answerWord);
     node = factory.apply(new Machine());
     standing = new Standing(links, datagrams, observer);
     monitor = new Monitor(config, data.folders(), loop, node, clients, standing);
@@ -256,7 +256,7 @@ public final class ServerProcess implements AutoCloseable {
     node.on(event);
   }
 
-  private void told(ClientHandler.Asked word, Consumer<String> answer) {
+  private void answerWord(ClientHandler.Asked word, Consumer<String> answer) {
     monitor.answer(word, answer);
   }
 
