@@ -3,6 +3,7 @@ package dev.assay.plugin;
 import dev.assay.checker.history.Events;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.runner.PausingClient;
+import dev.assay.core.runner.SlowToOpen;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import dev.assay.core.stall.OpenClients;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * than refusals are reported after a pause, or a node that is down would get thousands of
  * operations a second, each with an unknown outcome.
  */
-final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient {
+final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, SlowToOpen {
   private static final Logger LOG = LoggerFactory.getLogger(OwnCalls.class);
 
   private static final long PAUSE_MILLIS = 200;
@@ -73,6 +74,19 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient {
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("own-client").daemon().factory());
     return this;
+  }
+
+  @Override
+  @SuppressWarnings("CatchingUnchecked")
+  public void open(Runnable done) {
+    Thread.startVirtualThread(() -> {
+      try {
+        var _ = opening().client().whenComplete((_, _) -> done.run());
+      } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
+        LOG.debug("a client cannot be opened yet", e);
+        done.run();
+      }
+    });
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.history.Nil;
+import dev.assay.core.runner.SlowToOpen;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
@@ -188,6 +189,20 @@ class OwnCallsTest {
     calls.close();
     assertThat(fake.interrupted.await(60, TimeUnit.SECONDS)).isTrue();
     assertThat(outcome.get(60, TimeUnit.SECONDS)).isInstanceOf(Outcome.Info.class);
+  }
+
+  @Test
+  void aClientThatIsOpenedAheadIsTheOneThatTheFirstOperationUses() throws Exception {
+    Fake fake = new Fake();
+    fake.mayOpen = new CountDownLatch(1);
+    Client calls = calls(fake);
+    CountDownLatch open = new CountDownLatch(1);
+    ((SlowToOpen) calls).open(open::countDown);
+    assertThat(open.await(100, TimeUnit.MILLISECONDS)).isFalse();
+    fake.mayOpen.countDown();
+    open.await();
+    assertThat(outcome(calls, WRITE)).isEqualTo(new Outcome.Ok(null, null));
+    assertThat(fake.calls).containsExactly("open h:1", "write run-r1 5");
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Outcome;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ final class ClientStage {
   private final RunnerTasks turns;
   private final Client.Factory factory;
   private final Cluster cluster;
+  private final Scheduler.Settings settings;
   private final Scheduler scheduler;
   private final @Nullable Client[] clients;
   private final NavigableSet<Long> wakes = new TreeSet<>();
@@ -33,6 +35,7 @@ final class ClientStage {
   private boolean emitted;
   private boolean over;
   private boolean steered;
+  private boolean opensSlowly;
 
   /**
    * Creates a stage that records in {@code journal}. It runs {@code begun} right after the first
@@ -50,6 +53,7 @@ final class ClientStage {
     this.factory = parts.clients();
     this.cluster = parts.cluster();
     this.journal = journal;
+    this.settings = settings;
     this.scheduler = new Scheduler(settings, generator, new Sessions());
     this.clients = new @Nullable Client[settings.slots()];
     this.begun = begun;
@@ -82,6 +86,52 @@ final class ClientStage {
 
   void start() {
     pump();
+  }
+
+  /** Whether this stage had a client that is {@link SlowToOpen}. */
+  boolean opensSlowly() {
+    return opensSlowly;
+  }
+
+  /**
+   * Opens every slot's client, and runs {@code then} when all are open, or after {@code mostNanos}.
+   * A client that fails to open reports that in its first operation.
+   */
+  void openAll(long mostNanos, Runnable then) {
+    Set<Integer> opening = new TreeSet<>();
+    for (int slot = 0; slot < clients.length; slot++) {
+      if (tryToOpen(slot) instanceof SlowToOpen slow) {
+        Integer awaited = slot;
+        opening.add(awaited);
+        slow.open(() ->
+            turns.post(() -> {
+              if (opening.remove(awaited) && opening.isEmpty()) {
+                then.run();
+              }
+            }));
+      }
+    }
+    if (opening.isEmpty()) {
+      then.run();
+      return;
+    }
+    turns.after(
+        mostNanos,
+        () -> {
+          if (!opening.isEmpty()) {
+            opening.clear();
+            then.run();
+          }
+        });
+  }
+
+  private @Nullable Client tryToOpen(int slot) {
+    try {
+      return client(slot, settings.firstProcess() + slot, settings.nodeOf(slot));
+    } catch (RuntimeException | Error _) {
+      // The slot's first operation tries again, and records the error.
+      return null;
+    }
   }
 
   /** Polls the generator again. While it {@code steers}, clients hardly pause after errors. */
@@ -173,7 +223,7 @@ final class ClientStage {
     }
     Client client;
     try {
-      client = client(open);
+      client = client(open.slot(), open.process(), open.node());
     } catch (RuntimeException | Error e) {
       complete(open, new Outcome.Fail("no client: " + ErrorText.of(e), false));
       return;
@@ -190,12 +240,13 @@ final class ClientStage {
     }
   }
 
-  private Client client(OpenOperation open) {
-    @Nullable Client client = clients[open.slot()];
+  private Client client(int slot, int process, String node) {
+    @Nullable Client client = clients[slot];
     if (client == null) {
-      Client opened = factory.open(open.process(), open.node());
-      opened.listen(notice -> noticed(open, opened, notice));
-      clients[open.slot()] = opened;
+      Client opened = factory.open(process, node);
+      opened.listen(notice -> noticed(slot, process, node, opened, notice));
+      opensSlowly |= opened instanceof SlowToOpen;
+      clients[slot] = opened;
       client = opened;
     }
     return client;
@@ -212,11 +263,11 @@ final class ClientStage {
 
   /** Records a notice under the process that the client was opened for, unless it is closed. */
   @SuppressWarnings("ReferenceEquality") // This very client, not one like it.
-  private void noticed(OpenOperation first, Client client, Client.Notice notice) {
+  private void noticed(int slot, int process, String node, Client client, Client.Notice notice) {
     String session = client.session();
     turns.post(() -> {
-      if (!over && clients[first.slot()] == client) {
-        Entry event = journal.noticed(first.process(), first.node(), session, notice);
+      if (!over && clients[slot] == client) {
+        Entry event = journal.noticed(process, node, session, notice);
         scheduler.noticed(turns.now(), event);
         pump();
       }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>Set-up: event {@code run}. The cluster starts and serves, and the workload's set-up
- *       succeeds on every node (outside the history).
+ *       succeeds on every node (outside the history). Clients that are slow to open are opened.
  *   <li>Main phase: event {@code phase main}. Clients run, and faults are timed from the first
  *       operation. After the time limit, once failover is tested, no new operations start; open
  *       ones complete or time out.
@@ -50,6 +50,9 @@ public final class Runner implements Execution {
 
   /** The limit for the recovery, and for the final reads, once they can no longer succeed. */
   private static final long UNHEALED_WAIT_NANOS = 3_000_000_000L;
+
+  /** How long the main phase waits for clients that are {@link SlowToOpen}. */
+  private static final long OPEN_NANOS = 30_000_000_000L;
 
   /** The maximum number of keys read on each node in the final phase. */
   private static final int MOST_FINAL_KEYS = 500;
@@ -84,6 +87,7 @@ public final class Runner implements Execution {
     WAITING,
     STARTING,
     SETTING_UP,
+    OPENING,
     MAIN,
     HEALING,
     RECOVERING,
@@ -150,7 +154,7 @@ public final class Runner implements Execution {
 
   @Override
   public long mostOvertimeNanos() {
-    return main.mostOvertimeNanos();
+    return OPEN_NANOS + main.mostOvertimeNanos();
   }
 
   @Override
@@ -293,17 +297,34 @@ public final class Runner implements Execution {
   }
 
   private void enterMain() {
+    boolean opensSlowly = clients != null && clients.opensSlowly();
+    stage = Stage.OPENING;
+    ClientStage opened = main.open(this::enterHealing);
+    clients = opened;
+    if (opensSlowly) {
+      opened.openAll(OPEN_NANOS, () -> startMain(opened));
+    } else {
+      startMain(opened);
+    }
+  }
+
+  private void startMain(ClientStage opened) {
+    if (stage != Stage.OPENING) {
+      return;
+    }
     stage = Stage.MAIN;
     journal.event("phase", "main");
-    clients = main.open(this::enterHealing);
-    clients.start();
+    opened.start();
     // The limit counts from the first operation; end the phase even if there never is one.
     turns.after(
-        settings.timeLimitNanos() + mostOvertimeNanos() + settings.operationNanos(),
+        settings.timeLimitNanos() + main.mostOvertimeNanos() + settings.operationNanos(),
         this::stopMain);
   }
 
   private void stopMain() {
+    if (stage == Stage.OPENING && clients != null) {
+      startMain(clients);
+    }
     main.stop();
   }
 

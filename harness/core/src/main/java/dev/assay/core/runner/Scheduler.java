@@ -66,6 +66,10 @@ final class Scheduler {
                 .formatted(slots, firstProcess, nodes, deadlineNanos));
       }
     }
+
+    String nodeOf(int slot) {
+      return nodes.get(slot % nodes.size());
+    }
   }
 
   private static final class Slot {
@@ -199,7 +203,7 @@ final class Scheduler {
             recorder.nextOperation(),
             number,
             slot.process,
-            settings.nodes().get(number % settings.nodes().size()),
+            settings.nodeOf(number),
             emit.operation(),
             now + settings.deadlineNanos());
     slot.busy = true;

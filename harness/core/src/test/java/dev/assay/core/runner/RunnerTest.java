@@ -25,6 +25,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RunnerTest {
   private static final RunnerSettings TEN_SECONDS = RunnerSettings.of(10_000, 5_000);
@@ -60,6 +62,21 @@ class RunnerTest {
         .containsExactly(
             "run", "phase set-up", "phase main", "healed", "serving", "phase final", "end");
     assertThat(world.counts().get(EntryType.OK)).isGreaterThan(9_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"12, 12", "500, 30"})
+  void theTimeLimitAndTheFaultsWaitForClientsThatOpenSlowly(int opens, int waits) {
+    World world = new World(1);
+    world.openNanos = opens * SECOND;
+    world.plan = World.faults(4);
+    assertThat(world.run(TEN_SECONDS, 90 * SECOND)).isEqualTo(new RunCompletion.Completed());
+    List<OperationRecord> operations = wellFormed(world);
+    assertThat(operations.getFirst().invoke().time())
+        .isBetween(waits * SECOND, (waits + 1) * SECOND);
+    assertThat(nemesisLines(world).getFirst().time()).isGreaterThan(waits * SECOND);
+    assertThat(operations.getLast().invoke().time()).isGreaterThan((waits + 10) * SECOND);
+    assertThat(world.closed).isEqualTo(world.opened);
   }
 
   @Test

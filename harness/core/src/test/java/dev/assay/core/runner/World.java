@@ -68,6 +68,7 @@ final class World {
   LongPredicate unserved = _ -> false;
 
   final List<Operation> unrecorded = new ArrayList<>();
+  long openNanos;
   int opened;
   int closed;
   double rate;
@@ -193,7 +194,18 @@ final class World {
     }
   }
 
-  private final class FakeClient implements Client {
+  private final class SlowClient extends FakeClient implements SlowToOpen {
+    private SlowClient(int process) {
+      super(process);
+    }
+
+    @Override
+    public void open(Runnable done) {
+      driver.after(openNanos, done);
+    }
+  }
+
+  private class FakeClient implements Client {
     private final int process;
     private final long openedNanos = driver.now();
 
@@ -315,7 +327,7 @@ final class World {
             throw new IllegalStateException("no connection");
           }
           opened++;
-          return new FakeClient(process);
+          return openNanos > 0 ? new SlowClient(process) : new FakeClient(process);
         };
     return new Runner(
         new RunParts(spec, plan, driver, cluster, _ -> nemesis, new RegisterWork(), factory, sink),
