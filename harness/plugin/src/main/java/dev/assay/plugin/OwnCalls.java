@@ -90,6 +90,11 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
   }
 
   @Override
+  public synchronized boolean isOpening() {
+    return opening != null && !opening.client().isDone();
+  }
+
+  @Override
   public void invoke(Operation operation, Consumer<Outcome> completion) {
     invokePromptly(
         operation,
@@ -190,10 +195,11 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
       if (closed) {
         throw new NotDoneException("the client was closed");
       }
-      CompletableFuture<OwnClient> opened = new CompletableFuture<>();
-      Opening begun = new Opening(Thread.startVirtualThread(() -> open(opened)), opened);
-      opening = begun;
-      return begun;
+      if (opening == null) {
+        CompletableFuture<OwnClient> opened = new CompletableFuture<>();
+        opening = new Opening(Thread.startVirtualThread(() -> open(opened)), opened);
+      }
+      return opening;
     }
   }
 

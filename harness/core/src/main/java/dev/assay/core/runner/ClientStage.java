@@ -125,6 +125,10 @@ final class ClientStage {
         });
   }
 
+  boolean isOpening(int slot) {
+    return clients[slot] instanceof SlowToOpen slow && slow.isOpening();
+  }
+
   private @Nullable Client tryToOpen(int slot) {
     try {
       return client(slot, settings.firstProcess() + slot, settings.nodeOf(slot));

@@ -249,7 +249,7 @@ final class MainPhase {
     }
     long since = turns.now();
     ClientStage stage = Objects.requireNonNull(clients);
-    cues.start(new Steering.Stage(stage::giveUp, () -> stage.steer(true)));
+    cues.start(new Steering.Stage(stage::giveUp, () -> stage.steer(true), stage::isOpening));
     faults.run(
         first,
         () -> {

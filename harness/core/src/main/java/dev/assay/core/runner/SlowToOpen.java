@@ -7,4 +7,7 @@ public interface SlowToOpen {
    * succeeded or failed. Must not block.
    */
   void open(Runnable done);
+
+  /** Whether it has begun to open, and has neither succeeded nor failed. Must not block. */
+  boolean isOpening();
 }

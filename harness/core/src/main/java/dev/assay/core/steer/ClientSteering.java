@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -107,6 +108,9 @@ public final class ClientSteering implements Generator {
     private final boolean first;
 
     private @Nullable Entry open;
+
+    /** When its client was last seen to be starting. */
+    private long openingNanos;
 
     /** Whether its process has had an answer, and so has finished starting. */
     private boolean started;
@@ -252,6 +256,15 @@ public final class ClientSteering implements Generator {
     return lastWritten != null;
   }
 
+  /** Replacing a client that is starting would only start the next, and slow down the others. */
+  void noteOpening(IntPredicate opening, long nowNanos) {
+    for (int slot = 0; slot < slots.size(); slot++) {
+      if (opening.test(slot)) {
+        slots.get(slot).openingNanos = nowNanos;
+      }
+    }
+  }
+
   /**
    * The operations that have blocked clients of a serving node for too long, counted from the
    * cluster's last change. A client that has followed a deposed leader gets less time.
@@ -279,7 +292,8 @@ public final class ClientSteering implements Generator {
               : nowNanos
                   - (dropped ? Objects.requireNonNull(since) : Math.max(open.time(), changedNanos));
       if (open != null
-          && waited > (dropped || astray ? limit : patienceNanos) + extraNanos(slot, open)
+          && Math.min(waited, nowNanos - slot.openingNanos)
+              > (dropped || astray ? limit : patienceNanos) + extraNanos(slot, open)
           && (view.isLed() || !view.reportsRoles())
           && serves(slot.node)) {
         blocked.add(open.op());

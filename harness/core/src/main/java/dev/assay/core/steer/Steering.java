@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -32,7 +33,7 @@ public final class Steering {
 
   long lagNanos;
 
-  private Stage stage = new Stage(_ -> {}, () -> {});
+  private Stage stage = new Stage(_ -> {}, () -> {}, _ -> false);
   private BooleanSupplier awaited = () -> false;
   private Runnable then = () -> {};
   private long changedNanos;
@@ -51,8 +52,11 @@ public final class Steering {
    */
   public record Limits(long failoverNanos, long recoveryNanos, long electionNanos) {}
 
-  /** The running clients: {@code giveUp} replaces the client of an operation. */
-  public record Stage(Consumer<Long> giveUp, Runnable sendDue) {}
+  /**
+   * The running clients: {@code giveUp} replaces the client of an operation, and {@code opening}
+   * tests whether a slot's client is still starting.
+   */
+  public record Stage(Consumer<Long> giveUp, Runnable sendDue, IntPredicate opening) {}
 
   /** Tells {@code stalled} when a majority's stall under faults begins and ends. */
   public Steering(
@@ -113,6 +117,7 @@ public final class Steering {
   private void tick() {
     if (!over) {
       elections.poll();
+      clients.noteOpening(stage.opening, driver.now());
       clients.blocked(driver.now(), changedNanos, patienceNanos()).forEach(stage.giveUp);
       advance();
       driver.after(LOOK_NANOS, this::tick);

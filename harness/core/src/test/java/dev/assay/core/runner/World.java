@@ -203,6 +203,11 @@ final class World {
     public void open(Runnable done) {
       driver.after(openNanos, done);
     }
+
+    @Override
+    public boolean isOpening() {
+      return false;
+    }
   }
 
   private class FakeClient implements Client {
