@@ -29,8 +29,11 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.RunnerSettings;
+import dev.assay.core.runner.SlowToOpen;
+import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
+import dev.assay.core.spi.Outcome;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.FittedRun;
@@ -47,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,12 +76,49 @@ class StretchesInARunTest {
     private long seed = 1;
     private long limitMillis = LIMIT_MILLIS;
     private long failoverMillis = 8_000;
+    private long startMillis;
+    private int replacedWhileStarting;
     private boolean interrupts;
     private boolean keepsData = true;
     private Workload workload = REGISTER;
 
     Trial(int nodes) {
       cluster = new ElectingCluster(nodes);
+    }
+
+    /** A client program, which needs time before its first operation. */
+    private final class Starting implements Client, SlowToOpen {
+      private final Client client;
+      private final long readyNanos = cluster.driver.now() + startMillis * MILLI;
+
+      Starting(Client client) {
+        this.client = client;
+      }
+
+      @Override
+      public void open(Runnable done) {
+        cluster.driver.at(Math.max(readyNanos, cluster.driver.now()), done);
+      }
+
+      @Override
+      public boolean isOpening() {
+        return cluster.driver.now() < readyNanos;
+      }
+
+      @Override
+      public void invoke(Operation operation, Consumer<Outcome> completion) {
+        open(() -> client.invoke(operation, completion));
+      }
+
+      @Override
+      public String session() {
+        return "";
+      }
+
+      @Override
+      public void close() {
+        replacedWhileStarting += isOpening() ? 1 : 0;
+      }
     }
 
     /** Replays the plan, if one is set. */
@@ -113,7 +154,7 @@ class StretchesInARunTest {
           cluster.driver,
           cluster,
           workload,
-          (_, node) -> cluster.client(node),
+          (_, node) -> startMillis > 0 ? new Starting(cluster.client(node)) : cluster.client(node),
           RunnerSettings.of(limitMillis, 30_000, 20_000, failoverMillis),
           true);
     }
@@ -523,5 +564,15 @@ class StretchesInARunTest {
     trial.run().assertValid();
 
     assertThat(trial.cluster.faultsDuringRejoin).isZero();
+  }
+
+  @Test
+  void aClientIsNotReplacedWhileItsProgramStarts() {
+    Trial trial = new Trial(3);
+    trial.startMillis = 2_000;
+    trial.run();
+    assertThat(trial.ofClients(EntryType.INFO)).isNotEmpty();
+    assertThat(trial.replacedWhileStarting).isZero();
+    assertThat(trial.obstacle()).isEmpty();
   }
 }
