@@ -166,7 +166,10 @@ public enum FaultKind {
       on(CLOCK).draws(Parameters::drift)),
   RING_CHANGE(
       "Remove one ensemble from a sharded service (a ring), and add it again; needs --ensembles",
-      on(RING).effect(UNSETTLES).hits(EACH).with(NAMED_ONLY));
+      on(RING).effect(UNSETTLES).hits(EACH).with(NAMED_ONLY)),
+  CLOCK_RATE(
+      "Make the monotonic clocks of some nodes run fast or slow, within the claimed drift",
+      on(CLOCK).draws(Parameters::claimedDrift).with(ALL_ONLY));
 
   /** The names of the {@linkplain #groups groups of kinds}. */
   public static final List<String> GROUPS = FaultNames.groups();

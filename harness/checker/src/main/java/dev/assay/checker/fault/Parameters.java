@@ -34,6 +34,9 @@ public final class Parameters {
   /** The number of the fault's stretch, if events decide when it begins and ends. */
   public static final String STRETCH = "stretch";
 
+  /** For a monotonic clock: the percentage of the claimed drift by which it is fast or slow. */
+  public static final String OF_CLAIM = "percentOfClaim";
+
   /** The drawn parameters that a schedule replaces with its roles, or leaves out. */
   public static final List<String> OF_TARGETS = List.of(ORDER, SIZE, EARLY, LEADER, FLAP_MILLIS);
 
@@ -192,7 +195,13 @@ public final class Parameters {
     offset(SKEW_MILLIS);
   }
 
-  /** The rate of the monotonic clock; 1000 is no drift. */
+  /** Mostly slow, since a slow clock makes a lease last too long. */
+  void claimedDrift() {
+    minority();
+    put(OF_CLAIM, random.nextInt(3) == 0 ? 100L : -100L, "-?(100|[1-9]\\d?)");
+  }
+
+  /** The rate of a clock; 1000 is no drift. */
   void drift() {
     any();
     long drift = 20L + random.nextInt(81);

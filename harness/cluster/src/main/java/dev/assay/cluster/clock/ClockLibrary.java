@@ -1,18 +1,12 @@
 package dev.assay.cluster.clock;
 
 import dev.assay.cluster.clock.NodeClock.Setting;
-import dev.assay.cluster.fault.FaultyNode;
-import dev.assay.cluster.linux.KernelText;
 import dev.assay.cluster.linux.Libraries;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,7 +16,7 @@ import java.util.TreeMap;
  * only within a call for the wall clock, and keeps the text in its static data. A process's memory
  * therefore shows which offset that very process has been given.
  */
-record ClockLibrary(Path file) implements ClockProbe {
+record ClockLibrary(Path file) {
   /** The library rereads the file once a second. */
   static final Duration DELAY = Duration.ofMillis(1_100);
 
@@ -49,73 +43,31 @@ record ClockLibrary(Path file) implements ClockProbe {
     return environment;
   }
 
-  @Override
-  public Duration delay() {
-    return DELAY;
+  boolean isIn(ProcessMemory memory) {
+    return memory.regions().stream().anyMatch(this::isData);
   }
 
-  @Override
-  public List<ServerClock> look(FaultyNode node) {
-    List<ServerClock> clocks = new ArrayList<>();
-    for (ServingProcess program : node.running().map(ServingProcess::of).orElse(List.of())) {
-      try {
-        look(program).ifPresent(clocks::add);
-      } catch (AccessDeniedException _) {
-        clocks.add(
-            new OutOfReach(
-                "Assay may not read the memory of %s to observe its clock; run Assay as root"
-                    .formatted(program.name())));
-      } catch (IOException _) {
-        // It has exited meanwhile.
-      }
-    }
-    return clocks;
+  private boolean isData(ProcessMemory.Region region) {
+    return region.line().contains("/" + file.getFileName()) && region.line().contains(" rw");
   }
 
-  private Optional<ServerClock> look(ServingProcess program) throws IOException {
-    if (program.isGo()) {
-      // Its C code may well call the library, but its own code does not.
-      return Optional.of(
-          new OutOfReach(program.name() + " is written in Go, which bypasses libfaketime"));
-    }
-    List<String> maps = KernelText.lines(program.file("maps"));
-    for (int i = 0; i < maps.size(); i++) {
-      if (maps.get(i).contains("/" + file.getFileName()) && maps.get(i).contains(" rw")) {
-        // The zero-initialised part of the data continues in the next mapping.
-        long start = address(maps.get(i), 0);
-        boolean continues =
-            i + 1 < maps.size() && address(maps.get(i + 1), 0) == address(maps.get(i), 1);
-        long end = address(maps.get(continues ? i + 1 : i), 1);
-        return setting(program, start, (int) Math.min(end - start, MOST_DATA_BYTES))
-            .map(setting -> new Applied(program.label(), setting));
-      }
-    }
-    return maps.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new OutOfReach(
-                program.name()
-                    + " has not loaded libfaketime: it is linked statically, or was started without"
-                    + " LD_PRELOAD"));
+  /** The setting that a process has last applied. Reads twice, since it may be changing. */
+  Optional<Setting> setting(ProcessMemory memory) throws IOException {
+    ProcessMemory.Region data =
+        memory.regions().stream().filter(this::isData).findFirst().orElseThrow();
+    // The zero-initialised part of the data continues in the next mapping.
+    long end =
+        memory.regions().stream()
+            .filter(next -> next.start() == data.end())
+            .findFirst()
+            .orElse(data)
+            .end();
+    int length = (int) Math.min(end - data.start(), MOST_DATA_BYTES);
+    Optional<Setting> first = setting(memory.read(data.start(), length));
+    return first.equals(setting(memory.read(data.start(), length))) ? first : Optional.empty();
   }
 
-  /** The start (0) or the end (1) of a mapping. */
-  private static long address(String mapping, int which) {
-    return Long.parseUnsignedLong(mapping.split("[- ]", 3)[which], 16);
-  }
-
-  /** Reads twice, since the process may be replacing the text. */
-  private static Optional<Setting> setting(ServingProcess program, long start, int length)
-      throws IOException {
-    try (FileChannel memory = FileChannel.open(program.file("mem"))) {
-      Optional<Setting> first = Setting.in(text(memory, start, length));
-      return first.equals(Setting.in(text(memory, start, length))) ? first : Optional.empty();
-    }
-  }
-
-  private static String text(FileChannel memory, long start, int length) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(length);
-    var _ = memory.read(bytes, start);
-    return new String(bytes.array(), 0, bytes.position(), StandardCharsets.ISO_8859_1);
+  private static Optional<Setting> setting(ByteBuffer data) {
+    return Setting.in(StandardCharsets.ISO_8859_1.decode(data));
   }
 }

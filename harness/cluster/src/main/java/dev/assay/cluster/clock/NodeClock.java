@@ -12,12 +12,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The offset of one node's wall clock: the sum of its faults' offsets. */
+/**
+ * The sum of the faults on one node's clocks: a wall clock's offset, and a monotonic one's rate.
+ */
 final class NodeClock {
   private static final double MILLIS_PER_SECOND = 1e3;
 
   private final Path file;
   private final Map<Integer, Double> millis = new TreeMap<>();
+  private final Map<Integer, Long> rates = new TreeMap<>();
   private long version;
 
   /**
@@ -61,13 +64,15 @@ final class NodeClock {
 
   /** Updates a fault's offset; does nothing if the fault is over. */
   synchronized void change(int fault, double offsetMillis) throws IOException {
-    if (millis.replace(fault, offsetMillis) != null) {
+    Double before = millis.replace(fault, offsetMillis);
+    if (before != null && before != offsetMillis) {
       write();
     }
   }
 
   synchronized void remove(int fault) throws IOException {
     millis.remove(fault);
+    rates.remove(fault);
     write();
   }
 
@@ -77,6 +82,19 @@ final class NodeClock {
     return version;
   }
 
+  synchronized void addRate(int fault, long ppm) {
+    rates.put(fault, ppm);
+  }
+
+  /** How much the monotonic clock gains. Only the latest fault counts, to stay within the claim. */
+  synchronized long ppm() {
+    return rates.values().stream().reduce(0L, (_, later) -> later);
+  }
+
+  synchronized Setting setting() {
+    return new Setting(millis.values().stream().mapToDouble(Double::doubleValue).sum(), version);
+  }
+
   /** One fault's offset in milliseconds. */
   synchronized double of(int fault) {
     return millis.getOrDefault(fault, 0.0);
@@ -84,11 +102,11 @@ final class NodeClock {
 
   /** Replaces the file atomically, so that no reader sees a partial offset. */
   private void write() throws IOException {
-    double sum = millis.values().stream().mapToDouble(Double::doubleValue).sum();
+    version++;
     Path next = file.resolveSibling("clock.next");
     // The node may run as another user, who must read the file and could put a link here.
     Files.deleteIfExists(next);
-    Files.writeString(next, new Setting(sum, ++version).text(), StandardOpenOption.CREATE_NEW);
+    Files.writeString(next, setting().text(), StandardOpenOption.CREATE_NEW);
     Files.setAttribute(next, "unix:mode", 0644);
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }

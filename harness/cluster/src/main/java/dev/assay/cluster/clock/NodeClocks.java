@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The wall clocks of a cluster's nodes; empty unless a clock fault is planned. */
+/** The clocks of a cluster's nodes; empty unless a clock fault is planned. */
 public final class NodeClocks implements AutoCloseable {
   /** The file of libfaketime, below a folder of libraries. */
   public static final String LIBRARY = "faketime/libfaketimeMT.so.1";
@@ -36,7 +36,7 @@ public final class NodeClocks implements AutoCloseable {
 
   /** The missing prerequisite on this machine, or the empty string. */
   public static String lack() {
-    return ClockLibrary.find().isEmpty()
+    return VdsoImage.here().isEmpty() && ClockLibrary.find().isEmpty()
         ? "it needs the library libfaketimeMT.so.1 (package libfaketime)"
         : "";
   }
@@ -58,7 +58,7 @@ public final class NodeClocks implements AutoCloseable {
       throws IOException {
     boolean wanted = planned.stream().anyMatch(actions()::contains);
     NodeClocks all = new NodeClocks(wanted ? ClockLibrary.find().orElse(null) : null);
-    if (all.library != null) {
+    if (wanted && lack().isEmpty()) {
       for (NodePlan plan : plans) {
         all.clocks.put(plan.name(), new NodeClock(plan.folder()));
       }
@@ -78,10 +78,10 @@ public final class NodeClocks implements AutoCloseable {
   }
 
   public List<FaultFamily> faults(NodeFaults processes) {
-    if (library == null) {
+    if (clocks.isEmpty()) {
       return List.of();
     }
-    ClockFaults faults = new ClockFaults(library, clocks, processes);
+    ClockFaults faults = new ClockFaults(new ProcessClocks(library, processes), clocks, processes);
     families.add(faults);
     return List.of(faults);
   }

@@ -39,13 +39,21 @@ record ServingProcess(long pid, Path executable) {
   private static final int SECTION_SIZE = 0x20;
   private static final int MOST_NAME_BYTES = 64 << 10;
 
+  private static Map<Long, List<Long>> children() {
+    return ProcessTable.all().stream()
+        .collect(
+            Collectors.groupingBy(
+                ProcessState::parent, Collectors.mapping(ProcessState::pid, Collectors.toList())));
+  }
+
+  /** Every process of a node, whether it serves or not. */
+  static List<ServingProcess> all(Life life) {
+    List<Long> own = life.processes().stream().map(ProcessState::pid).toList();
+    return family(own, children()).stream().flatMap(pid -> find(pid).stream()).toList();
+  }
+
   static List<ServingProcess> of(Life life) {
-    Map<Long, List<Long>> children =
-        ProcessTable.all().stream()
-            .collect(
-                Collectors.groupingBy(
-                    ProcessState::parent,
-                    Collectors.mapping(ProcessState::pid, Collectors.toList())));
+    Map<Long, List<Long>> children = children();
     List<Long> own = life.processes().stream().map(ProcessState::pid).toList();
     Set<Long> ports = own.isEmpty() ? Set.of() : ports(life.pid());
     return family(own, children).stream()

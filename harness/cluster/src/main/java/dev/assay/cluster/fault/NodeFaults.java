@@ -400,6 +400,17 @@ public final class NodeFaults implements FaultFamily {
         : " and does not respond";
   }
 
+  /** Work that must know whether a node is paused. */
+  public interface PauseAware {
+    boolean run(boolean paused) throws IOException, InterruptedException;
+  }
+
+  /** Does brief work during which no fault pauses or resumes a node, and returns its result. */
+  public synchronized boolean betweenPauses(String name, PauseAware work)
+      throws IOException, InterruptedException {
+    return work.run(!faults(paused, name).isEmpty());
+  }
+
   /** Waits first for nodes that another fault holds down. */
   private Evidence pause(FaultAction action) throws IOException, InterruptedException {
     var _ = awaitRunning(action);

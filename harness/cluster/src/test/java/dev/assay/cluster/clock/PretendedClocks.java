@@ -50,16 +50,16 @@ public final class PretendedClocks implements AutoCloseable {
   /** What the file says is what a node would see. */
   private static final class ByFile implements ClockProbe {
     @Override
-    public Duration delay() {
-      return Duration.ofMillis(5);
-    }
+    public void apply(FaultyNode node, NodeClock clock) {}
 
     @Override
-    public List<ServerClock> look(FaultyNode node) throws IOException {
+    public List<ServerClock> look(FaultyNode node, NodeClock clock, boolean monotonic)
+        throws IOException {
       String text = Files.readString(node.statusPlan().folder().resolve("clock"));
       return node.running().isEmpty()
           ? List.of()
-          : List.of(new Applied(node.name(), NodeClock.Setting.in(text).orElseThrow()));
+          : List.of(
+              new Applied(node.name(), NodeClock.Setting.in(text).orElseThrow(), Duration.ZERO));
     }
   }
 }

@@ -3,9 +3,7 @@ package dev.assay.cluster.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.assay.checker.history.Events;
 import dev.assay.cluster.clock.NodeClocks;
-import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.process.FakeSystem;
 import dev.assay.cluster.process.ProcessCluster;
 import dev.assay.core.fault.ActionKind;
@@ -109,27 +107,12 @@ final class ObservedServerIT {
   }
 
   @Test
-  void aServerWithoutTheLibraryIsOutOfReachAlthoughItsWrapperHasIt() throws IOException {
+  void aServerWithoutTheLibraryIsPatchedAlthoughItsWrapperHasIt() throws IOException {
+    assumeTrue(System.getProperty("os.arch").equals("amd64"), "it needs x86-64");
     Evidence seen =
         inject(ActionKind.CLOCK_JUMP, port -> "LD_PRELOAD= " + SERVER + " " + port + " reads; :");
-    assertThat(seen.proof()).contains("has not loaded libfaketime");
-    assertThat(seen.details()).containsEntry(Events.INAPPLICABLE, Events.INAPPLICABLE_ALWAYS);
-  }
-
-  @Test
-  @Tag("outside")
-  void aGoServerIsOutOfReachAlthoughItsCCodeReadsTheClock(@TempDir Path build) throws Exception {
-    assumeTrue(Program.isThere("go") && Program.isThere("gcc"), "it needs go and gcc");
-    Path server = build.resolve("server");
-    Process compiler =
-        new ProcessBuilder("go", "build", "-ldflags=-s -w", "-o", "" + server, "observed.go")
-            .directory(RESOURCES.toFile())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    assertThat(compiler.waitFor()).isZero();
-    Evidence seen = inject(ActionKind.CLOCK_JUMP, port -> "exec " + server + " " + port);
-    assertThat(seen)
-        .isEqualTo(Evidence.inapplicable("server is written in Go, which bypasses libfaketime"));
+    assertThat(seen.proof()).matches("python.* on n1 read the wall clock .* of -90000 ms");
+    assertThat(seen.proven()).isTrue();
   }
 
   @Test

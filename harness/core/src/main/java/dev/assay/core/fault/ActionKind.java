@@ -17,11 +17,14 @@ public enum ActionKind {
   /** Flips one {@code bit} of a node's {@code file}, at {@code millionths} of its length. */
   BIT_FLIP,
 
-  /** The monotonic clock runs at {@code ratePermille}. */
+  /** The wall clock, or in the simulator the monotonic one, runs at {@code ratePermille}. */
   CLOCK_DRIFT,
 
   /** Shifts the wall clock by a large {@code offsetMillis}. */
   CLOCK_JUMP,
+
+  /** The monotonic clock drifts by {@code percentOfClaim} of the claimed drift. */
+  CLOCK_RATE,
 
   /** Shifts the wall clock by a small {@code offsetMillis}. */
   CLOCK_SKEW,

@@ -55,6 +55,9 @@ public final class Abilities {
   /** Claims that the transactions of its logs have no write cycles (G0). */
   public record IsolatedLogWrites() {}
 
+  /** Claims to stay correct while each monotonic clock is off by up to this rate. */
+  public record ClockDrift(long ppm) {}
+
   /** Keeps running on damaged files, so that healing cannot undo the damage. */
   public record LastingDamage() {}
 

@@ -87,6 +87,9 @@ public record ServerDefinition(
       String why = "Assay does not know how to remove and add a member of " + name;
       all.put(ActionKind.MEMBERSHIP, why);
     }
+    if (ability(Abilities.ClockDrift.class).isEmpty()) {
+      all.put(ActionKind.CLOCK_RATE, name + " has no claim on clock drift (claims.clock-drift)");
+    }
     all.putAll(excluded);
     return all;
   }

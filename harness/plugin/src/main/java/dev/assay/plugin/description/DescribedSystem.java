@@ -62,6 +62,7 @@ public record DescribedSystem(
             .with(
                 Abilities.IsolatedLogWrites.class,
                 description.claims.isolatedLogWrites() ? new Abilities.IsolatedLogWrites() : null)
+            .with(Abilities.ClockDrift.class, description.claims.clockDrift().orElse(null))
             .with(Bounds.class, description.bounds)
             .with(Abilities.User.class, description.user.orElse(null)),
         clients,

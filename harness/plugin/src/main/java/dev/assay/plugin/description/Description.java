@@ -65,7 +65,8 @@ public final class Description {
       boolean keepsData,
       PowerLoss powerLoss,
       String checkedFiles,
-      boolean isolatedLogWrites) {}
+      boolean isolatedLogWrites,
+      Optional<Abilities.ClockDrift> clockDrift) {}
 
   /** Defaults for a run's options; empty where the file gives none. */
   public record Defaults(
@@ -183,7 +184,7 @@ public final class Description {
     var _ =
         claims.withKeys(
             "registers transactions failover recovery keeps-data power-loss checked-files"
-                + " isolated-log-writes");
+                + " isolated-log-writes clock-drift");
     boolean keepsData = claims.get("keeps-data").optional(YamlValue::bool).orElse(true);
     return new Claims(
         word(claims.get("registers"), "model", List.of("linearizable", "sequential", "none"))
@@ -197,7 +198,13 @@ public final class Description {
             .optional(value -> powerLoss(value, keepsData))
             .orElse(PowerLoss.UNSTATED),
         claims.get("checked-files").optional(Description::glob).orElse(""),
-        claims.get("isolated-log-writes").optional(YamlValue::bool).orElse(false));
+        claims.get("isolated-log-writes").optional(YamlValue::bool).orElse(false),
+        claims.get("clock-drift").optional(Description::drift));
+  }
+
+  private static Abilities.ClockDrift drift(YamlValue value) {
+    String text = value.text("([1-9]|[1-8]\\d|90)%", "a percentage from 1% to 90%");
+    return new Abilities.ClockDrift(10_000 * Long.parseLong(text.replace("%", "")));
   }
 
   private static PowerLoss powerLoss(YamlValue value, boolean keepsData) {

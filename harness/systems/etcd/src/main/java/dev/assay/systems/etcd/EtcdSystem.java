@@ -96,8 +96,7 @@ public final class EtcdSystem
         new ServerDefinition(name(), this, this, claims)
             .with(Abilities.Containers.class, this)
             .with(Abilities.KnownIssues.class, this)
-            .with(Membership.class, new Members())
-            .withoutClocks("etcd is written in Go, which bypasses libfaketime"),
+            .with(Membership.class, new Members()),
         this);
   }
 

@@ -87,8 +87,7 @@ public final class NatsSystem extends InstalledSystem {
     ServerDefinition server =
         server(new Claims(60_000, 30_000))
             .with(Abilities.CheckedFiles.class, NatsSystem::checkedFiles)
-            .with(Abilities.LastingDamage.class, new Abilities.LastingDamage())
-            .withoutClocks("NATS is written in Go, which bypasses libfaketime");
+            .with(Abilities.LastingDamage.class, new Abilities.LastingDamage());
     String why =
         "it can make fsync fail, but JetStream rarely calls fsync unless you add --set "
             + SYNC_INTERVAL
