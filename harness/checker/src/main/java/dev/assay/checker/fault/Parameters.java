@@ -34,6 +34,12 @@ public final class Parameters {
   /** The number of the fault's stretch, if events decide when it begins and ends. */
   public static final String STRETCH = "stretch";
 
+  /** For a disk error: the next {@code write} or {@code sync}, or {@link #WRITE_BACK}. */
+  public static final String FAILING = "failing";
+
+  /** Every sync that has data to write fails, until the fault is healed. */
+  public static final String WRITE_BACK = "write-back";
+
   /** For a monotonic clock: the percentage of the claimed drift by which it is fast or slow. */
   public static final String OF_CLAIM = "percentOfClaim";
 
@@ -173,7 +179,7 @@ public final class Parameters {
 
   /** Whether the next write or the next sync fails. */
   void diskError() {
-    put("failing", random.nextBoolean() ? "write" : "sync", "write|sync");
+    put(FAILING, random.nextBoolean() ? "write" : "sync", "write|sync|" + WRITE_BACK);
   }
 
   /** Which of the existing files is damaged, and where. */

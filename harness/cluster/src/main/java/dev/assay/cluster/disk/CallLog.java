@@ -53,7 +53,7 @@ public final class CallLog {
     boolean repeated = line.equals(previous) || now - logged.getOrDefault(pair, 0L) < QUIET_MILLIS;
     previous = line;
 
-    if (repeated || bytes > MOST_BYTES || FileNames.isHidden(name)) {
+    if (repeated || bytes > MOST_BYTES || BackingFolder.isHidden(name)) {
       return;
     }
     if (logged.size() >= MOST_PAIRS) {

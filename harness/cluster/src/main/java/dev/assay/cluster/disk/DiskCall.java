@@ -28,7 +28,18 @@ record DiskCall(Kind kind, String name, int file, long number, byte[] data) {
     MODE(""),
     /** The kernel has written back a page of a shared mapping. */
     MAPPED(""),
-    END("");
+    END(""),
+    /** {@code fdatasync}, or a write with {@code O_DSYNC}. */
+    SYNC_DATA("sync"),
+    SYNC_FAILED("fail to sync"),
+    /** The kernel has written everything back. */
+    WRITE_BACK(""),
+    /** The kernel has reclaimed the pages that failed syncs dropped. */
+    EVICT(""),
+    /** The file system's journal has committed all changes of names and sizes. */
+    COMMIT(""),
+    /** Encloses an image that has unsynced changes; the second has its digest. */
+    UNSYNCED("");
 
     /** Empty if reports omit such calls. */
     final String word;
@@ -48,6 +59,11 @@ record DiskCall(Kind kind, String name, int file, long number, byte[] data) {
 
   static DiskCall of(Kind kind, String name, String other) {
     return new DiskCall(kind, name, 0, 0, other.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The same call on another number of its file. */
+  DiskCall on(int other) {
+    return new DiskCall(kind, name, other, number, data);
   }
 
   String other() {

@@ -8,13 +8,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** The content of one node's data directory. Immutable. */
 public final class DiskImage {
@@ -25,6 +28,9 @@ public final class DiskImage {
   /** Sorted by name, so a folder precedes its content. */
   private final List<Item> items;
 
+  /** Empty if all of the content is durable. */
+  private final List<DiskCall> replay;
+
   /** {@code kind} is the call that creates it, and {@code target} belongs to a link. */
   record Item(String name, Kind kind, int mode, String target, SparseFile content) {
     private String head() {
@@ -33,45 +39,64 @@ public final class DiskImage {
   }
 
   DiskImage(List<Item> items) {
-    this.items = List.copyOf(items);
+    this(items, List.of());
   }
 
-  /** Reads what {@link DiskJournal#create} has written, and refuses a damaged file. */
+  private DiskImage(List<Item> items, List<DiskCall> replay) {
+    this.items = List.copyOf(items);
+    this.replay = List.copyOf(replay);
+  }
+
+  static DiskImage of(
+      NavigableMap<String, Inode> tree, Function<Inode, @Nullable SparseFile> contents) {
+    Map<Inode, String> first = new HashMap<>();
+    List<Item> items = new ArrayList<>();
+    tree.forEach((name, inode) -> {
+      String earlier = first.putIfAbsent(inode, name);
+      items.add(
+          earlier == null
+              ? new Item(
+                  name,
+                  inode.kind,
+                  inode.mode,
+                  inode.target,
+                  Objects.requireNonNull(contents.apply(inode)))
+              : new Item(name, Kind.LINK, 0, earlier, new SparseFile()));
+    });
+    return new DiskImage(items);
+  }
+
+  /** The same content, of which these calls leave some unsynced. */
+  DiskImage reachedBy(List<DiskCall> calls) {
+    return new DiskImage(items, calls);
+  }
+
+  /**
+   * Reads what {@link DiskJournal#create} has written, and refuses a damaged file. It may come from
+   * someone else: the model ignores a name that leads out of the folder, so the digest differs.
+   */
   public static DiskImage read(Path file) throws IOException {
     DiskModel model = new DiskModel();
     try (DataInputStream in = DiskJournal.open(file)) {
-      for (var each = DiskJournal.read(in); each != null; each = DiskJournal.read(in)) {
+      var each = DiskJournal.read(in);
+      Kind last = Kind.SYNC_FOLDER;
+      if (each != null && each.call().kind() == Kind.UNSYNCED) {
+        last = Kind.UNSYNCED;
+        each = DiskJournal.read(in);
+      }
+      for (; each != null; each = DiskJournal.read(in)) {
         model.apply(each.call());
-        if (each.call().kind() == Kind.SYNC_FOLDER) {
+        if (each.call().kind() == Kind.SYNC_FOLDER || each.call().kind() == last) {
           DiskImage image = model.after(DiskLoss.KILL, 0);
-          if (image.digest() == each.call().number() && image.staysInside()) {
+          if (image.digest() != each.call().number()) {
+            break;
+          } else if (each.call().kind() == last) {
             return image;
           }
-          break;
         }
       }
     }
     throw new IOException("the disk image is truncated or corrupt");
-  }
-
-  /** A stored image may come from someone else, and must not write outside its folder. */
-  private boolean staysInside() {
-    Set<String> folders = new HashSet<>();
-    for (Item item : items) {
-      int slash = item.name().lastIndexOf('/') + 1;
-      boolean inside =
-          item.name().isEmpty()
-              ? item.kind() == Kind.MAKE_FOLDER
-              : folders.contains(item.name().substring(0, slash))
-                  && !item.name().substring(slash).matches("\\.{0,2}");
-      if (!inside) {
-        return false;
-      }
-      if (item.kind() == Kind.MAKE_FOLDER) {
-        folders.add(item.name().isEmpty() ? "" : item.name() + "/");
-      }
-    }
-    return true;
   }
 
   /** Equal for equal contents. Two checksums, since a server's own may cancel one of them. */
@@ -103,8 +128,19 @@ public final class DiskImage {
         .hashCode();
   }
 
-  /** The calls that create this image and make it durable. The last one has its digest. */
+  /** The calls that create this image. The last one has its digest. */
   List<DiskCall> calls() {
+    if (replay.isEmpty()) {
+      return durableCalls();
+    }
+    List<DiskCall> calls = new ArrayList<>(List.of(DiskCall.of(Kind.UNSYNCED, "")));
+    calls.addAll(replay);
+    calls.add(DiskCall.of(Kind.UNSYNCED, "", 0, digest()));
+    return calls;
+  }
+
+  /** The calls that create this content and make all of it durable. */
+  List<DiskCall> durableCalls() {
     List<DiskCall> calls = new ArrayList<>();
     for (Item item : items) {
       String name = item.name();
@@ -140,16 +176,6 @@ public final class DiskImage {
     for (Item item : items.reversed()) {
       if (item.kind() != Kind.LINK) {
         FileAttributes.mode(folder.resolve(item.name()), item.mode());
-      }
-    }
-  }
-
-  /** Fills a new disk. */
-  void restore(FileNames disk) throws IOException {
-    writeTo(disk.path(""));
-    for (Item item : items) {
-      if (item.kind() == Kind.CREATE) {
-        disk.file(item.name()).dataEnd = item.content().dataEnd();
       }
     }
   }

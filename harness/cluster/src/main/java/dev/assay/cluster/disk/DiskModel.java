@@ -1,9 +1,13 @@
 package dev.assay.cluster.disk;
 
 import dev.assay.cluster.disk.DiskCall.Kind;
+import dev.assay.cluster.disk.NameLog.Place;
+import dev.assay.cluster.disk.NameLog.View;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -11,228 +15,248 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a disk's calls, and computes what a crash after the latest one may leave on ext4 or XFS.
- *
- * <ul>
- *   <li>Changes of names, and truncations, become durable in order. Any sync commits all earlier
- *       ones.
- *   <li>A file's data becomes durable by a sync of that file. Until then, each page may have any
- *       content that it had since, and an overwritten page may be torn between two sectors.
- *   <li>An append that remains never follows a lost one.
- * </ul>
+ * Follows a disk's calls, and computes what a crash after the latest one may leave. Both the fault
+ * {@code power-loss} and computed crash states use it. docs/disks.md has the rules, each with its
+ * source in the kernel. Not thread-safe.
  */
 final class DiskModel {
-  private final NavigableMap<String, Inode> current = new TreeMap<>();
-  private final NavigableMap<String, Inode> durable = new TreeMap<>();
-  private final Map<Integer, Inode> opened = new HashMap<>();
-  private final List<Change> names = new ArrayList<>();
+  final NameLog names = new NameLog();
 
-  /** The number of calls so far, and at the last sync. */
+  /** The files by their numbers in a journal. */
+  private final Map<Integer, Inode> opened = new HashMap<>();
+
+  /** The files with unsynced changes or dropped pages. */
+  private final Set<Inode> dirty = new LinkedHashSet<>();
+
+  /** The number of calls so far, and that of the last one which the journal has committed. */
   private long calls;
 
   private long committed;
 
-  private record Change(long number, DiskCall call, @Nullable Inode inode) {}
+  /** What a crash leaves: the inodes by path, and each one's content. */
+  record Remains(
+      NavigableMap<String, Inode> tree, Map<Inode, SparseFile> contents, LostChanges lost) {}
 
-  private static final class Inode {
-    private final DiskCall creation;
-    private final SparseFile synced = new SparseFile();
-    private final List<Change> unsynced = new ArrayList<>();
-    private int mode;
-
-    private Inode(DiskCall creation) {
-      this.creation = creation;
-      this.mode = (int) creation.number();
-    }
-  }
-
+  /** Applies a journal's call. One that names a missing file does nothing. */
   void apply(DiskCall call) {
-    calls++;
-    Inode named = current.get(call.name());
-    Inode open = opened.get(call.file());
     switch (call.kind()) {
-      case CREATE, MAKE_FOLDER, SYMLINK -> {
-        Inode inode = new Inode(call);
-        opened.put(call.file(), inode);
-        change(call, inode);
+      case CREATE, MAKE_FOLDER, SYMLINK, RENAME, LINK, DELETE, DELETE_FOLDER -> {
+        NameLog.Change change = changeName(call);
+        if (call.kind() == Kind.CREATE) {
+          opened.compute(call.file(), (_, _) -> change == null ? null : change.inode);
+        }
       }
-      case RENAME, LINK, DELETE, DELETE_FOLDER -> change(call, named);
-      case OPEN -> opened.compute(call.file(), (_, _) -> named);
-      case MODE -> Optional.ofNullable(named).ifPresent(inode -> inode.mode = (int) call.number());
-      case WRITE, RESIZE ->
-          Optional.ofNullable(open)
-              .ifPresent(inode -> inode.unsynced.add(new Change(calls, call, inode)));
-      case SYNC -> sync(open);
-      case SYNC_FOLDER -> sync(null);
-      case CANCELLED, MAPPED, END -> {}
+      case OPEN -> opened.compute(call.file(), (_, _) -> names.find(call.name()));
+      case WRITE, RESIZE, SYNC, SYNC_DATA, SYNC_FAILED ->
+          Optional.ofNullable(opened.get(call.file())).ifPresent(file -> changeData(call, file));
+      case MODE -> Optional.ofNullable(names.find(call.name())).ifPresent(it -> setMode(it, call));
+      case SYNC_FOLDER -> syncFolder(call);
+      case COMMIT -> commit(calls);
+      case WRITE_BACK -> writeBack();
+      case EVICT -> dirty.forEach(file -> file.data.evict());
+      case CANCELLED, MAPPED, END, UNSYNCED -> {}
     }
   }
 
-  private void change(DiskCall call, @Nullable Inode inode) {
-    names.add(new Change(calls, call, inode));
-    rename(current, names.getLast());
+  private void setMode(Inode inode, DiskCall call) {
+    inode.mode = (int) call.number();
+    inode.changed = ++calls;
   }
 
-  private void sync(@Nullable Inode file) {
-    if (file != null) {
-      new WriteBack(file.synced, () -> true, () -> 0).apply(file.unsynced, calls);
-      file.unsynced.clear();
+  /** Null if the call has no effect. */
+  NameLog.@Nullable Change changeName(DiskCall call) {
+    Place place = names.place(call.name());
+    Inode inode = names.find(call.name());
+    Place from = null;
+    Place to = null;
+    switch (call.kind()) {
+      case DELETE, DELETE_FOLDER -> from = place;
+      case RENAME, LINK -> {
+        to = names.place(call.other());
+        from = call.kind() == Kind.RENAME ? place : null;
+        inode = to == null || (from == null && inode != null && inode.isFolder()) ? null : inode;
+      }
+      default -> {
+        names.root.mode = call.name().isEmpty() ? (int) call.number() : names.root.mode;
+        inode = new Inode(call.kind(), (int) call.number(), call.other());
+        inode.resized = calls + 1;
+        to = place;
+      }
     }
-    names.forEach(change -> rename(durable, change));
-    names.clear();
-    committed = calls;
+    if (place == null || inode == null) {
+      return null;
+    }
+    NameLog.Change change = new NameLog.Change(++calls, call, inode, from, to);
+    names.add(change);
+    return change;
+  }
+
+  /** Applies a write, truncation or sync of a file. */
+  void changeData(DiskCall call, Inode file) {
+    calls++;
+    switch (call.kind()) {
+      case SYNC, SYNC_DATA -> {
+        long needed = call.kind() == Kind.SYNC ? file.changed : file.resized;
+        commit(file.data.allocates() ? calls : needed);
+        sync(file);
+      }
+      case SYNC_FAILED -> {
+        file.resized = file.data.allocates() ? calls : file.resized;
+        file.changed = Math.max(file.changed, file.resized);
+        file.data.failSync(calls, call.name());
+      }
+      default -> {
+        file.data.add(new FileData.Change(calls, call));
+        file.changed = calls;
+        file.resized = call.kind() == Kind.RESIZE ? calls : file.resized;
+        dirty.add(file);
+      }
+    }
+  }
+
+  private void sync(Inode file) {
+    file.data.sync();
+    if (file.data.dropped().isEmpty()) {
+      dirty.remove(file);
+    }
+  }
+
+  /** An image ends with such a call, which has its digest and makes all of it durable. */
+  private void syncFolder(DiskCall call) {
+    Inode folder = names.find(call.name());
+    if (call.number() != 0) {
+      writeBack();
+    } else if (folder != null) {
+      commit(folder.changed);
+      names.syncFolder(folder);
+    }
+  }
+
+  private void commit(long number) {
+    committed = Math.max(committed, number);
+    names.commit(committed);
   }
 
   /** Makes everything durable, as the kernel does within about 30 s. */
   void writeBack() {
-    current.values().forEach(this::sync);
+    List.copyOf(dirty).forEach(this::sync);
+    commit(calls);
+    names.syncCommitted();
   }
 
-  private static void rename(NavigableMap<String, Inode> tree, Change change) {
-    DiskCall call = change.call();
-    Inode inode = change.inode();
-    if (inode == null) {
-      return;
-    }
-    switch (call.kind()) {
-      case DELETE, DELETE_FOLDER -> tree.remove(call.name());
-      case LINK -> tree.put(call.other(), inode);
-      case RENAME -> {
-        // The character 0 follows the slash.
-        Map<String, Inode> moved = new TreeMap<>(tree.subMap(call.name() + "/", call.name() + "0"));
-        moved.put(call.name(), inode);
-        moved.keySet().forEach(tree::remove);
-        moved.forEach(
-            (name, each) -> tree.put(call.other() + name.substring(call.name().length()), each));
-      }
-      default -> tree.put(call.name(), inode);
-    }
+  Set<Inode> dirty() {
+    return Collections.unmodifiableSet(dirty);
   }
 
-  /** The disk after a crash. Only {@link DiskLoss#PARTIAL} depends on the seed. */
-  DiskImage after(DiskLoss loss, long seed) {
+  long committed() {
+    return committed;
+  }
+
+  /** Only {@link DiskLoss#PARTIAL} depends on the seed. */
+  Remains remains(DiskLoss loss, long seed) {
     RandomGenerator random = new SplittableRandom(seed);
     long last =
         switch (loss) {
-          case KILL, DATA -> calls;
-          case UNSYNCED -> committed;
+          case KILL, DATA, ZEROS, TORN -> calls;
+          case UNSYNCED, FOLDERS -> committed;
           case PARTIAL -> random.nextInt(3) > 0 ? calls : random.nextLong(committed, calls + 1);
         };
-    NavigableMap<String, Inode> tree = new TreeMap<>(durable);
-    names.stream()
-        .filter(change -> change.number() <= last)
-        .forEach(change -> rename(tree, change));
-    Map<Inode, String> first = new HashMap<>();
-    List<DiskImage.Item> items = new ArrayList<>();
-    tree.forEach((name, inode) -> {
-      String earlier = first.putIfAbsent(inode, name);
-      items.add(
-          earlier == null
-              ? new DiskImage.Item(
-                  name,
-                  inode.creation.kind(),
-                  inode.mode,
-                  inode.creation.other(),
-                  content(inode, loss, last, random))
-              : new DiskImage.Item(name, Kind.LINK, 0, earlier, new SparseFile()));
-    });
-    return new DiskImage(items);
-  }
-
-  private static SparseFile content(Inode inode, DiskLoss loss, long last, RandomGenerator random) {
-    SparseFile content = inode.synced.copy();
-    long pages =
-        inode.unsynced.stream()
-            .mapToLong(each -> 1 + each.call().data().length / SparseFile.PAGE)
-            .sum();
-    // About one page of each file is lost, which leaves many files whole.
-    WriteBack disk =
-        loss == DiskLoss.PARTIAL
-            ? new WriteBack(
-                content,
-                () -> random.nextLong(pages + 1) > 0,
-                () -> random.nextInt(SparseFile.PAGE / UnsyncedBlocks.SECTOR))
-            : new WriteBack(content, () -> loss == DiskLoss.KILL, () -> 0);
-    disk.apply(inode.unsynced, last);
-    return content;
-  }
-
-  /** Describes the changes that a power loss may undo. */
-  List<String> unsynced() {
-    List<String> lines = new ArrayList<>();
-    names.forEach(change -> lines.add(change.call().text()));
-    current.forEach((name, inode) -> {
-      inode.unsynced.stream()
-          .filter(each -> each.call().kind() == Kind.RESIZE && each.number() > committed)
-          .forEach(each -> lines.add(each.call().text()));
-      long bytes = inode.unsynced.stream().mapToLong(each -> each.call().data().length).sum();
+    View view = loss == DiskLoss.FOLDERS ? View.SYNCED : View.COMMITTED;
+    long lastName = view == View.SYNCED ? 0 : last;
+    NavigableMap<String, Inode> tree = names.tree(view, lastName);
+    Map<Inode, String> paths = new LinkedHashMap<>();
+    tree.forEach((path, inode) -> paths.putIfAbsent(inode, path));
+    names.tree(View.CURRENT, 0).forEach((path, inode) -> paths.put(inode, path));
+    Map<Inode, SparseFile> contents = new HashMap<>();
+    Map<String, Long> lost = new TreeMap<>();
+    paths.forEach((inode, path) -> {
+      SparseFile content = inode.data.synced().copy();
+      WriteBack disk = WriteBack.at(loss, content, inode.data.unsynced(), random);
+      disk.apply(inode.data.unsynced(), last);
+      contents.put(inode, content);
+      long bytes = disk.lostBytes() + content.differences(inode.data.dropped());
       if (bytes > 0) {
-        lines.add(bytes + " bytes of " + name);
+        lost.merge(path, bytes, Long::sum);
       }
     });
-    return lines;
+    List<NameLog.Change> undone =
+        names.lacking(view).stream().filter(change -> change.number > lastName).toList();
+    List<String> texts = undone.stream().map(change -> change.call.text()).toList();
+    boolean strict = undone.stream().anyMatch(change -> change.number <= committed);
+    return new Remains(tree, contents, new LostChanges(lost, texts, strict));
   }
 
-  /** Applies those of a file's unsynced changes that reach the disk. */
-  private static final class WriteBack {
-    private final SparseFile file;
-    private final BooleanSupplier arrives;
-    private final IntSupplier tornSectors;
+  /** Continues after a crash. */
+  void reset(Remains remains) {
+    names.reset(remains.tree());
+    remains.contents().forEach((inode, content) -> inode.data.reset(content));
+    dirty.clear();
+    committed = calls;
+  }
 
-    /** A page that lacks one write lacks all later ones. */
-    private final Set<Long> stale = new HashSet<>();
+  /** The disk after a crash. After a kill, its unsynced changes are still unsynced. */
+  DiskImage after(DiskLoss loss, long seed) {
+    Remains remains = remains(loss, seed);
+    DiskImage image = DiskImage.of(remains.tree(), remains.contents()::get);
+    boolean clean = dirty.isEmpty() && names.lacking(View.COMMITTED).isEmpty();
+    return loss != DiskLoss.KILL || clean ? image : image.reachedBy(replay());
+  }
 
-    /** The pages that have changed, and so may have no place on the disk yet. */
-    private final Set<Long> changed = new HashSet<>();
-
-    private boolean grows = true;
-
-    WriteBack(SparseFile file, BooleanSupplier arrives, IntSupplier tornSectors) {
-      this.file = file;
-      this.arrives = arrives;
-      this.tornSectors = tornSectors;
-    }
-
-    void apply(List<Change> changes, long last) {
-      for (Change change : changes) {
-        DiskCall call = change.call();
-        if (change.number() > last) {
-          return;
-        }
-        if (call.kind() == Kind.RESIZE) {
-          file.resize(call.number());
-        }
-        for (int from = 0; from < call.data().length; ) {
-          long offset = call.number() + from;
-          int length =
-              Math.min(
-                  call.data().length - from, SparseFile.PAGE - (int) (offset % SparseFile.PAGE));
-          write(offset, call.data(), from, length);
-          from += length;
-        }
+  /**
+   * Calls that bring another model into this state, apart from dropped pages and {@link
+   * View#SYNCED}.
+   */
+  private List<DiskCall> replay() {
+    NavigableMap<String, Inode> durable = names.tree(View.COMMITTED, 0);
+    List<DiskCall> all =
+        new ArrayList<>(DiskImage.of(durable, it -> it.data.synced().copy()).calls());
+    Map<Inode, Integer> numbers = new LinkedHashMap<>();
+    durable.forEach((path, inode) -> {
+      if (dirty.contains(inode) && numbers.putIfAbsent(inode, numbers.size() + 1) == null) {
+        all.add(DiskCall.of(Kind.OPEN, path, numbers.size(), 0));
       }
+    });
+    NavigableMap<Long, List<DiskCall>> later = new TreeMap<>();
+    for (NameLog.Change change : names.lacking(View.COMMITTED)) {
+      DiskCall call = change.call;
+      if (call.kind() == Kind.CREATE || call.kind() == Kind.MAKE_FOLDER) {
+        numbers.put(change.inode, numbers.size() + 1);
+        call = DiskCall.of(call.kind(), call.name(), numbers.size(), change.inode.mode);
+      }
+      later.put(change.number, new ArrayList<>(List.of(call)));
     }
+    numbers.forEach((inode, file) -> {
+      for (FileData.Change change : inode.data.unsynced()) {
+        later.computeIfAbsent(change.number(), _ -> new ArrayList<>()).add(change.call().on(file));
+      }
+    });
+    later.headMap(committed, true).values().forEach(all::addAll);
+    all.add(DiskCall.of(Kind.COMMIT, ""));
+    later.tailMap(committed, false).values().forEach(all::addAll);
+    return all;
+  }
 
-    private void write(long offset, byte[] data, int from, int length) {
-      long page = offset - offset % SparseFile.PAGE;
-      boolean appends = offset + length > file.size();
-      boolean inPlace = changed.add(page) && file.pages().containsKey(page) && !appends;
-      if (!stale.contains(page) && (grows || !appends) && arrives.getAsBoolean()) {
-        file.write(offset, data, from, length);
-        return;
-      }
-      stale.add(page);
-      grows &= !appends;
-      if (inPlace) {
-        long end = page + (long) tornSectors.getAsInt() * UnsyncedBlocks.SECTOR;
-        file.write(offset, data, from, Math.clamp(end - offset, 0, length));
-      }
-    }
+  /** Describes the changes that a kind of power loss may undo. */
+  List<String> unsynced(DiskLoss loss) {
+    List<String> lines = new ArrayList<>();
+    View view = loss == DiskLoss.FOLDERS ? View.SYNCED : View.COMMITTED;
+    names.lacking(view).forEach(change -> lines.add(change.call.text()));
+    names
+        .tree(View.CURRENT, 0)
+        .forEach((name, inode) -> {
+          inode.data.unsynced().stream()
+              .filter(each -> !each.writes() && each.number() > committed)
+              .forEach(each -> lines.add(each.call().text()));
+          long bytes =
+              inode.data.unsynced().stream().mapToLong(each -> each.call().data().length).sum();
+          if (bytes > 0) {
+            lines.add(bytes + " bytes of " + name);
+          }
+        });
+    return lines;
   }
 }

@@ -57,7 +57,7 @@ public final class DiskPlayback implements AutoCloseable {
         mapped |= call.kind() == Kind.MAPPED;
         if (each.ofNode()
             && NamedCalls.CALLS.contains(call.kind().word)
-            && !FileNames.isHidden(call.name())
+            && !BackingFolder.isHidden(call.name())
             && calls.size() < MOST_CALLS) {
           String file = call.name().substring(call.name().lastIndexOf('/') + 1);
           String name = call.kind().word + ":" + patterns.computeIfAbsent(file, CallLog::pattern);
@@ -97,8 +97,8 @@ public final class DiskPlayback implements AutoCloseable {
   }
 
   /** The changes that are not durable yet, in words. */
-  public List<String> unsynced() {
-    return model.unsynced();
+  public List<String> unsynced(DiskLoss loss) {
+    return model.unsynced(loss);
   }
 
   /** The node's latest calls with their times, in words. */

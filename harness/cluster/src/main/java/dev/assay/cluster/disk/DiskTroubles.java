@@ -23,6 +23,10 @@ final class DiskTroubles {
   private final Map<Integer, Integer> refusing = new ConcurrentHashMap<>();
   private final Map<Integer, Long> slow = new ConcurrentHashMap<>();
   private final Map<Integer, Call> failing = new ConcurrentHashMap<>();
+
+  /** The faults that fail every write-back, each with whether it has failed one. */
+  private final Map<Integer, Boolean> failingAll = new ConcurrentHashMap<>();
+
   private final AtomicLong refusals = new AtomicLong();
   private final NamedCalls named = new NamedCalls();
   private final SyncLatency latency = new SyncLatency(MonotonicClock::nanos);
@@ -67,20 +71,42 @@ final class DiskTroubles {
     failing.put(fault, call);
   }
 
+  /** Fails every sync that has data to write. A repeated sync has none, and succeeds. */
+  void failWriteBack(int fault) {
+    failingAll.put(fault, false);
+  }
+
+  /** The errno for a sync of a file, or 0. */
+  int askSync(boolean hasData) {
+    if (ofHarness || !hasData || failingAll.isEmpty()) {
+      return ask(Call.SYNC);
+    }
+    failingAll.replaceAll((_, _) -> true);
+    refusals.incrementAndGet();
+    return EIO;
+  }
+
   /** Whether a fault is still waiting for its call. */
   boolean pends(int fault) {
-    return failing.containsKey(fault) || named.pends(fault);
+    return failing.containsKey(fault)
+        || !failingAll.getOrDefault(fault, true)
+        || named.pends(fault);
   }
 
   /** Whether no fault is active. */
   boolean none() {
-    return refusing.isEmpty() && slow.isEmpty() && failing.isEmpty() && named.none();
+    return refusing.isEmpty()
+        && slow.isEmpty()
+        && failing.isEmpty()
+        && failingAll.isEmpty()
+        && named.none();
   }
 
   void end(int fault) {
     refusing.remove(fault);
     slow.remove(fault);
     failing.remove(fault);
+    failingAll.remove(fault);
     named.end(fault);
   }
 

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -46,26 +47,24 @@ final class FaultyDisk implements FuseOperations {
   private static final Logger LOG = LoggerFactory.getLogger(FaultyDisk.class);
   private static final int CREATE_AND_TRUNCATE = 0x200;
   private static final int SYNCED_WRITES = 0x1000;
+  private static final int SYNCED_METADATA = 0x100000;
   private static final int ACCESS_MODE = 3;
   private static final int KEEP_SIZE = 1;
   private final DiskJournal journal;
   private final Path mount;
   private final Errno errno;
-  private final FileNames names;
+  private final BackingFolder names;
   private final DiskTroubles troubles;
   private final DiskPower power;
   private final Map<Long, OpenFile> handles = new HashMap<>();
 
   /** The hidden paths of open files, by their former paths, until those are looked up again. */
-  private final Map<String, Hidden> justHidden = new HashMap<>();
+  private final Map<String, BackingFolder.Hiding> justHidden = new HashMap<>();
 
   private long lastHandle;
-  private int lastFile;
+
   private boolean used;
   final WriteBackErrors writeBackErrors = new WriteBackErrors();
-
-  /** {@code position} is that of the deletion in the journal. */
-  private record Hidden(String path, long position) {}
 
   private interface FileCall {
     int run() throws IOException;
@@ -73,7 +72,7 @@ final class FaultyDisk implements FuseOperations {
 
   FaultyDisk(
       Errno errno,
-      FileNames names,
+      BackingFolder names,
       DiskTroubles troubles,
       DiskPower power,
       DiskJournal journal,
@@ -127,18 +126,18 @@ final class FaultyDisk implements FuseOperations {
   }
 
   /** Wraps a change so that it returns 0 on success. */
-  private static FileCall done(FileNames.Change change) {
+  private static FileCall done(BackingFolder.Work change) {
     return () -> {
       change.run();
       return 0;
     };
   }
 
-  /** Like {@link #done(FileNames.Change)}, and records the call. */
-  private FileCall done(DiskCall call, FileNames.Change change) {
+  /** Like {@link #done(BackingFolder.Work)}, and records the call. */
+  private FileCall done(DiskCall call, BackingFolder.Work change) {
     return done(() -> {
       change.run();
-      journal.add(call);
+      names.record(call);
     });
   }
 
@@ -177,9 +176,14 @@ final class FaultyDisk implements FuseOperations {
   }
 
   /** Simulates a power loss. No file may be open. */
-  synchronized FileNames.Loss lose(Survivors survivors) throws IOException {
+  synchronized LostChanges lose(DiskLoss loss, long seed) throws IOException {
     journal.end();
-    return names.lose(survivors);
+    justHidden.clear();
+    return names.lose(loss, seed);
+  }
+
+  synchronized void evictDroppedPages() throws IOException {
+    names.evictDroppedPages();
   }
 
   /** Whether the node has ever created a file on this disk. */
@@ -193,15 +197,16 @@ final class FaultyDisk implements FuseOperations {
 
   /** A file's durable size, and its durable size before the last sync that extended it. */
   synchronized Extent extent(String name) throws IOException {
-    UnsyncedBlocks file = names.file(name);
-    FileDamages damages = file.damages();
-    return new Extent(damages.size(file.durable()), damages.size(file.settled()));
+    BackedFile file = names.file(name);
+    long durable = names.durableSize(file);
+    return new Extent(
+        file.damages.size(durable), file.damages.size(Math.min(durable, file.settled)));
   }
 
   /** Damages a file of a stopped node. */
   synchronized void damage(String name, Consumer<FileDamages> damage) throws IOException {
     journal.end();
-    damage.accept(names.file(name).damages());
+    damage.accept(names.file(name).damages);
   }
 
   /** Removes a fault's damage. */
@@ -228,7 +233,7 @@ final class FaultyDisk implements FuseOperations {
         done(
             DiskCall.of(Kind.MAKE_FOLDER, name(path), 0, mode),
             () -> {
-              names.makeFolder(name(path));
+              Files.createDirectory(file(path));
               FileAttributes.mode(file(path), mode);
             }));
   }
@@ -236,12 +241,9 @@ final class FaultyDisk implements FuseOperations {
   @Override
   public int unlink(String path) {
     synchronized (this) {
-      justHidden.values().removeIf(hidden -> hidden.path().equals(path));
+      justHidden.values().removeIf(hidden -> hidden.name().equals(name(path)));
     }
-    return change(
-        NamedCalls.DELETE,
-        path,
-        done(DiskCall.of(Kind.DELETE, name(path)), () -> names.remove(name(path))));
+    return change(NamedCalls.DELETE, path, done(() -> names.remove(name(path))));
   }
 
   @Override
@@ -258,12 +260,12 @@ final class FaultyDisk implements FuseOperations {
     try (Stream<Path> files = Files.list(names.path(folder))) {
       left = files.map(file -> folder + "/" + file.getFileName()).toList();
     }
-    if (left.stream().allMatch(FileNames::isHidden)) {
+    if (left.stream().allMatch(BackingFolder::isHidden)) {
       for (String hidden : left) {
         names.remove(hidden);
       }
     }
-    names.removeFolder(folder);
+    Files.delete(names.path(folder));
   }
 
   /**
@@ -273,10 +275,10 @@ final class FaultyDisk implements FuseOperations {
    */
   @Override
   public int rename(String from, String to, int flags) {
-    Hidden hidden;
+    BackingFolder.Hiding hidden;
     synchronized (this) {
       hidden = justHidden.remove(to);
-      if (hidden != null && attempt(done(() -> unhide(hidden, to))) != 0) {
+      if (hidden != null && attempt(done(() -> names.unhide(hidden, name(to)))) != 0) {
         return -errno.eio();
       }
     }
@@ -285,29 +287,20 @@ final class FaultyDisk implements FuseOperations {
         : change(from, () -> -errno.einval());
   }
 
-  private void unhide(Hidden hidden, String path) throws IOException {
-    names.rename(name(hidden.path()), name(path));
-    journal.cancel(hidden.position());
-  }
-
-  /** The journal knows no hidden names, since a crash frees those files. */
-  private void replace(String from, String to, @Nullable Hidden hidden) throws IOException {
-    if (hidden != null) {
-      names.rename(name(to), name(hidden.path()));
-    }
-    names.rename(name(from), name(to));
-    if (FileNames.isHidden(to)) {
-      justHidden.put(from, new Hidden(to, journal.position()));
-      journal.add(DiskCall.of(Kind.DELETE, name(from)));
+  /** The model knows no hidden names, since a crash frees those files. */
+  private void replace(String from, String to, BackingFolder.@Nullable Hiding hidden)
+      throws IOException {
+    if (BackingFolder.isHidden(to)) {
+      justHidden.put(from, names.hide(name(from), name(to)));
     } else {
-      journal.add(DiskCall.of(Kind.RENAME, name(from), name(to)));
+      names.rename(name(from), name(to), hidden == null ? null : hidden.name());
     }
   }
 
   @Override
   public int link(String path, String existing) {
     DiskCall call = DiskCall.of(Kind.LINK, name(existing), name(path));
-    return change(path, done(call, () -> names.link(name(path), name(existing))));
+    return change(path, done(call, () -> Files.createLink(file(path), file(existing))));
   }
 
   /** A link into this disk is recorded as relative, since a state is started in another folder. */
@@ -318,7 +311,7 @@ final class FaultyDisk implements FuseOperations {
             ? mount.resolve(name(path)).resolveSibling("").relativize(Path.of(target)).toString()
             : target;
     DiskCall call = DiskCall.of(Kind.SYMLINK, name(path), portable.isEmpty() ? "." : portable);
-    return change(path, done(call, () -> names.symlink(name(path), target)));
+    return change(path, done(call, () -> Files.createSymbolicLink(file(path), Path.of(target))));
   }
 
   @Override
@@ -379,19 +372,12 @@ final class FaultyDisk implements FuseOperations {
 
   private void resize(String path, long size) throws IOException {
     try (FileChannel channel = open(path)) {
-      UnsyncedBlocks file = numbered(path);
-      new OpenFile(channel, file, false).resize(size);
-      journal.add(DiskCall.of(Kind.RESIZE, name(path), file.number, size));
+      new OpenFile(channel, names, backed(path)).resize(name(path), size);
     }
   }
 
-  private UnsyncedBlocks numbered(String path) throws IOException {
-    UnsyncedBlocks file = names.file(name(path));
-    if (file.number == 0) {
-      file.number = ++lastFile;
-      journal.add(DiskCall.of(Kind.OPEN, name(path), file.number, 0));
-    }
-    return file;
+  private @Nullable BackedFile backed(String path) throws IOException {
+    return path.equals(PROBE_PATH) ? null : names.open(name(path));
   }
 
   private FileChannel open(String path, StandardOpenOption... more) throws IOException {
@@ -406,9 +392,8 @@ final class FaultyDisk implements FuseOperations {
     boolean cuts = (info.getFlags() & CREATE_AND_TRUNCATE) != 0;
     FileCall work =
         () -> {
-          FileChannel channel = open(path);
-          UnsyncedBlocks file = path.equals(PROBE_PATH) ? new UnsyncedBlocks(0) : numbered(path);
-          register(channel, file, path, info);
+          BackedFile file = backed(path);
+          register(open(path), file, info);
           if (cuts) {
             resize(path, 0);
           }
@@ -424,19 +409,15 @@ final class FaultyDisk implements FuseOperations {
         path,
         () -> {
           FileChannel channel = open(path, StandardOpenOption.CREATE_NEW);
-          UnsyncedBlocks file = names.created(name(path));
+          register(channel, names.created(name(path), mode), info);
           used = true;
           FileAttributes.mode(file(path), mode);
-          file.number = ++lastFile;
-          journal.add(DiskCall.of(Kind.CREATE, name(path), file.number, mode));
-          register(channel, file, path, info);
           return 0;
         });
   }
 
-  private void register(FileChannel channel, UnsyncedBlocks file, String path, FileInfo info) {
-
-    OpenFile handle = new OpenFile(channel, file, path.equals(PROBE_PATH));
+  private void register(FileChannel channel, @Nullable BackedFile file, FileInfo info) {
+    OpenFile handle = new OpenFile(channel, names, file);
     lastHandle++;
     handles.put(lastHandle, handle);
     info.setFh(lastHandle);
@@ -465,8 +446,9 @@ final class FaultyDisk implements FuseOperations {
     if (written < 0 || (info.getFlags() & SYNCED_WRITES) == 0) {
       return written;
     }
+    boolean dataOnly = (info.getFlags() & SYNCED_METADATA) == 0;
     boolean synced =
-        power.staysOn(troubles.latency().next()) && attempt(() -> sync(path, handle(info))) == 0;
+        power.staysOn(troubles.latency().next()) && attempt(() -> sync(path, info, dataOnly)) == 0;
     return synced ? written : -DiskTroubles.EIO;
   }
 
@@ -477,18 +459,12 @@ final class FaultyDisk implements FuseOperations {
 
   private int store(String path, ByteBuffer from, int size, long offset, FileInfo info)
       throws IOException {
-    OpenFile handle = handle(info);
-    if (!handle.write(from, size, offset)) {
-      return -DiskTroubles.ENOSPC;
+    if (isWriteBack(info) && !path.equals(PROBE_PATH)) {
+      journal.add(DiskCall.of(Kind.MAPPED, name(path)));
     }
-    if (journal.isOpen() && !handle.probe()) {
-      if (isWriteBack(info)) {
-        journal.add(DiskCall.of(Kind.MAPPED, name(path)));
-      }
-      byte[] data = new byte[size];
-      from.get(from.position(), data);
-      journal.add(new DiskCall(Kind.WRITE, name(path), handle.file().number, offset, data));
-    }
+    byte[] data = new byte[size];
+    from.get(from.position(), data);
+    handle(info).write(name(path), data, offset);
     return size;
   }
 
@@ -497,17 +473,21 @@ final class FaultyDisk implements FuseOperations {
     return power.staysOn(troubles.slowNanos() + (probe ? 0 : troubles.latency().next()));
   }
 
-  private int sync(String path, OpenFile handle) throws IOException {
-    if (handle.probe()) {
+  private int sync(String path, FileInfo info, boolean dataOnly) throws IOException {
+    BackedFile file = handle(info).file();
+    if (file == null) {
       return 0;
     }
-    int refused = troubles.ask(Call.SYNC);
-    if (refused == 0) {
-      handle.file().synced(handle.channel().size());
-      names.synced();
-      journal.add(DiskCall.of(Kind.SYNC, name(path), handle.file().number, 0));
-    }
+    int refused =
+        troubles.askSync(file.inode.data.unsynced().stream().anyMatch(FileData.Change::writes));
+    names.sync(
+        file, refused != 0 ? Kind.SYNC_FAILED : dataOnly ? Kind.SYNC_DATA : Kind.SYNC, name(path));
     return -refused;
+  }
+
+  private int failSync(String path, FileInfo info) throws IOException {
+    names.sync(Objects.requireNonNull(handle(info).file()), Kind.SYNC_FAILED, name(path));
+    return -DiskTroubles.EIO;
   }
 
   /** Does not sync the backing disk, since only this simulated disk loses power. */
@@ -516,15 +496,23 @@ final class FaultyDisk implements FuseOperations {
     if (writeBackErrors.isClearing()) {
       return 0;
     }
-    boolean goesOn = passes(NamedCalls.SYNC, path) && awaitSync(path.equals(PROBE_PATH));
-    return goesOn ? attempt(() -> sync(path, handle(info))) : -DiskTroubles.EIO;
+    long kills = troubles.named().kills();
+    if (!passes(NamedCalls.SYNC, path)) {
+      // A sync that a kill has interrupted leaves its pages dirty.
+      return troubles.named().kills() == kills
+          ? attempt(() -> failSync(path, info))
+          : -DiskTroubles.EIO;
+    }
+    return awaitSync(path.equals(PROBE_PATH))
+        ? attempt(() -> sync(path, info, dataOnly != 0))
+        : -DiskTroubles.EIO;
   }
 
   @Override
   public int fsyncdir(@Nullable String path, int dataOnly, FileInfo info) {
     int refused = awaitSync(false) ? troubles.ask(Call.SYNC) : DiskTroubles.EIO;
     DiskCall call = DiskCall.of(Kind.SYNC_FOLDER, path == null ? "" : name(path));
-    return refused != 0 ? -refused : attempt(done(call, names::synced));
+    return refused != 0 ? -refused : attempt(done(call, () -> {}));
   }
 
   @Override
@@ -556,7 +544,7 @@ final class FaultyDisk implements FuseOperations {
       try (var folder = Files.newDirectoryStream(file(path))) {
         for (Path each : folder) {
           String file = each.getFileName().toString();
-          if (!file.equals(PROBE) && !FileNames.isHidden(file)) {
+          if (!file.equals(PROBE) && !BackingFolder.isHidden(file)) {
             filler.fill(file);
           }
         }

@@ -72,6 +72,11 @@ final class NamedCalls {
     ignored = calls;
   }
 
+  /** How often the node has been killed. */
+  synchronized long kills() {
+    return kills;
+  }
+
   synchronized boolean holds() {
     return !holding.isEmpty();
   }

@@ -50,7 +50,7 @@ public final class NodeDisk implements AutoCloseable {
   public static final List<String> LIBRARIES = List.of("libfuse3.so.3", "libfuse3.so.4");
 
   private final Path mount;
-  private final FileNames names;
+  private final BackingFolder names;
   private final DiskTroubles troubles = new DiskTroubles();
   private final DiskPower power = new DiskPower();
   private final DiskJournal journal;
@@ -68,10 +68,11 @@ public final class NodeDisk implements AutoCloseable {
     Path root = Files.createDirectories(backing.resolve(FILES));
     // A node of another user must reach these files only through the mount.
     Files.setAttribute(backing, "unix:mode", 0700);
-    this.names = new FileNames(root, Files.createDirectories(backing.resolve("removed")));
     this.journal = new DiskJournal(folder);
+    this.names =
+        new BackingFolder(root, Files.createDirectories(backing.resolve("removed")), journal);
     if (journal.isOpen()) {
-      DiskImage.read(folder.resolve(DiskJournal.FILE)).restore(names);
+      names.restore(DiskImage.read(folder.resolve(DiskJournal.FILE)));
     }
     Files.createFile(root.resolve(FaultyDisk.PROBE));
     troubles.named().logTo(new CallLog(folder));
@@ -146,9 +147,13 @@ public final class NodeDisk implements AutoCloseable {
     journal.ofNode(!harness);
   }
 
-  /** Call before the node starts. */
+  /**
+   * Call before the node starts. It then reads what the disk holds, and not the pages of a failed
+   * sync: no server could defend itself against those without direct I/O.
+   */
   void clearWriteBackErrors() {
     try {
+      disk.evictDroppedPages();
       if (disk.writeBackErrors.isPending()) {
         disk.writeBackErrors.clear(files().stream().map(mount::resolve).toList());
       }
@@ -244,7 +249,7 @@ public final class NodeDisk implements AutoCloseable {
     public byte[] read(String name, long offset, int length) throws IOException {
       ByteBuffer bytes = ByteBuffer.allocate(length);
       try (FileChannel file = FileChannel.open(mount.resolve(name), StandardOpenOption.READ)) {
-        UnsyncedBlocks.fill(file, bytes, offset);
+        BackedFile.fill(file, bytes, offset);
       }
       return Arrays.copyOf(bytes.array(), bytes.position());
     }

@@ -2,6 +2,7 @@ package dev.assay.cluster.disk;
 
 import static dev.assay.cluster.fault.EvidenceText.millis;
 
+import dev.assay.checker.fault.Parameters;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.disk.DiskTroubles.Call;
 import dev.assay.cluster.fault.FaultFamily;
@@ -12,6 +13,7 @@ import dev.assay.core.fault.FaultAction;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Abilities;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 
 /** The disks of a cluster's nodes; empty unless a disk fault is planned. */
 public final class NodeDisks implements AutoCloseable {
@@ -119,6 +122,16 @@ public final class NodeDisks implements AutoCloseable {
             ActionKind.DISK_READONLY,
             ActionKind.DISK_ERROR,
             ActionKind.POWER_LOSS);
+
+    /** Half of the power losses keep only what was synced. */
+    private static final List<DiskLoss> LOSSES =
+        List.of(
+            DiskLoss.UNSYNCED,
+            DiskLoss.UNSYNCED,
+            DiskLoss.UNSYNCED,
+            DiskLoss.DATA,
+            DiskLoss.ZEROS,
+            DiskLoss.PARTIAL);
 
     /** How long a fault waits for the node's call by default. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -292,19 +305,24 @@ public final class NodeDisks implements AutoCloseable {
         return Evidence.unproven("the syncs are blocked, but the power is still on");
       }
       Evidence killed = cutPower(action, sudden || blocked != null);
-      Survivors survivors =
-          sudden || Boolean.TRUE.equals(action.parameters().get(FaultAction.LOSE_ALL))
-              ? Survivors.NONE
-              : Survivors.random(new SplittableRandom(action.id()));
+      boolean all = sudden || Boolean.TRUE.equals(action.parameters().get(FaultAction.LOSE_ALL));
+      RandomGenerator random = new SplittableRandom(action.id());
       List<String> seen = new ArrayList<>();
       Map<String, Object> details = new TreeMap<>(killed.details());
       for (String name : action.nodes()) {
         if (processes.node(name).running().isPresent()) {
           return new Evidence(false, killed.proof() + ", so no unsynced data was dropped", details);
         }
-        FileNames.Loss loss = disk(name).calls().lose(survivors);
+        DiskLoss kind = all ? DiskLoss.UNSYNCED : LOSSES.get(random.nextInt(LOSSES.size()));
+        if (kind == DiskLoss.UNSYNCED
+            && processes.node(name).server().ability(Abilities.SyncsFolders.class).isPresent()) {
+          kind = DiskLoss.FOLDERS;
+        }
+        LostChanges loss = disk(name).calls().lose(kind, random.nextLong());
         details.put(name + " bytes lost", loss.bytes());
-        seen.add(loss.text(name));
+        seen.add(
+            loss.text(name)
+                + (kind == DiskLoss.ZEROS && loss.bytes() > 0 ? "; any append left zeros" : ""));
       }
       return new Evidence(
           killed.proven(), killed.proof() + "; " + String.join(", ", seen), details);
@@ -364,7 +382,12 @@ public final class NodeDisks implements AutoCloseable {
 
     private Evidence error(FaultAction action) throws IOException, InterruptedException {
       excuse(action);
-      boolean sync = "sync".equals(action.parameters().get("failing"));
+      Object failing = action.parameters().get(Parameters.FAILING);
+      if (Parameters.WRITE_BACK.equals(failing)) {
+        action.nodes().forEach(name -> disk(name).troubles().failWriteBack(action.id()));
+        return met(action, "sync", "failed with an I/O error, as will all that have data to write");
+      }
+      boolean sync = "sync".equals(failing);
       for (String name : action.nodes()) {
         disk(name).troubles().failNext(action.id(), sync ? Call.SYNC : Call.WRITE);
       }

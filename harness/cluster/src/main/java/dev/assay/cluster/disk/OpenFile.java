@@ -1,66 +1,59 @@
 package dev.assay.cluster.disk;
 
+import dev.assay.cluster.disk.DiskCall.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import org.jspecify.annotations.Nullable;
 
-/** An open file. A {@code probe} is the harness's. */
-record OpenFile(FileChannel channel, UnsyncedBlocks file, boolean probe) {
-  /** Bounds the copies of old blocks that unsynced writes require. */
-  private static final long MOST_KEPT = 512L << 20;
-
+/** An open file. The harness's probe has no {@code file}, and stays outside the model. */
+record OpenFile(FileChannel channel, BackingFolder folder, @Nullable BackedFile file) {
   /** The file size as the node sees it. */
   private long shown() throws IOException {
-    return file.damages().size(channel.size());
+    return file == null ? channel.size() : file.damages.size(channel.size());
   }
 
   /** Fills the buffer up to the end of the file, and returns the number of bytes read. */
   int read(ByteBuffer to, long size, long offset) throws IOException {
     long most = Math.clamp(shown() - offset, 0, Math.min(size, to.remaining()));
     ByteBuffer part = to.slice(to.position(), (int) most);
-    UnsyncedBlocks.fill(channel, part, offset);
-    file.damages().show(part, offset);
+    BackedFile.fill(channel, part, offset);
+    if (file != null) {
+      file.damages.show(part, offset);
+    }
     return part.position();
   }
 
-  /** Writes all the bytes, or returns false if there is no room. */
-  boolean write(ByteBuffer from, long size, long offset) throws IOException {
-    ByteBuffer part = from.slice(from.position(), (int) size);
-    if (offset + size > shown()) {
-      goOnFromShownEnd();
+  void write(String name, byte[] data, long offset) throws IOException {
+    if (file != null) {
+      if (offset + data.length > shown()) {
+        continueFromShownEnd(file, name);
+      }
+      file.load(channel, offset, offset + data.length);
     }
-    file.aboutToWrite(channel, offset, size);
-    if (file.kept() > MOST_KEPT) {
-      return false;
-    }
-    while (part.hasRemaining()) {
+    for (ByteBuffer part = ByteBuffer.wrap(data); part.hasRemaining(); ) {
       channel.write(part, offset + part.position());
     }
-    file.damages().written(offset, size);
-    return true;
+    if (file != null) {
+      file.damages.written(offset, data.length);
+      folder.written(file, new DiskCall(Kind.WRITE, name, file.number, offset, data));
+    }
   }
 
   /** Drops the bytes that a truncation hides, lest they reappear when the file grows. */
-  private void goOnFromShownEnd() throws IOException {
+  private void continueFromShownEnd(BackedFile damaged, String name) throws IOException {
     long end = shown();
     if (end < channel.size()) {
-      file.aboutToResize(channel, end);
-      channel.truncate(end);
-      file.damages().resized(end);
+      folder.resize(damaged, channel, name, end);
+      damaged.damages.resized(end);
     }
   }
 
-  void resize(long size) throws IOException {
-    if (size == shown() && size < channel.size()) {
-      return;
-    }
-    goOnFromShownEnd();
-    file.damages().resized(size);
-    file.aboutToResize(channel, size);
-    if (size < channel.size()) {
-      channel.truncate(size);
-    } else if (size > channel.size()) {
-      channel.write(ByteBuffer.allocate(1), size - 1);
+  void resize(String name, long size) throws IOException {
+    if (file != null && (size != shown() || size >= channel.size())) {
+      continueFromShownEnd(file, name);
+      file.damages.resized(size);
+      folder.resize(file, channel, name, size);
     }
   }
 }

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** A file's content in memory. Pages of zeros take no room, and copies share their pages. */
 final class SparseFile {
@@ -32,9 +34,39 @@ final class SparseFile {
     return size;
   }
 
-  /** Only zeros follow this offset. */
-  long dataEnd() {
-    return pages.isEmpty() ? 0 : pages.lastKey() + PAGE;
+  /** The offsets of the pages that hold these bytes. */
+  static LongStream pagesOf(long from, long to) {
+    return from < to
+        ? LongStream.rangeClosed(from / PAGE, (to - 1) / PAGE).map(index -> index * PAGE)
+        : LongStream.empty();
+  }
+
+  /** A copy of one page. */
+  byte[] page(long offset) {
+    return pages.getOrDefault(offset, ZEROS).clone();
+  }
+
+  /** The number of bytes in which these pages differ from the file's. */
+  long differences(Map<Long, byte[]> others) {
+    long count = 0;
+    for (Map.Entry<Long, byte[]> other : others.entrySet()) {
+      byte[] page = pages.getOrDefault(other.getKey(), ZEROS);
+      count += IntStream.range(0, PAGE).filter(at -> page[at] != other.getValue()[at]).count();
+    }
+    return count;
+  }
+
+  /** Sets a whole page, and keeps the size. */
+  void load(long offset, byte[] page) {
+    long before = size;
+    write(offset, page, 0, PAGE);
+    size = before;
+  }
+
+  /** Forgets all other pages. */
+  void retain(Set<Long> offsets) {
+    pages.keySet().retainAll(offsets);
+    own.retainAll(offsets);
   }
 
   /** The pages with data, by offset. Not to be changed. */

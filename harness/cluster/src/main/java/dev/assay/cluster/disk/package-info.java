@@ -1,15 +1,10 @@
 /**
- * Disk faults. A FUSE file system (libfuse 3) sits between a node and its data and tracks what has
- * been synced.
+ * Disk faults. A FUSE file system (libfuse 3) sits between a node and its data.
  *
- * <p>Unsynced writes go to the backing folder like all others, but undo information is kept: each
- * file's durable size and blocks, and a log of name changes. A <em>power loss</em> applies it. As
- * with the journals of ext4 and xfs, name changes become durable in order, at the next sync of any
- * file; a file's data becomes durable only at its own sync. As on real disks, some whole sectors of
- * appended data may survive.
- *
- * <p>For the explorer, a disk also writes a {@code DiskJournal}, from which {@code DiskModel}
- * computes the state after a crash at any earlier instant.
+ * <p>Every call goes to real files in a backing folder, and to a {@code DiskModel}, which tracks
+ * what is durable. A <em>power loss</em> asks the model what remains, and changes the real files to
+ * match. For the explorer, a disk also writes its calls to a {@code DiskJournal}, from which the
+ * same model computes the state after a crash at any earlier instant.
  *
  * <p>A node that received an error may exit and is excused; healing restarts it in any case. A
  * fault is unproven if the node has created no file on the disk, since the server may keep its data

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -38,6 +40,7 @@ final class ComputedStatesIT {
           os.pwrite(pick(files), random.randbytes(1 + upto(9000)), offset)
       calls = [create] * 4 + [write] * 6 + [
           lambda: os.fsync(pick(files)),
+          lambda: os.fdatasync(pick(files)),
           lambda: os.fsync(os.open('.', os.O_RDONLY)),
           lambda: os.ftruncate(pick(files), upto(20000)),
           lambda: os.posix_fallocate(pick(files), 0, 1 + upto(50000)),
@@ -103,7 +106,7 @@ final class ComputedStatesIT {
   private static Map<String, String> contents(Path root) throws IOException {
     Map<String, String> all = new TreeMap<>();
     try (Stream<Path> tree = Files.walk(root)) {
-      for (Path file : tree.filter(each -> !FileNames.isHidden("" + each)).toList()) {
+      for (Path file : tree.filter(each -> !BackingFolder.isHidden("" + each)).toList()) {
         all.put(
             "" + root.relativize(file),
             Files.isSymbolicLink(file)
@@ -130,9 +133,11 @@ final class ComputedStatesIT {
   @Test
   void randomCallsLeaveWhatARealKillAndThePowerLossFaultLeave() throws Exception {
     DiskImage start = DiskImage.EMPTY;
+    List<DiskLoss> losses = List.copyOf(EnumSet.complementOf(EnumSet.of(DiskLoss.KILL)));
     int lossy = 0;
     for (long seed = SEED * SEQUENCES; seed < (SEED + 1) * SEQUENCES; seed++) {
       int calls = new SplittableRandom(seed).nextInt(5, 120);
+      DiskLoss loss = losses.get(Math.floorMod(seed, losses.size()));
       Path plain = fresh();
       start.writeTo(plain);
       runAndKill(plain, CALLS, seed, calls);
@@ -144,13 +149,13 @@ final class ComputedStatesIT {
         assertThat(contents(node.resolve(NodeDisk.DATA)))
             .as("mount, seed %d", seed)
             .isEqualTo(contents(plain));
-        var _ = disk.calls().lose(Survivors.NONE);
+        var _ = disk.calls().lose(loss, seed);
       }
       assertThat(DiskPlayback.outline(node.resolve(DiskJournal.FILE)).mapped()).isFalse();
       try (DiskPlayback playback = new DiskPlayback(node.resolve(DiskJournal.FILE))) {
         playback.advanceTo(instant);
         DiskImage killed = playback.after(DiskLoss.KILL, 0);
-        DiskImage lost = playback.after(DiskLoss.UNSYNCED, 0);
+        DiskImage lost = playback.after(loss, seed);
         assertThat(contents(killed)).as("kill, seed %d", seed).isEqualTo(contents(plain));
         assertThat(contents(lost))
             .as("power loss, seed %d", seed)

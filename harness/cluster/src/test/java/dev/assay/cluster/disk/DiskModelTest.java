@@ -49,8 +49,8 @@ final class DiskModelTest {
   /** Each file's name and size, and the first byte of each sector that has one. */
   private static String text(DiskImage image) {
     StringBuilder text = new StringBuilder();
-    for (DiskCall call : image.calls()) {
-      for (int at = 0; at < call.data().length; at += UnsyncedBlocks.SECTOR) {
+    for (DiskCall call : image.durableCalls()) {
+      for (int at = 0; at < call.data().length; at += WriteBack.SECTOR) {
         text.append(call.data()[at] == 0 ? "" : "" + (char) call.data()[at]);
       }
       text.append(call.kind() == Kind.RESIZE ? "(" + call.name() + " " + call.number() + ")" : "");
@@ -65,14 +65,23 @@ final class DiskModelTest {
   }
 
   @Test
-  void appendsSurviveAsAPrefixThatEndsWithAWriteOrAPage() {
+  void appendsSurviveAsAPrefixThatZerosMayFollow() {
     write(0, 512, 's');
     sync();
     write(512, 512, 'x');
     write(1024, PAGE, 'y');
     assertThat(partialStates())
         .containsExactlyInAnyOrder(
-            "s(a 512)", "sx(a 1024)", "sxyyyyyy(a 4096)", "sxyyyyyyyy(a 5120)");
+            "s(a 512)",
+            "sx(a 1024)",
+            "sxyyyyyy(a 4096)",
+            "sxyyyyyyyy(a 5120)",
+            "s(a 1024)",
+            "s(a 5120)",
+            "sx(a 5120)",
+            "sxyyyyyy(a 5120)");
+    assertThat(text(model.after(DiskLoss.ZEROS, 0))).isEqualTo("s(a 5120)");
+    assertThat(text(model.after(DiskLoss.TORN, 0))).isEqualTo("sxyyyyyy(a 4096)");
   }
 
   @Test
@@ -94,7 +103,7 @@ final class DiskModelTest {
     assertThat(text(model.after(DiskLoss.DATA, 0))).isEqualTo("(b 4096)");
     assertThat(partialStates())
         .containsExactlyInAnyOrder("", "(a 0)", "(a 4096)", "xx(a 4096)", "(b 4096)", "xx(b 4096)");
-    assertThat(model.unsynced()).contains("rename a to b", "1024 bytes of b");
+    assertThat(model.unsynced(DiskLoss.UNSYNCED)).contains("rename a to b", "1024 bytes of b");
   }
 
   @Test
@@ -133,10 +142,13 @@ final class DiskModelTest {
   @ParameterizedTest
   @ValueSource(strings = {"../b", "/b", "..", "link/b"})
   void anImageThatLeavesItsFolderIsRefused(String name) throws IOException {
-    model.apply(DiskCall.of(Kind.SYMLINK, "link", ".."));
-    model.apply(DiskCall.of(Kind.CREATE, name, 2, 0600));
+    List<DiskImage.Item> items =
+        List.of(
+            new DiskImage.Item("", Kind.MAKE_FOLDER, 0755, "", new SparseFile()),
+            new DiskImage.Item("link", Kind.SYMLINK, 0, "..", new SparseFile()),
+            new DiskImage.Item(name, Kind.CREATE, 0600, "", new SparseFile()));
     Path file = folder.resolve("image");
-    DiskJournal.create(file, model.after(DiskLoss.KILL, 0), 0);
+    DiskJournal.create(file, new DiskImage(items), 0);
     assertThatIOException().isThrownBy(() -> DiskImage.read(file));
   }
 

@@ -67,7 +67,7 @@ final class DiskUseTest {
     disk.remove("old");
     disk.create("tmp");
     disk.rename("tmp", "term");
-    assertThat(disk.disk().calls().lose(Survivors.NONE).text("n1"))
+    assertThat(disk.disk().calls().lose(DiskLoss.UNSYNCED, 0).text("n1"))
         .isEqualTo(
             "n1 lost 100 unsynced bytes (70 in old, 30 in log) and 3 directory changes"
                 + " (delete old, create tmp, rename tmp to term)");
@@ -79,7 +79,7 @@ final class DiskUseTest {
       disk.create("f" + i);
       disk.write("f" + i, 0, new byte[i], false);
     }
-    assertThat(disk.disk().calls().lose(Survivors.NONE).text("n1"))
+    assertThat(disk.disk().calls().lose(DiskLoss.UNSYNCED, 0).text("n1"))
         .contains("(8 in f8, 7 in f7, 6 in f6, 5 in f5, 4 in f4, and 3 more)")
         .endsWith("create f5, and 3 more)");
   }

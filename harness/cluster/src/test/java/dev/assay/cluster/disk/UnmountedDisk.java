@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.cryptomator.jfuse.api.DirFiller;
@@ -179,6 +178,22 @@ public final class UnmountedDisk implements DiskAccess {
     var _ = use(name, 0, file -> calls.fsync("/" + name, 0, file));
   }
 
+  void syncData(String name) throws IOException {
+    var _ = use(name, 0, file -> calls.fsync("/" + name, 1, file));
+  }
+
+  void syncFolder(String name) throws IOException {
+    answer(calls.fsyncdir("/" + name, 0, new Opened(0)));
+  }
+
+  void makeFolder(String name) throws IOException {
+    answer(calls.mkdir("/" + name, 0700));
+  }
+
+  void link(String name, String existing) throws IOException {
+    answer(calls.link("/" + name, "/" + existing));
+  }
+
   /** Empties a file by opening it. */
   public void empty(String name) throws IOException {
     var _ = use(name, TRUNCATE, _ -> 0);
@@ -210,7 +225,7 @@ public final class UnmountedDisk implements DiskAccess {
 
   /** What had not been synced is gone, as by a loss of power after all faults. */
   public void lose(long seed) throws IOException {
-    var _ = disk.calls().lose(Survivors.random(new SplittableRandom(seed)));
+    var _ = disk.calls().lose(DiskLoss.PARTIAL, seed);
   }
 
   /** Whether anything is wrong with it. */

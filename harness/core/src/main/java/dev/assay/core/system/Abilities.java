@@ -58,6 +58,9 @@ public final class Abilities {
   /** Claims to stay correct while each monotonic clock is off by up to this rate. */
   public record ClockDrift(long ppm) {}
 
+  /** Claims to survive a power loss in which only a sync of its folder makes a name durable. */
+  public record SyncsFolders() {}
+
   /** Keeps running on damaged files, so that healing cannot undo the damage. */
   public record LastingDamage() {}
 

@@ -3,6 +3,7 @@ package dev.assay.lab.explore;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.cluster.disk.DiskImage;
 import dev.assay.cluster.disk.DiskJournal;
@@ -39,7 +40,8 @@ final class RecordedDisks implements AutoCloseable {
 
   /**
    * The time of the first fault, by which everything counts as written back. A file that the first
-   * start never syncs would otherwise fail every power loss, and hide all other bugs.
+   * start never syncs would otherwise fail every power loss, and hide all other bugs. A recovery
+   * follows its crash at once, so nothing is written back in between.
    */
   private final long agedNanos;
 
@@ -49,10 +51,12 @@ final class RecordedDisks implements AutoCloseable {
     run = new RunFiles(folder);
     description = RunSpecJson.read(run.run());
     history = History.read(run.history()).entries();
+    boolean recovers = !Events.crashes(history).isEmpty();
     agedNanos =
         history.stream()
             .filter(
                 entry -> entry.actor() instanceof Actor.Nemesis && entry.type() == EntryType.INVOKE)
+            .filter(_ -> !recovers)
             .mapToLong(Entry::time)
             .findFirst()
             .orElse(Long.MAX_VALUE);
@@ -115,7 +119,7 @@ final class RecordedDisks implements AutoCloseable {
   private Map<String, Object> event(StateCut cut) {
     List<String> unsynced = new ArrayList<>();
     disks.forEach((node, disk) -> {
-      List<String> all = disk.unsynced();
+      List<String> all = disk.unsynced(cut.loss());
       if (!all.isEmpty() && cut.loss() != DiskLoss.KILL) {
         String more =
             all.size() > MOST_UNSYNCED ? "; and %d more".formatted(all.size() - MOST_UNSYNCED) : "";

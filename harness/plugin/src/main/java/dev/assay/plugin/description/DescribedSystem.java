@@ -63,6 +63,9 @@ public record DescribedSystem(
                 Abilities.IsolatedLogWrites.class,
                 description.claims.isolatedLogWrites() ? new Abilities.IsolatedLogWrites() : null)
             .with(Abilities.ClockDrift.class, description.claims.clockDrift().orElse(null))
+            .with(
+                Abilities.SyncsFolders.class,
+                description.claims.syncsFolders() ? new Abilities.SyncsFolders() : null)
             .with(Bounds.class, description.bounds)
             .with(Abilities.User.class, description.user.orElse(null)),
         clients,

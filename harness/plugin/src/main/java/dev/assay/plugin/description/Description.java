@@ -66,7 +66,8 @@ public final class Description {
       PowerLoss powerLoss,
       String checkedFiles,
       boolean isolatedLogWrites,
-      Optional<Abilities.ClockDrift> clockDrift) {}
+      Optional<Abilities.ClockDrift> clockDrift,
+      boolean syncsFolders) {}
 
   /** Defaults for a run's options; empty where the file gives none. */
   public record Defaults(
@@ -184,7 +185,7 @@ public final class Description {
     var _ =
         claims.withKeys(
             "registers transactions failover recovery keeps-data power-loss checked-files"
-                + " isolated-log-writes clock-drift");
+                + " isolated-log-writes clock-drift file-system");
     boolean keepsData = claims.get("keeps-data").optional(YamlValue::bool).orElse(true);
     return new Claims(
         word(claims.get("registers"), "model", List.of("linearizable", "sequential", "none"))
@@ -199,7 +200,9 @@ public final class Description {
             .orElse(PowerLoss.UNSTATED),
         claims.get("checked-files").optional(Description::glob).orElse(""),
         claims.get("isolated-log-writes").optional(YamlValue::bool).orElse(false),
-        claims.get("clock-drift").optional(Description::drift));
+        claims.get("clock-drift").optional(Description::drift),
+        word(claims.get("file-system"), "model", List.of("journaling", "posix"))
+            .equals(Optional.of("posix")));
   }
 
   private static Abilities.ClockDrift drift(YamlValue value) {
