@@ -21,6 +21,7 @@ import static dev.assay.core.plan.Role.F2;
 import static dev.assay.core.plan.Role.LEADER;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
@@ -94,6 +95,15 @@ final class FaultChains {
     if (steps.can(FaultKind.PARTITION_ONEWAY)) {
       chains.add(this::renewedLease);
     }
+    if (steps.can(FaultKind.CLOCK_JUMP)) {
+      chains.add(this::leaseFromTheFuture);
+    }
+    if (steps.can(FaultKind.CLOCK_RATE)) {
+      chains.add(this::slowLease);
+    }
+    if (steps.can(FaultKind.DATAGRAMS)) {
+      chains.add(this::oldDatagrams);
+    }
     return chains;
   }
 
@@ -140,6 +150,43 @@ final class FaultChains {
     steps.await(percentOfElection(5));
     steps.holdIncoming(LEADER);
     steps.await(ONLY_READS, A_LEADER, writes(1), writes(1), LEADER_READ, writes(1));
+  }
+
+  /**
+   * A leader renews its lease while its wall clock is ahead. Once it is cut off, that goes back.
+   */
+  private void leaseFromTheFuture() {
+    List<Integer> ahead =
+        steps.weaken(FaultKind.CLOCK_JUMP, List.of(LEADER), Map.of("offsetMillis", 60_000L));
+    steps.await(writes(2), percentOfElection(20));
+    steps.remove(prefer(Way.CUT, Way.PAUSE), LEADER);
+    steps.heal(ahead);
+    steps.await(ONLY_READS, A_LEADER, writes(1), writes(1), LEADER_READ, writes(1));
+  }
+
+  /** A leader is cut off while its monotonic clock is as slow as the system allows. */
+  private void slowLease() {
+    steps.weaken(FaultKind.CLOCK_RATE, List.of(LEADER), Map.of(Parameters.OF_CLAIM, -100L));
+    steps.await(writes(2));
+    steps.remove(prefer(Way.CUT, Way.PAUSE), LEADER);
+    steps.await(ONLY_READS, A_LEADER, writes(1), writes(1), LEADER_READ, writes(1));
+  }
+
+  /** Datagrams of earlier terms arrive, some for the second time, around a later election. */
+  private void oldDatagrams() {
+    steps.await(USUAL_MIX);
+    List<Integer> old = steps.weaken(FaultKind.DATAGRAMS, all, Map.of());
+    for (int round = any(1, 2, 2); round > 0; round--) {
+      steps.await(writes(3));
+      replace(prefer(Way.CUT));
+    }
+    steps.await(writes(3));
+    List<Integer> former = out;
+    out = steps.remove(prefer(Way.CUT), LEADER);
+    steps.heal(former);
+    steps.await(any(List.of(CAMPAIGN), List.of(A_LEADER), List.of(A_LEADER, writes(2))));
+    steps.heal(old);
+    steps.await(A_LEADER, writes(3), ALL_READ);
   }
 
   /** Each follower gives up on the leader, and returns to it. Then they must replace it. */

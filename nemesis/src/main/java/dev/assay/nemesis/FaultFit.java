@@ -60,7 +60,9 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     Duration limit = Duration.ofMillis(timed.timeLimitMillis());
     return timed.faultPolicy().paced()
         ? timed
-        : timed.withFaults(Shortlist.of(words, spec.faults(), limit, spec.seed()));
+        : timed.withFaults(
+            Shortlist.withKill(
+                words, spec.faults(), Shortlist.of(words, spec.faults(), limit, spec.seed())));
   }
 
   /** Like {@link #applied}, but a run without fault timing keeps all its kinds. */
@@ -81,6 +83,8 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     if (paced && room >= Math.max(1, named) * RandomPlan.leastTurnMillis(policy)) {
       int turns = Math.clamp(room / meanTurn(policy), 1, spec.faults().size());
       List<String> kinds = Shortlist.of(words, spec.faults(), turns, spec.seed());
+      // With given times, a seed keeps its plan.
+      kinds = asked.paced() ? kinds : Shortlist.withKill(words, spec.faults(), kinds);
       return spec.withFaultPolicy(policy).withTimeLimitMillis(limit).withFaults(kinds);
     }
     if (paced && asked.paced()) {
@@ -110,7 +114,8 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
   public static RunSpec afterStretches(RunSpec spec, List<String> words, List<String> possible) {
     List<String> named = Shortlist.named(words, spec.faults());
     int turns = named.size() + (int) (spec.timeLimitMillis() / MILLIS_PER_CALM_KIND);
-    List<String> timed = Shortlist.of(words, spec.faults(), turns, spec.seed());
+    List<String> timed =
+        Shortlist.withKill(words, possible, Shortlist.of(words, spec.faults(), turns, spec.seed()));
     List<String> restarts =
         possible.stream()
             .filter(kind -> FaultKind.named(kind).has(FaultKind.Trait.RESTARTS))

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -60,6 +61,34 @@ public final class Shortlist {
       chosen.add(next);
     }
     return List.copyOf(chosen);
+  }
+
+  /**
+   * The selected kinds with a kill of the leader, if {@code mixed} allows one; without a known
+   * leader, with any kill. It replaces a kind that was not named: if possible another restart, or
+   * else a kind of the most frequent track that spares the leader.
+   */
+  static List<String> withKill(List<String> words, List<String> possible, List<String> selected) {
+    String leader = FaultKind.KILL_LEADER.word();
+    String kill = possible.contains(leader) ? leader : FaultKind.KILL.word();
+    if (!words.contains("mixed") || !possible.contains(kill) || selected.contains(kill)) {
+      return selected;
+    }
+    List<String> named = named(words, selected);
+    Set<String> kinds = new TreeSet<>(selected);
+    var tracks = selected.stream().map(kind -> FaultKind.named(kind).track()).toList();
+    selected.stream()
+        .filter(kind -> QualifiedName.isUnqualified(kind) && !named.contains(kind))
+        .min(
+            Comparator.comparing(Shortlist::hitsLeader)
+                .thenComparing(kind -> !FaultKind.named(kind).has(FaultKind.Trait.RESTARTS))
+                .thenComparingInt(
+                    kind -> -Collections.frequency(tracks, FaultKind.named(kind).track())))
+        .ifPresent(spare -> {
+          kinds.remove(spare);
+          kinds.add(kill);
+        });
+    return List.copyOf(kinds);
   }
 
   /** Those of the expanded {@code kinds} that only a group, such as {@code mixed}, asks for. */

@@ -114,6 +114,13 @@ final class StretchBuilder {
     return inject(FaultKind.PARTITION_ONEWAY, target, parameters);
   }
 
+  /** A fault whose proof waits for the server to meet it. A stretch has little time for that. */
+  List<Integer> weaken(FaultKind kind, List<Role> roles, Map<String, Object> more) {
+    Map<String, Object> parameters = new TreeMap<>(more);
+    parameters.put(FaultAction.WAIT_MILLIS, 300L);
+    return inject(kind, roles, parameters);
+  }
+
   List<Integer> inject(FaultKind kind, List<Role> roles, Map<String, Object> parameters) {
     return inject(kind, new FaultTarget.Current(roles, List.of()), parameters);
   }

@@ -24,7 +24,13 @@ public record Stretches(List<String> kinds, int voters, Seed seed) implements St
       return List.of();
     }
     used.addAll(
-        List.of(FaultKind.PARTITION_ONEWAY, FaultKind.PARTITION_BRIDGE, FaultKind.KILL_ALL));
+        List.of(
+            FaultKind.PARTITION_ONEWAY,
+            FaultKind.PARTITION_BRIDGE,
+            FaultKind.KILL_ALL,
+            FaultKind.CLOCK_JUMP,
+            FaultKind.CLOCK_RATE,
+            FaultKind.DATAGRAMS));
     return allowed.stream().filter(FaultKind.words(used)::contains).toList();
   }
 

@@ -1,5 +1,6 @@
 package dev.assay.checker.exercise;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
@@ -33,6 +34,8 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
   private static final String DURING = "Meanwhile: ";
   private static final String CRASH = "Crash: ";
   private static final String UNSYNCED = "Not yet synced on ";
+  private static final String NO_SYNCFS =
+      "This assumes that the server relies on neither sync() nor syncfs(), which Assay cannot see.";
 
   /** A counterexample's circumstances in time order; if there are many, only the nearest. */
   public static List<Circumstance> of(List<Entry> history, List<Entry> evidence) {
@@ -72,7 +75,21 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
     long begin = evidence.stream().mapToLong(Entry::time).min().orElse(0);
     since(line, history, evidence).forEach(each -> all.add(each.sentence(begin)));
     all.addAll(ofCrashes(history));
+    long end = evidence.stream().mapToLong(Entry::index).max().orElse(Long.MAX_VALUE);
+    if (!all.contains(NO_SYNCFS) && discardedData(history, end)) {
+      all.add(NO_SYNCFS);
+    }
     return all;
+  }
+
+  /** Only the power losses of real disks record the bytes that they discard. */
+  private static boolean discardedData(List<Entry> history, long lastLine) {
+    return RecordedFault.all(history).stream()
+        .filter(fault -> FaultKind.of(fault.kind).equals(Optional.of(FaultKind.POWER_LOSS)))
+        .anyMatch(fault ->
+            fault.proven != null
+                && fault.asked.index() < lastLine
+                && fault.proof().contains(" unsynced bytes"));
   }
 
   /** Where each computed crash was, and what the disks had not synced then. */
@@ -89,12 +106,16 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
                   String.join(", ", Events.texts(fields, "first"))));
       Events.texts(fields, "unsynced").forEach(line -> all.add(UNSYNCED + line + "."));
     }
+    if (Events.crashes(history).stream()
+        .anyMatch(crash -> FaultKind.POWER_LOSS.word().equals(Events.fields(crash).get("kind")))) {
+      all.add(NO_SYNCFS);
+    }
     return all;
   }
 
   /** Whether a line of an explanation is one of {@link #sentences}. */
   public static boolean isSentence(String line) {
-    return Stream.of(BEFORE, DURING, CRASH, UNSYNCED).anyMatch(line::startsWith)
+    return Stream.of(BEFORE, DURING, CRASH, UNSYNCED, NO_SYNCFS).anyMatch(line::startsWith)
         || StretchSteps.includes(line);
   }
 

@@ -51,7 +51,7 @@ public final class FailoverCoverage {
 
   private record Asked(long index, @Nullable String node) {}
 
-  /** A proven fault that is in effect and has removed a minority. */
+  /** A proven fault that is in effect, and has removed a minority or is a partial partition. */
   public static final class Removal {
     private final Set<String> nodes;
     private final boolean ofLeader;
@@ -67,6 +67,11 @@ public final class FailoverCoverage {
       this.nodes = nodes;
       this.ofLeader = ofLeader;
       this.provenIndex = provenIndex;
+    }
+
+    /** Whether it has removed no node, so that an answer from any node counts. */
+    public boolean isPartial() {
+      return nodes.isEmpty();
     }
 
     /** When the majority last answered an operation invoked during the fault; -1 if never. */
@@ -139,6 +144,9 @@ public final class FailoverCoverage {
   }
 
   private Optional<Removal> removal(RecordedFault fault, Entry proof) {
+    if (PartialPartitions.is(fault, voters)) {
+      return Optional.of(new Removal(Set.of(), false, proof.index()));
+    }
     List<String> rest = new ArrayList<>(voters);
     rest.removeAll(fault.nodes);
     FaultMoment moment = new FaultMoment(fault);

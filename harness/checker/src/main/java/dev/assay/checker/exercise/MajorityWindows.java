@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MajorityWindows {
   /** Larger clusters are skipped; nine nodes already have 126 majorities of five. */
-  private static final int MOST_NODES = 9;
+  static final int MOST_NODES = 9;
 
   /** A majority is spared from entry {@code from} on, while {@code faults} hit the others. */
   record Window(List<String> majority, Entry from, long untilNanos, List<RecordedFault> faults) {}

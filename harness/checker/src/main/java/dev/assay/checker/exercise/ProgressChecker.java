@@ -273,9 +273,68 @@ public final class ProgressChecker implements Checker {
       MajorityWindows.Found found = MajorityWindows.of(history, faults, answers);
       Guarantee result = new MajorityProgress(failoverMillis, answers).judge(found.windows());
       long unchecked = found.unrecoveredNanos() / NANOS_PER_MILLI;
-      return result.verdict() == Verdict.VALID && unchecked > failoverMillis
-          ? withUnchecked(result, unchecked)
-          : result;
+      if (result.verdict() != Verdict.VALID) {
+        return result;
+      }
+      return new MajorityProgress(failoverMillis, answers)
+          .withPartial(
+              unchecked > failoverMillis ? withUnchecked(result, unchecked) : result,
+              PartialPartitions.windows(history, faults, answers),
+              Events.run(history).containsKey(Events.PARTIAL_PARTITIONS));
+    }
+
+    /** A stall under a partial partition is a violation if that is claimed, and else a note. */
+    private Guarantee withPartial(Guarantee valid, List<Window> windows, boolean claimed) {
+      for (Window window : windows) {
+        Silence silence = silence(window);
+        if (silence != null) {
+          String stall =
+              ("During the %s, a majority was fully connected, but no node answered for %s ms, the"
+                      + " declared failover time")
+                  .formatted(window.faults().getFirst().kind, failoverNanos / NANOS_PER_MILLI);
+          return claimed
+              ? stalled(silence, stall)
+              : followedBy(
+                  valid,
+                  "Note: " + stall + "; the system does not claim partial-partitions.",
+                  "partialStallAtMillis",
+                  silence.fromNanos() / NANOS_PER_MILLI);
+        }
+      }
+      String tested =
+          served.isEmpty()
+              ? "Partial partitions were not tested."
+              : "It also served under a partial partition (tested %s)."
+                  .formatted(times(served.size()));
+      return claimed ? followedBy(valid, tested, "partialJudged", served.size()) : valid;
+    }
+
+    private static Guarantee followedBy(Guarantee valid, String sentence, String name, long value) {
+      Map<String, Object> details = new TreeMap<>(valid.details());
+      details.put(name, value);
+      return Guarantee.valid(NAME, valid.reason() + " " + sentence, details);
+    }
+
+    private Guarantee stalled(Silence silence, String stall) {
+      long from = silence.fromNanos();
+      List<OperationRecord> asked =
+          silence.asked().stream()
+              .filter(each -> isBetween(each, from, from + failoverNanos))
+              .toList();
+      String links =
+          silence.window().faults().getFirst().links().stream()
+              .map(link -> String.join(" to ", link))
+              .collect(Collectors.joining(", "));
+      return Explanation.of("%s", stall)
+          .then(
+              "From %s on, only these links were cut: %s.", silence.window().from().moment(), links)
+          .then(
+              "From %d ms on, clients invoked %d operations, and none was answered in time.",
+              from / NANOS_PER_MILLI, asked.size())
+          .showing(silence.window().from())
+          .showing(asked.getFirst())
+          .invalid(NAME, "no-progress")
+          .followedBy(errors(asked));
     }
 
     /** Reports an unchecked period longer than the declared time, which could hide an outage. */

@@ -169,7 +169,10 @@ public enum FaultKind {
       on(RING).effect(UNSETTLES).hits(EACH).with(NAMED_ONLY)),
   CLOCK_RATE(
       "Make the monotonic clocks of some nodes run fast or slow, within the claimed drift",
-      on(CLOCK).draws(Parameters::claimedDrift).with(ALL_ONLY));
+      on(CLOCK).draws(Parameters::claimedDrift).with(ALL_ONLY)),
+  DATAGRAMS(
+      "Duplicate and reorder UDP datagrams between all nodes, and deliver some seconds late",
+      on(NETWORK).leastNodes(2).hits(Target.PEER_LINKS).with(ALL_ONLY));
 
   /** The names of the {@linkplain #groups groups of kinds}. */
   public static final List<String> GROUPS = FaultNames.groups();

@@ -21,6 +21,9 @@ public record Target(Nodes nodes, Function<Links, List<List<String>>> links) {
   static final Target CLIENT_LINKS = new Target(Nodes.CHOSEN, Links::ofClients);
   static final Target LINKS = new Target(Nodes.CHOSEN, Links::around);
 
+  static final Target PEER_LINKS =
+      new Target(Nodes.ALL, links -> Links.from(links.order(), links.order()));
+
   private Target(Nodes nodes) {
     this(nodes, _ -> List.of());
   }

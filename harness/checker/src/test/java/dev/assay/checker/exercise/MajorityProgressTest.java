@@ -104,6 +104,47 @@ class MajorityProgressTest {
     assertThat(guarantee.reason()).contains("served within 3599 ms (tested once; limit: 5000 ms).");
   }
 
+  /** From 10.1 s to 17 s, n1 and n3 cannot reach each other. All nodes have served before. */
+  private static Guarantee underABridge(boolean claimed, String... more) {
+    String cut =
+        fault(1, "partition-bridge", "n2", 10_000, 10_100, 17_000, 18_000)
+            .replace("['n2']", "['n2'],'links':[['n1','n3'],['n3','n1']]");
+    String before =
+        asked("n1", 5_000, 6_000, "ok")
+            + asked("n2", 6_000, 7_000, "ok")
+            + asked("n3", 7_000, 8_000, "ok");
+    String stuck = asked("n1", 10_200, 17_900, "fail") + asked("n2", 10_300, 17_900, "info");
+    return judge(
+        claimed ? "5000,'partialPartitions':true" : "5000",
+        before,
+        cut,
+        stuck,
+        String.join("", more));
+  }
+
+  @Test
+  void aStallUnderAPartialPartitionIsAViolationOnlyIfThatIsClaimed() {
+    assertThat(underABridge(true).anomaly()).isEqualTo("no-progress");
+    assertThat(underABridge(true).story().getFirst()).contains("n1 to n3, n3 to n1");
+    assertThat(underABridge(false).verdict()).isEqualTo(Verdict.VALID);
+    assertThat(underABridge(false).reason()).contains("Note: During the partition-bridge");
+  }
+
+  @Test
+  void underAPartialPartitionAnAnswerFromAnyNodeSuffices() {
+    Guarantee guarantee = underABridge(true, asked("n3", 13_000, 17_900, "ok"));
+    assertThat(guarantee.verdict()).as(guarantee.reason()).isEqualTo(Verdict.VALID);
+    assertThat(guarantee.details()).containsEntry("partialJudged", 1L);
+  }
+
+  @Test
+  void anotherFaultExcusesAStallUnderAPartialPartition() {
+    for (int begun : List.of(8_500, 12_000)) {
+      String other = fault(2, "kill", "n2", begun, begun + 100, begun + 200, begun + 300);
+      assertThat(underABridge(true, other).verdict()).isEqualTo(Verdict.VALID);
+    }
+  }
+
   @Test
   void theReasonAccountsForEveryRemoval() {
     String brief = fault(2, "kill", "n1", 20_000, 20_100, 21_000, 21_100);

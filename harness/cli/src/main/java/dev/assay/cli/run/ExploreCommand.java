@@ -96,7 +96,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
             ? Target.preferringStates(place, workloads, faults)
             : Target.of(place, workloads, faults);
     return explore(
-        explored,
+        target.nodes == null ? explored.withFreeSize() : explored,
         from,
         waivers,
         parallel != null || target.sharesMachines() ? Lanes.exactly(atOnce) : Lanes.ofMachine());

@@ -15,12 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The clocks of a cluster's nodes; empty unless a clock fault is planned. */
 public final class NodeClocks implements AutoCloseable {
   /** The file of libfaketime, below a folder of libraries. */
   public static final String LIBRARY = "faketime/libfaketimeMT.so.1";
+
+  private static final Pattern PYTHON = Pattern.compile("\\bpython[\\d.]*(\\s|$)|\\.py\\b");
 
   private final Map<String, NodeClock> clocks = new TreeMap<>();
   private final @Nullable ClockLibrary library;
@@ -66,10 +69,15 @@ public final class NodeClocks implements AutoCloseable {
     return all;
   }
 
-  /** The environment variables for a node's process. */
-  public Map<String, String> environment(String node) {
+  /**
+   * The environment variables for a node with this command. Python is patched instead where that is
+   * possible, since libfaketime makes its {@code time.sleep} fail.
+   */
+  public Map<String, String> environment(String node, List<String> command) {
     NodeClock clock = clocks.get(node);
-    return clock == null || library == null ? Map.of() : library.environment(clock);
+    boolean patched =
+        VdsoImage.here().isPresent() && command.stream().anyMatch(PYTHON.asPredicate());
+    return clock == null || library == null || patched ? Map.of() : library.environment(clock);
   }
 
   /** The library that a node's process must be able to load. */

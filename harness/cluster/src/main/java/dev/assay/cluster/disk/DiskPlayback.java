@@ -37,8 +37,9 @@ public final class DiskPlayback implements AutoCloseable {
    * @param endNanos the disk's states are known only before this time
    * @param mapped whether the node wrote through a shared mapping. A kill keeps such stores, which
    *     the journal has only from their write-back on
+   * @param straddling the syncs that follow a write across two pages, which a power loss can tear
    */
-  public record Outline(List<Call> calls, long endNanos, boolean mapped) {}
+  public record Outline(List<Call> calls, long endNanos, boolean mapped, List<Call> straddling) {}
 
   public DiskPlayback(Path journal) throws IOException {
     in = DiskJournal.open(journal);
@@ -47,7 +48,9 @@ public final class DiskPlayback implements AutoCloseable {
 
   public static Outline outline(Path journal) throws IOException {
     List<Call> calls = new ArrayList<>();
+    List<Call> straddling = new ArrayList<>();
     Map<String, String> patterns = new HashMap<>();
+    int straddled = -1;
     long end = 0;
     boolean mapped = false;
     try (DataInputStream in = DiskJournal.open(journal)) {
@@ -64,10 +67,18 @@ public final class DiskPlayback implements AutoCloseable {
           if (calls.isEmpty() || !calls.getLast().name().equals(name)) {
             calls.add(new Call(each.nanos(), name));
           }
+          if (call.kind() == Kind.WRITE) {
+            long pages =
+                SparseFile.pagesOf(call.number(), call.number() + call.data().length).count();
+            straddled = pages > 1 ? call.file() : -1;
+          } else if (straddled == call.file() && call.kind().word.equals(NamedCalls.SYNC)) {
+            straddled = -1;
+            straddling.add(new Call(each.nanos(), name));
+          }
         }
       }
     }
-    return new Outline(calls, end, mapped);
+    return new Outline(calls, end, mapped, straddling);
   }
 
   /** Applies the calls that took effect before this instant. */

@@ -112,7 +112,7 @@ record ContainerLayout(
             + ":"
             + Files.getAttribute(plan.folder(), "unix:gid");
     Map<String, String> environment = new TreeMap<>(command.environment());
-    environment.putAll(devices.clocks().environment(plan.name()));
+    environment.putAll(devices.clocks().environment(plan.name(), command.words()));
     ExposedPort inside = ExposedPort.tcp(plan.clientPort());
     HostConfig host =
         HostConfig.newHostConfig()

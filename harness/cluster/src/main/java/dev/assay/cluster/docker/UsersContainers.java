@@ -25,7 +25,7 @@ public record UsersContainers(List<String> ids, int clientPort) {
     Stream.of(
             NodeDisks.actions(),
             NodeClocks.actions(),
-            Set.of(ActionKind.UPGRADE, ActionKind.MEMBERSHIP))
+            Set.of(ActionKind.UPGRADE, ActionKind.MEMBERSHIP, ActionKind.DATAGRAMS))
         .flatMap(Set::stream)
         .forEach(kind -> why.put(kind, "it needs containers made by Assay (--cluster docker)"));
     return DockerCluster.capabilities().without(why);

@@ -81,7 +81,8 @@ public abstract class LinkHolds implements Traffic {
 
   /** Whether the action is a hold. */
   public static boolean knows(FaultAction action) {
-    return action.kind() == ActionKind.CUT && has(action, HOLD);
+    return action.kind() == ActionKind.DATAGRAMS
+        || (action.kind() == ActionKind.CUT && has(action, HOLD));
   }
 
   private static boolean has(FaultAction action, String flag) {
@@ -127,9 +128,13 @@ public abstract class LinkHolds implements Traffic {
     if (!error.isEmpty()) {
       return Evidence.skipped(error);
     }
+    boolean datagrams = action.kind() == ActionKind.DATAGRAMS;
     Hold hold =
         holds.computeIfAbsent(
-            action.id(), id -> new Hold(tokens.incrementAndGet(), id, has(action, OVERTAKE)));
+            action.id(),
+            id ->
+                new Hold(
+                    tokens.incrementAndGet(), id, datagrams || has(action, OVERTAKE), datagrams));
     begin(hold, links);
     send(hold, links);
     Map<Link, Position> seen = await(hold, links, Position.HELD, LIMIT);
@@ -181,7 +186,7 @@ public abstract class LinkHolds implements Traffic {
 
   /** Those of the links on which a test message does not arrive, although no hold stops it. */
   protected final List<Link> blocked(List<Link> links) throws IOException, InterruptedException {
-    Hold none = new Hold(tokens.incrementAndGet(), 0, false);
+    Hold none = new Hold(tokens.incrementAndGet(), 0, false, false);
     send(none, links);
     Map<Link, Position> seen = await(none, links, Position.ARRIVED, TRIAL_LIMIT);
     return links.stream().filter(link -> seen.get(link) == Position.UNSEEN).toList();

@@ -78,7 +78,9 @@ final class LocalGates implements NodeGates, GateMeter {
   @Override
   public Count count(String sender) {
     PacketGate gate = gates.get(sender);
-    return gate == null ? Count.NONE : new Count(gate.sent(), gate.delivered(), gate.used());
+    return gate == null
+        ? Count.NONE
+        : new Count(gate.sent(), gate.delivered(), gate.used(), gate.datagrams());
   }
 
   @Override

@@ -26,6 +26,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +63,10 @@ public final class NetworkFaults implements FaultFamily {
     this.clients = clients;
     this.quality = new LinkQuality(network);
     this.traffic = new NodeTraffic(network);
-    this.kinds = Set.copyOf(kinds);
+    boolean datagrams = queues && kinds.contains(ActionKind.DELAY);
+    this.kinds =
+        Stream.concat(kinds.stream(), Stream.of(ActionKind.DATAGRAMS).filter(_ -> datagrams))
+            .collect(Collectors.toUnmodifiableSet());
     this.holds = queues ? new PacketHolds(network, traffic) : null;
   }
 
@@ -77,6 +82,9 @@ public final class NetworkFaults implements FaultFamily {
 
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
+    if (holds != null && action.kind() == ActionKind.DATAGRAMS) {
+      return holds.keepDatagrams(action);
+    }
     if (holds != null && LinkHolds.knows(action)) {
       return both(action, holds::inject, clients::inject);
     }

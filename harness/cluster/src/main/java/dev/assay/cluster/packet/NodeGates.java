@@ -11,9 +11,12 @@ import java.util.Map;
  * their addresses. Calls block for a bounded time, on any thread.
  */
 public interface NodeGates {
-  /** One link's messages since {@link #open}, and whether the servers have ever used the link. */
-  record Count(long sent, long delivered, boolean used) {
-    static final Count NONE = new Count(0, 0, false);
+  /**
+   * One link's messages since {@link #open}, whether the servers have ever used the link, and how
+   * many of their datagrams overtaking holds have ever kept.
+   */
+  record Count(long sent, long delivered, boolean used, long datagrams) {
+    static final Count NONE = new Count(0, 0, false, 0);
   }
 
   /** The other ends of some links: those that lead to this node, and those that leave it. */

@@ -36,6 +36,7 @@ final class PacketGate {
   private final Counter sent = new Counter();
   private final Counter reached = new Counter();
   private final Counter delivered = new Counter();
+  private final AtomicLong datagrams = new AtomicLong();
   private @Nullable Outlet outlet;
   private int keptBytes;
   private volatile long lagNanos;
@@ -95,6 +96,11 @@ final class PacketGate {
     return delivered.count.get();
   }
 
+  /** The servers' datagrams that overtaking holds have ever kept or copied. */
+  long datagrams() {
+    return datagrams.get();
+  }
+
   /** Whether it has ever seen a server's packet. */
   boolean used() {
     return used;
@@ -141,7 +147,8 @@ final class PacketGate {
       return;
     }
     if (message && content.tcp()) {
-      holds.values().forEach(active -> active.flow = active.flow < 0 ? packet.flow() : active.flow);
+      holds.forEach((hold, active) ->
+          active.flow = active.flow < 0 && !hold.onlyDatagrams() ? packet.flow() : active.flow);
     }
     if (content.acknowledges()) {
       acknowledged.put(packet.flow(), content.acknowledged());
@@ -171,7 +178,9 @@ final class PacketGate {
 
   private void copy(QueuedPacket packet) {
     Hold hold = choose();
-    if (hold != null && fits(packet) && active(hold).copies < MOST_COPIES) {
+    if (hold != null
+        && fits(packet)
+        && active(hold).copies < (hold.onlyDatagrams() ? MOST_PACKETS / 2 : MOST_COPIES)) {
       active(hold).copies++;
       keep(new Kept(packet, false, hold, true));
     }
@@ -187,6 +196,7 @@ final class PacketGate {
   private void keep(Kept entry) {
     if (fits(entry.packet())) {
       kept.add(entry);
+      datagrams.addAndGet(entry.chooser() == null ? 0 : 1);
       keptBytes += entry.packet().bytes();
     } else {
       holds.forEach((hold, active) -> active.dropped += covers(hold, entry) ? 1 : 0);

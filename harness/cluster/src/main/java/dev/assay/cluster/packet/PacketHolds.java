@@ -1,12 +1,16 @@
 package dev.assay.cluster.packet;
 
+import dev.assay.checker.history.Events;
+import dev.assay.cluster.Deadline;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.fault.EvidenceText;
 import dev.assay.cluster.fault.LinkHolds;
 import dev.assay.cluster.proxy.Hold;
 import dev.assay.core.fault.Evidence;
+import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,12 +18,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
  * Holds between network namespaces or hosts. Each link has a {@link PacketGate} at its receiver.
  */
 final class PacketHolds extends LinkHolds {
+  private static final long DATAGRAM_MILLIS = 3_000;
+
   private final NodeNetworks network;
   private final NodeTraffic traffic;
   private final Map<String, String> addresses;
@@ -80,6 +87,21 @@ final class PacketHolds extends LinkHolds {
   @Override
   public long delivered(Link link) {
     return count(link).delivered();
+  }
+
+  /** The fault {@code datagrams} is proven once a datagram of the servers is among those kept. */
+  Evidence keepDatagrams(FaultAction action) throws IOException, InterruptedException {
+    LongSupplier kept = () -> action.links().stream().mapToLong(it -> count(it).datagrams()).sum();
+    long before = kept.getAsLong();
+    Evidence probes = inject(action);
+    if (!probes.proven()) {
+      return probes;
+    }
+    long millis = action.figure(FaultAction.WAIT_MILLIS, DATAGRAM_MILLIS);
+    return Deadline.in(Duration.ofMillis(millis)).poll(() -> kept.getAsLong() > before)
+        ? new Evidence(true, probes.proof() + "; so are datagrams of the servers", probes.details())
+        : Evidence.unproven("no UDP datagram of the servers was caught within " + millis + " ms")
+            .with(Events.INAPPLICABLE, Events.INAPPLICABLE_NOW);
   }
 
   private NodeGates.Count count(Link link) {

@@ -68,7 +68,9 @@ public final class PacketRules {
   static Capabilities capabilities(String cuts, String losses, String delays) {
     return Capabilities.of(Set.of(ActionKind.CUT, ActionKind.RESET), cuts)
         .and(Capabilities.of(Set.of(ActionKind.LOSS), losses))
-        .and(Capabilities.of(Set.of(ActionKind.DELAY, ActionKind.BANDWIDTH), delays));
+        .and(
+            Capabilities.of(
+                Set.of(ActionKind.DELAY, ActionKind.BANDWIDTH, ActionKind.DATAGRAMS), delays));
   }
 
   static String queuesLack(List<String> unshare) {

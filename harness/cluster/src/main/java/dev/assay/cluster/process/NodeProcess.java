@@ -186,7 +186,7 @@ final class NodeProcess implements FaultyNode {
   private Process launch(SystemUnderTest.Command command) throws IOException {
     List<String> words = new ArrayList<>(List.of(LAUNCHER));
     List<String> wired = new ArrayList<>(placement.starting(plan));
-    Map<String, String> environment = devices.clocks().environment(name());
+    Map<String, String> environment = devices.clocks().environment(name(), command.words());
     NodeUser user = devices.users().get(name());
     if (user != null) {
       wired.addAll(user.entering(paths(command, user)));

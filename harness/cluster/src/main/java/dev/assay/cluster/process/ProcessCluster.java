@@ -223,7 +223,16 @@ public final class ProcessCluster extends StartedCluster<NodeProcess> {
 
   /** The supported action kinds, and the reasons for the unsupported ones. */
   public static Capabilities capabilities() {
-    return ofNodes(NodeDisk.lack(false), groupsLack()).and(Capabilities.of(LinkFaults.KINDS, ""));
+    return ofNodes(NodeDisk.lack(false), groupsLack())
+        .and(Capabilities.of(LinkFaults.KINDS, ""))
+        .and(
+            Capabilities.of(
+                Set.of(ActionKind.DATAGRAMS), "the proxy carries no UDP; use --cluster namespace"));
+  }
+
+  /** The same for processes whose links have packet rules, which support these actions. */
+  public static Capabilities capabilities(Capabilities rules) {
+    return capabilities().and(rules).without(rules.lacking());
   }
 
   private static String groupsLack() {

@@ -161,7 +161,7 @@ public final class Sandbox {
               ? ""
               : "it needs the program iptables-restore (package iptables)";
       Capabilities links = PacketRules.capabilities(unshare, lack.isEmpty() ? filter : lack);
-      capabilities = ProcessCluster.capabilities().without(links.lacking());
+      capabilities = ProcessCluster.capabilities(links);
     }
     return capabilities;
   }

@@ -6,8 +6,9 @@ package dev.assay.cluster.proxy;
  * @param token identifies this injection, and its test messages
  * @param fault the id of the fault, which seeds the choice of datagrams
  * @param overtake whether it covers only the connection of the next message, and some datagrams
+ * @param onlyDatagrams whether an overtaking hold spares all connections
  */
-public record Hold(int token, int fault, boolean overtake) {
+public record Hold(int token, int fault, boolean overtake, boolean onlyDatagrams) {
   /** What became of the servers' messages when a hold ended. */
   public record Outcome(long held, long delivered, long dropped, long shuffled, long duplicated) {
     public static final Outcome NONE = new Outcome(0, 0, 0, 0, 0);

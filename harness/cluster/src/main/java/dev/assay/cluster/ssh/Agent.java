@@ -97,7 +97,8 @@ final class Agent implements AgentCalls {
   @Override
   public synchronized Facts examine(String noRoot) throws IOException, InterruptedException {
     String root = Privileges.admin() ? "" : "it needs root: " + noRoot;
-    Capabilities local = ProcessCluster.capabilities();
+    Capabilities local =
+        ProcessCluster.capabilities().and(Capabilities.of(Set.of(ActionKind.DATAGRAMS), ""));
     HostFilter opened = HostFilter.open(root);
     filter = opened;
     Map<ActionKind, String> lacking = new TreeMap<>(opened.capabilities().lacking());

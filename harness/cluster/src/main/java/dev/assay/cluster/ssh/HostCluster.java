@@ -1,5 +1,6 @@
 package dev.assay.cluster.ssh;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Disconnection;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.Parallel;
@@ -87,7 +88,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     }
     Set<ActionKind> ofNodes =
         new TreeSet<>(layout.hosts().getFirst().facts.capabilities().actions());
-    ofNodes.removeAll(LinkFaults.KINDS);
+    ofNodes.removeAll(ActionKind.on(FaultKind.Track.NETWORK));
     this.network = new NodeNetworks(nodes);
     NetworkFaults links =
         new NetworkFaults(network, new LinkFaults(proxy()), LinkFaults.KINDS, true);
@@ -176,7 +177,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
           HostClock.write(plan.plan().folder(), host.clockOffset());
           layout.tunnels().put(plan.name(), new Tunnel(host, plan.plan().clientPort()));
         });
-    if (planned.stream().anyMatch(LinkFaults.KINDS::contains)) {
+    if (planned.stream().anyMatch(ActionKind.on(FaultKind.Track.NETWORK)::contains)) {
       Optional<EnvironmentException> problem =
           Hosts.unreachable(layout.hosts()).values().stream().findAny();
       if (problem.isPresent()) {

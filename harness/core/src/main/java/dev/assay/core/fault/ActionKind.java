@@ -35,6 +35,9 @@ public enum ActionKind {
   /** Blocks all traffic on a link. */
   CUT,
 
+  /** Keeps some UDP datagrams, and copies of others, and delivers them shuffled at the end. */
+  DATAGRAMS,
+
   /** Adds {@code delayMillis}, plus or minus {@code jitterMillis}, to a link's latency. */
   DELAY,
 

@@ -24,10 +24,10 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Ensures that a run tests failover. A fault that has removed a minority is <em>held</em> past its
- * planned end until the majority serves or the declared failover time has passed. If the plan has
- * not tested the leader (or each node, if no leader is known) by the time limit, faults are
- * <em>added</em>, one at a time while the cluster serves. Confined to the driver.
+ * Ensures that a run tests failover. A partial partition, or a fault that has removed a minority,
+ * is <em>held</em> past its planned end until the majority serves or the declared failover time has
+ * passed. If the plan has not tested the leader (or each node, if no leader is known) by the time
+ * limit, faults are <em>added</em>, one at a time while the cluster serves. Confined to the driver.
  */
 final class FailoverProducer implements Producer {
   private static final long LOOK_NANOS = 20_000_000;
@@ -61,6 +61,9 @@ final class FailoverProducer implements Producer {
 
   /** Whether the last hold timed out. The checker decides whether the system is to blame. */
   private boolean expired;
+
+  /** Many correct systems stall under partial partitions, and one stall shows that. */
+  private boolean partialStalled;
 
   private enum Phase {
     AT_LIMIT,
@@ -140,15 +143,21 @@ final class FailoverProducer implements Producer {
     long now = driver.now();
     if (removal == null
         || expired
+        || (removal.isPartial() && partialStalled)
         || coverage.crashed()
         || (removal.servedNanos() >= 0 && plannedEndNanos - removal.servedNanos() < RECENT_NANOS)) {
       return false;
     }
     long waiting = removal.waitingSinceNanos() < 0 ? 0 : now - removal.waitingSinceNanos();
-    expired =
+    boolean over =
         waiting > settings.failoverMillis() * 1_000_000 + MARGIN_NANOS
             || now - plannedEndNanos > mostHoldNanos();
-    return !expired;
+    if (removal.isPartial()) {
+      partialStalled = over;
+    } else {
+      expired = over;
+    }
+    return !over;
   }
 
   /** First called at the time limit, while clients still run. */

@@ -215,6 +215,9 @@ public final class Runner implements Execution {
     } else if (settings.failoverMillis() >= 0) {
       value.put(Events.FAILOVER, settings.failoverMillis());
     }
+    if (settings.partialPartitions()) {
+      value.put(Events.PARTIAL_PARTITIONS, true);
+    }
     main.describe(value);
     return value;
   }

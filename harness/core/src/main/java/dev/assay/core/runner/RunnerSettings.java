@@ -14,6 +14,7 @@ package dev.assay.core.runner;
  *     0 if it guarantees no failover, -1 if unknown
  * @param finalNanos how long the final reads may take
  * @param interruptNanos how long healing may take after an interrupt
+ * @param partialPartitions whether the system claims its failover time under these too
  */
 public record RunnerSettings(
     long timeLimitNanos,
@@ -24,7 +25,8 @@ public record RunnerSettings(
     long recoveryNanos,
     long failoverMillis,
     long finalNanos,
-    long interruptNanos) {
+    long interruptNanos,
+    boolean partialPartitions) {
   private static final long SECOND = 1_000_000_000;
 
   public RunnerSettings {
@@ -40,17 +42,46 @@ public record RunnerSettings(
     }
   }
 
+  /** For a system that makes no claim on partial partitions. */
+  public RunnerSettings(
+      long timeLimitNanos,
+      long graceNanos,
+      long operationNanos,
+      long nemesisNanos,
+      long startNanos,
+      long recoveryNanos,
+      long failoverMillis,
+      long finalNanos,
+      long interruptNanos) {
+    this(
+        timeLimitNanos,
+        graceNanos,
+        operationNanos,
+        nemesisNanos,
+        startNanos,
+        recoveryNanos,
+        failoverMillis,
+        finalNanos,
+        interruptNanos,
+        false);
+  }
+
+  public RunnerSettings withPartialPartitions(boolean claimed) {
+    return with(nemesisNanos, startNanos, claimed);
+  }
+
   /** A copy with more time for beginning and ending a fault. */
   public RunnerSettings withSlowerNemesis(long extraNanos) {
-    return with(nemesisNanos + extraNanos, startNanos);
+    return with(nemesisNanos + extraNanos, startNanos, partialPartitions);
   }
 
   /** A copy with enough time for a bootstrap, and for nodes to serve after it. */
   public RunnerSettings withInit(long initNanos) {
-    return with(nemesisNanos, Math.max(startNanos, initNanos + 2 * recoveryNanos));
+    return with(
+        nemesisNanos, Math.max(startNanos, initNanos + 2 * recoveryNanos), partialPartitions);
   }
 
-  private RunnerSettings with(long nemesis, long start) {
+  private RunnerSettings with(long nemesis, long start, boolean partial) {
     return new RunnerSettings(
         timeLimitNanos,
         graceNanos,
@@ -60,7 +91,8 @@ public record RunnerSettings(
         recoveryNanos,
         failoverMillis,
         finalNanos,
-        interruptNanos);
+        interruptNanos,
+        partial);
   }
 
   /** The defaults for the given time limit and guaranteed recovery time. */

@@ -61,6 +61,9 @@ public final class Abilities {
   /** Claims to survive a power loss in which only a sync of its folder makes a name durable. */
   public record SyncsFolders() {}
 
+  /** Claims its failover time whenever a majority is fully connected, whatever else is cut. */
+  public record PartialPartitions() {}
+
   /** Keeps running on damaged files, so that healing cannot undo the damage. */
   public record LastingDamage() {}
 

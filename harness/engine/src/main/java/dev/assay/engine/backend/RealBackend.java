@@ -1,5 +1,6 @@
 package dev.assay.engine.backend;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.docker.ContainerReaper;
@@ -189,6 +190,10 @@ abstract class RealBackend implements Backend {
   /** The actions for which the cluster must be prepared. */
   final Set<ActionKind> planned(TestDefinition test) {
     Set<ActionKind> planned = new TreeSet<>(FaultKinds.actions(test.spec().faults()));
+    planned.addAll(
+        FaultKinds.actions(test.spec().faultPolicy().swarm()).stream()
+            .filter(ActionKind.on(FaultKind.Track.CLOCK)::contains)
+            .toList());
     if (test.faults().fixed()
         && Plan.of(test.faults().plan()).watchesDisks()
         && hasDisks(test.spec())) {

@@ -24,6 +24,7 @@ import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.stall.DriverWatchdog;
 import dev.assay.core.stall.OpenClients;
+import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.InterruptedRunException;
@@ -138,6 +139,8 @@ final class RealStage implements Stage {
     long slowStart = Math.max(0, system.claims().recoveryMillis() - USUAL_RECOVERY_MILLIS);
     RunnerSettings settings =
         RunnerSettings.of(limit, grace, system.claims().recoveryMillis(), failover)
+            .withPartialPartitions(
+                system.server().ability(Abilities.PartialPartitions.class).isPresent())
             .withInit(initMillis() * 1_000_000)
             .withSlowerNemesis(
                 backend.faultTime(spec).plusMillis(slowStart + SLOW_PROOF_MILLIS).toNanos());

@@ -27,6 +27,9 @@ public final class Events {
    */
   public static final String FOLLOWS_LEADER = "followsLeader";
 
+  /** A field of the run event, if the system claims to serve under partial partitions. */
+  public static final String PARTIAL_PARTITIONS = "partialPartitions";
+
   /** A field of {@link #RUN}: the nodes of each group that clients do not use, if there are any. */
   public static final String GROUPS = "groups";
 

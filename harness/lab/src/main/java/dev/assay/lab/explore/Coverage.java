@@ -64,7 +64,8 @@ final class Coverage {
         seen.electionMillis(),
         seen.ignoresClocks(),
         List.of(),
-        newStates);
+        newStates,
+        seen.writing());
   }
 
   /** Beside computed states, live trials have no time for further points that only they reach. */

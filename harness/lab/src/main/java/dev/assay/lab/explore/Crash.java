@@ -1,6 +1,7 @@
 package dev.assay.lab.explore;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.plan.NodeSignal;
 import dev.assay.core.plan.Serving;
@@ -27,6 +28,9 @@ enum Crash {
 
   /** Like {@link #ERROR} without the restart: the other nodes must replace their leader. */
   LASTING_ERROR(FaultKind.DISK_ERROR, "I/O error without restart", 1),
+
+  /** Every sync with data fails while the node completes a bare quorum, which then relies on it. */
+  FAILED_WRITE_BACK(FaultKind.DISK_ERROR, "failed write-back", 0.1),
 
   /** The node's connections break while its disk call is blocked. */
   RESET(FaultKind.RESET, "reset", 0.3),
@@ -76,6 +80,10 @@ enum Crash {
                   && point.phase().equals(Scenarios.NORMAL)
                   && point.role().equals("leader")
                   && target.minority() > 0;
+          case FAILED_WRITE_BACK ->
+              point.event().startsWith("sync:")
+                  && point.phase().equals(Scenarios.NORMAL)
+                  && !point.repeated();
           case RESET -> point.atDiskCall() && started;
           case BIT_FLIP, TRUNCATION ->
               started
@@ -107,6 +115,10 @@ enum Crash {
     if (this == BIT_FLIP || this == TRUNCATION) {
       return damage(point, healed(base.first(point.step() + 1), target, ""), target, random);
     }
+    if (this == FAILED_WRITE_BACK) {
+      return failedWriteBack(
+          point.node(), base.first(1).workingAtMost(Scenarios.WORK_MILLIS), target);
+    }
     List<String> node = this == BLACKOUT ? target.roles(false) : List.of(point.node());
     Script script = reach(point, base);
     if (point.event().isEmpty() || (point.atDiskCall() && kind != FaultKind.DISK_ERROR)) {
@@ -120,9 +132,29 @@ enum Crash {
     boolean othersDown = script.open().stream().filter(Crash::stops).count() > (down ? 1 : 0);
     boolean may = (down || this == ERROR) && !script.duringStart() && target.minority() > 0;
     String phase = "recovery from " + word;
-    return may && (othersDown || random.nextInt(4) == 0)
-        ? takeOver(script, point.node(), target, phase)
-        : healed(script, target, phase);
+    if (may && (othersDown || random.nextInt(down ? 4 : 2) == 0)) {
+      return takeOver(script, point.node(), target, phase);
+    }
+    if (this == ERROR && !script.duringStart() && target.can(FaultKind.POWER_LOSS)) {
+      // What the error has kept from the disk is still in the node's memory.
+      script = script.begin(POWER_LOSS.kind.word(), target.roles(false));
+    }
+    return healed(script, target, phase);
+  }
+
+  /** A node that retries its failed syncs acknowledges writes, and lacks them after a restart. */
+  private Script failedWriteBack(String victim, Script start, Target target) {
+    List<String> others = target.without(List.of(victim));
+    List<String> behind = others.subList(others.size() - target.minority(), others.size());
+    Script bare =
+        behind.isEmpty()
+            ? start
+            : start.begin(Scenarios.KILL, behind).set(Serving.SERVE, target.without(behind));
+    Script failing =
+        bare.begin(kind.word(), List.of(victim))
+            .set(Parameters.FAILING, Parameters.WRITE_BACK)
+            .work(AFFECTED_MILLIS);
+    return takeOver(failing, victim, target, "recovery from " + word);
   }
 
   /**

@@ -148,6 +148,7 @@ final class CrashTrials implements TrialSource {
             + (point.phase().equals(Scenarios.FIRST_START) ? EMPTY : 0)
             + (point.repeated() ? DEEPER : 0)
             + (isComputed(point, aim.crash()) ? FAMILIAR : 0)
+            - (lacksFailedWriteBack(aim) ? Likeness.POINT.cost / 2 : 0)
             - (lacksKill(aim) ? Likeness.POINT.cost / 2 : 0)
             + misses.getOrDefault(point.key(), 0);
     for (Likeness likeness : Likeness.values()) {
@@ -179,6 +180,11 @@ final class CrashTrials implements TrialSource {
         && states.isOn()
         && !states.covers(aim.point().key())
         && 4 * uses(Likeness.KIND, aim) <= 3 * results.size();
+  }
+
+  /** No computed state stands for this crash, so it comes first, once. */
+  private boolean lacksFailedWriteBack(CrashAim aim) {
+    return aim.crash() == Crash.FAILED_WRITE_BACK && uses(Likeness.KIND, aim) == 0;
   }
 
   /** Basic points are divided among the shards. A deeper one belongs to the shard that found it. */

@@ -50,9 +50,9 @@ public final class ExploreFiles {
 
   /** The first line of the journal: only the same command can resume a search. */
   private record Head(int format, long seed, String command) {
-    /** Older journals never name this hosting. */
+    /** Older journals never name this hosting, and differ in whether they name this size. */
     private Head plain() {
-      return new Head(format, seed, command.replace(" --cluster process", ""));
+      return new Head(format, seed, command.replaceAll(" --cluster process| --nodes 3(?!\\d)", ""));
     }
   }
 
@@ -196,6 +196,7 @@ public final class ExploreFiles {
 
   private List<String> notes(Target target, Sources sources) {
     List<String> notes = new ArrayList<>(sources.states.notes());
+    sources.learning.note().ifPresent(notes::add);
     if (!hasRoom()) {
       notes.add(
           "The recordings have reached %d GiB, so no further ones were kept."

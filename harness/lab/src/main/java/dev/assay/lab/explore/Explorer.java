@@ -3,6 +3,7 @@ package dev.assay.lab.explore;
 import dev.assay.checker.exercise.Circumstance;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.CrashState;
@@ -175,6 +176,9 @@ public final class Explorer {
     if (job.state().control()) {
       return outcome.doubted("the live restart had passed");
     }
+    if (job.state().loss() == DiskLoss.FOLDERS && !target.reach().syncsFolders()) {
+      return outcome.doubted("only a note, since file-system: posix is not claimed");
+    }
     return outcome.missedDeadline() && !job.alone() && !findings.knows(outcome)
         ? outcome.doubted("this counts only if it also happens alone")
         : outcome;
@@ -187,7 +191,7 @@ public final class Explorer {
         vetted(result.outcome())
             .with(files.hasRoom() ? seen : seen.with(seen.points(), List.of()), endMillis);
     errors = outcome.status() == Status.ERROR ? errors + 1 : 0;
-    if (errors > 0 && (errors >= MOST_ERRORS || trials.isEmpty())) {
+    if (errors > 0 && (errors >= MOST_ERRORS || (trials.isEmpty() && !seen.ignoresClocks()))) {
       String hint =
           target.watchesDisks()
               ? "; explore puts the server's data on a FUSE file system: if the server cannot run"

@@ -6,6 +6,7 @@ import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,10 +14,16 @@ import org.jspecify.annotations.Nullable;
 final class LearningTrials implements TrialSource {
   private static final long SLOW_WORK_MILLIS = 2_000;
 
+  private static final int MOST_EXTENSIONS = 3;
+
   private final StateTrials states;
   private final List<Script> unlearned;
   private final Set<Script> relearned = new HashSet<>();
   private int running;
+  private int extensions;
+
+  /** The recording with the most sustained writes. */
+  private @Nullable Writing longest;
 
   LearningTrials(Target target, StateTrials states) {
     this.states = states;
@@ -51,6 +58,27 @@ final class LearningTrials implements TrialSource {
         && !relearned.contains(outcome.job().script());
   }
 
+  /** Snapshots and new log files come only after many writes. */
+  private void extend(Script script, Writing writing) {
+    longest = longest == null || writing.writes() > longest.writes() ? writing : longest;
+    if (writing.nextMillis() > 0 && extensions++ < MOST_EXTENSIONS) {
+      List<Script.Step> steps = new ArrayList<>(Script.of("").work(writing.nextMillis()).steps());
+      steps.addAll(script.steps().stream().dropWhile(Script.Step::works).toList());
+      unlearned.addFirst(script.withSteps(steps));
+    }
+  }
+
+  /** The rare calls must be known early, since the states at their points take time too. */
+  @Override
+  public boolean isUrgent(Turn turn) {
+    return running == 0 && !isDone() && Scenarios.isSustained(unlearned.getFirst());
+  }
+
+  /** How far the writes have reached, for the user. */
+  Optional<String> note() {
+    return Optional.ofNullable(longest).map(Writing::note);
+  }
+
   /** All states of a scenario depend on one recording, so a failed one gets a second try. */
   @Override
   public void ended(Outcome outcome) {
@@ -64,6 +92,10 @@ final class LearningTrials implements TrialSource {
       relearned.addAll(List.of(script, unlearned.getFirst()));
     } else if (failed && states.isOn() && relearned.add(script)) {
       unlearned.add(script);
+    }
+    Writing writing = outcome.seen().writing();
+    if (writing != null && !failed) {
+      extend(script, writing);
     }
     if (--running == 0 && isDone()) {
       states.learned();

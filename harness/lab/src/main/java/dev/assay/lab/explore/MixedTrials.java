@@ -33,6 +33,7 @@ final class MixedTrials implements TrialSource {
   private int missesOfAllClocks;
   private boolean clockProven;
   private int mixes;
+  private final List<Script> partial;
 
   /** The shortest election of a learning trial; 0 if there was none. */
   private long electionMillis;
@@ -42,17 +43,26 @@ final class MixedTrials implements TrialSource {
     this.coverage = coverage;
     this.learning = learning;
     this.stretches = stretches;
+    this.partial = new ArrayList<>(Scenarios.partialPartitions(target));
   }
 
   @Override
   public @Nullable Job next(Turn turn) {
+    Script cut = partial.stream().filter(turn.omission()::allows).findFirst().orElse(null);
+    if (cut != null) {
+      return new Job(Purpose.MIX, cut);
+    }
     return learning.isDone() ? new Job(Purpose.MIX, mutations(turn).mixed(workload(turn))) : null;
   }
 
-  /** The first two mixes expose registers and sessions to faults of links and clocks. */
+  /**
+   * The first two mixes expose registers and sessions to faults of links and clocks. Nothing else
+   * tests a claim on partial partitions.
+   */
   @Override
   public boolean isUrgent(Turn turn) {
-    return mixes < 2 && !stretches.inFirstPass();
+    return (mixes < 2 && !stretches.inFirstPass())
+        || partial.stream().anyMatch(turn.omission()::allows);
   }
 
   /** A variation of a trial that reached something new. */
@@ -91,7 +101,7 @@ final class MixedTrials implements TrialSource {
 
   @Override
   public void started(Job job) {
-    if (job.purpose() == Purpose.MIX) {
+    if (job.purpose() == Purpose.MIX && !partial.remove(job.script())) {
       String workload = job.script().workload();
       mixes++;
       uses.merge(workload, 1, Integer::sum);

@@ -254,7 +254,33 @@ final class Observer {
             .flatMap(each -> FaultKind.of(each.f()).stream())
             .anyMatch(kind -> kind.track() == FaultKind.Track.CLOCK);
     List<CrashPoint> points = places.values().stream().map(Place::point).toList();
-    return new Seen(points, templates, roles, electionMillis(), ignoresClocks);
+    return new Seen(points, templates, roles, electionMillis(), ignoresClocks).with(writing());
+  }
+
+  private @Nullable Writing writing() {
+    return phases().stream()
+        .filter(phase -> phase.name().equals(Scenarios.NORMAL))
+        .filter(_ -> target.watchesDisks() && Scenarios.isSustained(script))
+        .map(phase -> Writing.of(history, calls.values(), phase.from(), phase.to()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** For each file, a sync of normal operation whose write a power loss can tear. */
+  private Stream<Place> torn(Phase phase, String node, CrashPoint end) {
+    DiskPlayback.Outline disk = disks.get(node);
+    CrashPoint point =
+        new CrashPoint(
+            Scenarios.ACROSS_PAGES, end.role(), end.node(), "", "", "", false, end.step(), 0);
+    return disk == null || !phase.name().equals(Scenarios.NORMAL)
+        ? Stream.empty()
+        : disk.straddling().stream()
+            .filter(call -> call.nanos() >= phase.from() && call.nanos() < phase.to())
+            .map(call ->
+                place(
+                    point.at(call.name(), "", Scenarios.ACROSS_PAGES, false, 0),
+                    node,
+                    call.nanos()));
   }
 
   /** The nodes in the order of {@link Target#roles}. */
@@ -350,6 +376,7 @@ final class Observer {
         new CrashPoint(
             phase.name(), role, called, "", "", phase.name(), false, phase.step(), UNTIMED_MILLIS);
     List<Place> points = atCalls(phase, node, end, subject);
+    points.addAll(torn(phase, node, end).toList());
     boolean works =
         !disks.isEmpty() && !calls(node, (phase.from() + phase.to()) / 2, phase.to()).isEmpty();
     if (phase.step() >= 0 && (subject || (works && subjects(phase).isEmpty()))) {

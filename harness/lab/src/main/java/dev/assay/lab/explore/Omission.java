@@ -22,7 +22,8 @@ record Omission(Set<String> faults, Set<CrashSite> sites, Set<String> workloads)
         target.kinds().stream().filter(kind -> allowsFamily(FaultFamilies.of(kind))).toList(),
         target.namesLeader(),
         target.states(),
-        target.catalog());
+        target.catalog(),
+        target.reach());
   }
 
   private boolean allowsFamily(String family) {

@@ -126,7 +126,12 @@ record Outcome(
         case MIX, VARY -> Mutations.pair(script.workload(), String.join(", ", script.kinds()));
         case STRETCH -> {
           int count = script.stretches().size();
-          yield script.workload() + " in " + count + (count == 1 ? " stretch" : " stretches");
+          String size = script.nodes() == null ? "" : " on " + script.nodes() + " nodes";
+          yield script.workload()
+              + " in "
+              + count
+              + (count == 1 ? " stretch" : " stretches")
+              + size;
         }
         case REPLAY -> "replay finding " + finding;
         case SHRINK ->
@@ -145,6 +150,7 @@ record Outcome(
    * @param ignoresClocks whether it had a clock fault that was not proven, or did not start
    * @param suspects the stretches that probably caused its violation
    * @param states the crash states at its new points, if it was recorded
+   * @param writing null unless it has learned from sustained writes
    */
   record Seen(
       List<CrashPoint> points,
@@ -153,7 +159,8 @@ record Outcome(
       long electionMillis,
       boolean ignoresClocks,
       List<Long> suspects,
-      List<StateCut> states) {
+      List<StateCut> states,
+      @Nullable Writing writing) {
     static final Seen NOTHING = new Seen(List.of(), List.of(), "", 0, false);
 
     Seen { // Older journals lack these.
@@ -167,16 +174,28 @@ record Outcome(
         String roles,
         long electionMillis,
         boolean ignoresClocks) {
-      this(points, templates, roles, electionMillis, ignoresClocks, List.of(), List.of());
+      this(points, templates, roles, electionMillis, ignoresClocks, List.of(), List.of(), null);
     }
 
     static Seen suspecting(List<Long> stretches) {
-      return new Seen(List.of(), List.of(), "", 0, false, stretches, List.of());
+      return new Seen(List.of(), List.of(), "", 0, false, stretches, List.of(), null);
     }
 
     Seen with(List<CrashPoint> otherPoints, List<StateCut> otherStates) {
       return new Seen(
-          otherPoints, templates, roles, electionMillis, ignoresClocks, suspects, otherStates);
+          otherPoints,
+          templates,
+          roles,
+          electionMillis,
+          ignoresClocks,
+          suspects,
+          otherStates,
+          writing);
+    }
+
+    Seen with(@Nullable Writing other) {
+      return new Seen(
+          points, templates, roles, electionMillis, ignoresClocks, suspects, states, other);
     }
   }
 

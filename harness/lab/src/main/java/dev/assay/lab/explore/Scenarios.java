@@ -4,6 +4,7 @@ import static dev.assay.core.plan.Serving.REJOIN;
 import static dev.assay.core.plan.Serving.SERVE;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.Parameters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,6 +14,7 @@ record Scenarios(Target target, List<String> roles) {
   static final String KILL = FaultKind.KILL.word();
   static final String FIRST_START = "first start";
   static final String NORMAL = "normal operation";
+  static final String ACROSS_PAGES = "a write across two pages";
   static final String RESTART = "restart of all nodes";
 
   /** Long enough for some acknowledged writes. */
@@ -34,11 +36,42 @@ record Scenarios(Target target, List<String> roles) {
         all.add(scenarios.reliedOn(scenarios.deposedLeader(start)));
       }
       // Its control must pass before any crash state is tried.
+      all.sort(Comparator.comparing(script -> !isSustained(script)));
       all.sort(
           Comparator.comparing(
               script -> script.steps().stream().noneMatch(step -> step.phase().equals(RESTART))));
     }
     return all;
+  }
+
+  /** Whether a script only writes at the busy rate, and then restarts one node. */
+  static boolean isSustained(Script script) {
+    return script.busy()
+        && script.faults().size() == 1
+        && script.kinds().contains(KILL)
+        && script.steps().stream().allMatch(step -> step.phase().isEmpty());
+  }
+
+  /** Each partial partition that may disturb the leader, for longer than the claimed time. */
+  static List<Script> partialPartitions(Target target) {
+    long millis = target.reach().partialMillis();
+    if (millis == 0 || target.minority() == 0) {
+      return List.of();
+    }
+    Script start = Script.of(target.prefer("register")).work(2 * WORK_MILLIS);
+    List<Script> cuts = new ArrayList<>();
+    for (String node : target.roles(false).subList(0, 2)) {
+      if (target.can(FaultKind.PARTITION_ONEWAY)) {
+        Script cut = start.begin(FaultKind.PARTITION_ONEWAY.word(), List.of(node));
+        cuts.addAll(List.of(cut.set(Parameters.INBOUND, true), cut.set(Parameters.INBOUND, false)));
+      }
+    }
+    if (target.can(FaultKind.PARTITION_BRIDGE)) {
+      cuts.add(
+          cuts.size() / 2,
+          start.begin(FaultKind.PARTITION_BRIDGE.word(), target.roles(false).subList(1, 2)));
+    }
+    return cuts.stream().map(cut -> cut.work(millis * 3 / 2).end().work(WORK_MILLIS)).toList();
   }
 
   /** Each scenario that is possible, appended to a script after which all nodes serve. */

@@ -1,5 +1,6 @@
 package dev.assay.lab.explore;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A trial's schedule while it is written, in the form that a search's journal stores. Immutable.
@@ -24,9 +26,19 @@ import java.util.stream.Stream;
  * @param busy whether clients work at several times the usual rate
  * @param duringStart whether the steps are taken while the cluster starts for the first time
  */
-record Script(String workload, boolean busy, boolean duringStart, List<Step> steps) {
+record Script(
+    String workload,
+    boolean busy,
+    boolean duringStart,
+    List<Step> steps,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer nodes) {
   /** The time between two consecutive steps. */
   private static final long STEP_MILLIS = 10;
+
+  /** For the search's usual number of nodes. */
+  Script(String workload, boolean busy, boolean duringStart, List<Step> steps) {
+    this(workload, busy, duringStart, steps, null);
+  }
 
   /**
    * The beginning or the end of a fault, or a period of client work.
@@ -62,7 +74,11 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
   }
 
   Script withSteps(List<Step> others) {
-    return new Script(workload, busy, duringStart, List.copyOf(others));
+    return new Script(workload, busy, duringStart, List.copyOf(others), nodes);
+  }
+
+  Script onNodes(int count) {
+    return new Script(workload, busy, duringStart, steps, count);
   }
 
   Script workingAtLeast(long millis) {
@@ -73,8 +89,15 @@ record Script(String workload, boolean busy, boolean duringStart, List<Step> ste
             .toList());
   }
 
+  Script workingAtMost(long millis) {
+    return withSteps(
+        steps.stream()
+            .map(step -> step.millis() > millis ? work(millis).steps.getLast() : step)
+            .toList());
+  }
+
   Script withWorkload(String other) {
-    return new Script(other, busy, duringStart, steps);
+    return new Script(other, busy, duringStart, steps, nodes);
   }
 
   Script plus(Step step) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,17 @@ import java.util.stream.Stream;
 record StateCuts(Target target, Map<String, Outline> disks, String link) {
   /** Where and when a crash point was recorded. {@code leader} may be empty. */
   record Place(CrashPoint point, String node, long nanos, String leader) {}
+
+  /** The first pass tries each of these once per file, if it differs from the simpler crashes. */
+  private static final Set<DiskLoss> SPECIAL =
+      Set.of(DiskLoss.ZEROS, DiskLoss.TORN, DiskLoss.FOLDERS);
+
+  private static List<String> special(CrashPoint point, DiskLoss loss) {
+    boolean first = point.phase().equals(Scenarios.FIRST_START);
+    return point.event().startsWith("sync:") && !first
+        ? List.of(loss + " " + point.file())
+        : List.of();
+  }
 
   private boolean mapped() {
     return disks.values().stream().anyMatch(Outline::mapped);
@@ -70,12 +82,12 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
           Map<String, DiskImage> images = playback.after(loss);
           List<Long> digests = images.values().stream().map(DiskImage::digest).toList();
           int shape = Objects.requireNonNull(images.get(place.node())).shape();
-          StateCut cut =
-              cut(
-                  place,
-                  simplest.computeIfAbsent(digests, _ -> loss),
-                  goals(place.point(), loss, losses),
-                  shape);
+          DiskLoss name = simplest.computeIfAbsent(digests, _ -> loss);
+          List<String> goals =
+              name == loss && SPECIAL.contains(loss)
+                  ? special(place.point(), loss)
+                  : goals(place.point(), loss, losses);
+          StateCut cut = cut(place, name, goals, shape);
           // At the end of a phase, each node that took part must be relied on in turn.
           List<String> order = place.point().event().isEmpty() ? cut.first() : List.of();
           distinct.merge(

@@ -62,6 +62,10 @@ final class StateTrials implements TrialSource {
   private boolean hasControl;
   private boolean trusted;
   private boolean mapped;
+
+  /** The first violation under a model of the file system that is not claimed. */
+  private @Nullable Outcome unclaimed;
+
   private int controls;
   private int starts;
   private int withoutQuorum;
@@ -120,6 +124,7 @@ final class StateTrials implements TrialSource {
   List<StateCut> add(List<StateCut> cuts, boolean learned) {
     List<StateCut> added =
         cuts.stream()
+            .filter(cut -> unclaimed == null || !isUnclaimed(cut))
             .filter(cut -> cut.control() ? !hasControl : !known.containsAll(cut.points()))
             .toList();
     for (StateCut cut : added) {
@@ -280,6 +285,9 @@ final class StateTrials implements TrialSource {
       }
     } else if (outcome.job().finding() > 0) {
       return;
+    } else if (isUnclaimed(cut) && !outcome.anomaly().isEmpty()) {
+      unclaimed = unclaimed == null ? outcome : unclaimed;
+      untried.keySet().removeIf(this::isUnclaimed);
     } else if (status == Status.VALID || status == Status.INVALID) {
       checked(outcome, cut);
     } else if (repeated.add(cut)) {
@@ -293,6 +301,10 @@ final class StateTrials implements TrialSource {
           .filter(point -> !results.containsKey(point))
           .forEach(begunPoints::remove);
     }
+  }
+
+  private boolean isUnclaimed(StateCut cut) {
+    return cut.loss() == DiskLoss.FOLDERS && !target.reach().syncsFolders();
   }
 
   /** A missed deadline that a finding now {@code explains} needs no trial of its own. */
@@ -346,10 +358,23 @@ final class StateTrials implements TrialSource {
             .formatted(
                 Wording.count(starts, "cluster start"),
                 Wording.count(results.size(), "crash point")));
+    if (unclaimed != null) {
+      notes.add(
+          ("A power loss that keeps only the names in synced folders, as POSIX allows but neither"
+               + " ext4 nor XFS does, violated %s (see %s). Claim file-system: posix to make that a"
+               + " finding.")
+              .formatted(unclaimed.anomaly(), unclaimed.folder()));
+    }
     if (mapped) {
       notes.add(
           "The server writes through a shared mapping, so kills are tried only in live trials.");
     }
+    notes.addAll(startNotes());
+    return notes;
+  }
+
+  private List<String> startNotes() {
+    List<String> notes = new ArrayList<>();
     if (withoutQuorum > 0) {
       notes.add(
           "In %s, the bare majority served only after the other nodes had started."

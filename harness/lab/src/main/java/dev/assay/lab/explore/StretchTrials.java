@@ -1,5 +1,6 @@
 package dev.assay.lab.explore;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.run.Seed;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.Outcome.Job;
@@ -47,6 +48,11 @@ final class StretchTrials implements TrialSource {
   /** Whether the first stretch has shown a violation, which would end every further trial early. */
   private boolean firstFails;
 
+  /** Whether a cluster has failed to start with clock faults, or with more nodes. */
+  private boolean clocksFail;
+
+  private boolean largerFails;
+
   StretchTrials(Target target, Shard shard) {
     this.target = target;
     this.seed = new Seed(target.place().seed()).fork(shard.index());
@@ -68,14 +74,20 @@ final class StretchTrials implements TrialSource {
   @Override
   public @Nullable Job next(Turn turn) {
     Target allowed = turn.omission().from(target);
-    List<String> kinds = allowed.stretchKinds();
+    List<String> kinds =
+        allowed.stretchKinds().stream()
+            .filter(kind -> !clocksFail || FaultKind.named(kind).track() != FaultKind.Track.CLOCK)
+            .toList();
     if (kinds.isEmpty() || failures >= MOST_FAILURES) {
       return null;
     }
     List<String> suited = allowed.stretchWorkloads();
     String usual = suited.contains("register") ? "register" : suited.getFirst();
     Script script = Script.of(trials % 4 < 3 ? usual : suited.get(trials / 4 % suited.size()));
-    int nodes = target.place().nodes();
+    boolean larger =
+        target.reach().moreNodes() && !largerFails && !inFirstPass() && trials % 2 == 0;
+    int nodes = larger ? Target.MORE_NODES : target.place().nodes();
+    script = larger ? script.onNodes(nodes) : script;
     if (!firstFails) {
       script = script.plus(new Stretches(kinds, nodes, seed.fork(trials)).draw(1, false));
     }
@@ -109,7 +121,12 @@ final class StretchTrials implements TrialSource {
 
   @Override
   public void ended(Outcome outcome) {
-    if (outcome.job().purpose() == Purpose.STRETCH) {
+    boolean larger = outcome.job().script().nodes() != null;
+    boolean error = outcome.status() == Status.ERROR;
+    if (error && (larger || outcome.seen().ignoresClocks())) {
+      largerFails |= larger;
+      clocksFail |= !larger;
+    } else if (outcome.job().purpose() == Purpose.STRETCH) {
       firstFails |= outcome.seen().suspects().contains(1L);
       finished += outcome.job().script().stretches().size();
       spentMillis += outcome.millis();

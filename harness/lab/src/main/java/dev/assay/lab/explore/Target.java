@@ -41,11 +41,25 @@ public record Target(
     List<String> kinds,
     boolean namesLeader,
     StateSupport states,
-    WorkloadCatalog catalog) {
+    WorkloadCatalog catalog,
+    Reach reach) {
   /** Enough for some writes between any two steps. */
   private static final long USUAL_RATE = 100;
 
   private static final long BUSY_FACTOR = 4;
+
+  /** Some bugs need two minorities, or a majority that is not a bare one. */
+  static final int MORE_NODES = 5;
+
+  Target(
+      RunSpec place,
+      List<String> workloads,
+      List<String> kinds,
+      boolean namesLeader,
+      StateSupport states,
+      WorkloadCatalog catalog) {
+    this(place, workloads, kinds, namesLeader, states, catalog, Reach.USUAL);
+  }
 
   /**
    * Checks that a system can be explored here.
@@ -83,7 +97,20 @@ public record Target(
         kinds,
         system.server().probe().reportsLeader(),
         StateSupport.of(place, system, workloads.stream().map(setup.workloads()::named).toList()),
-        setup.workloads());
+        setup.workloads(),
+        Reach.of(system));
+  }
+
+  /**
+   * Lets part of the search use more nodes, unless the description or the hosts fix their number.
+   */
+  public Target withFreeSize() {
+    boolean free =
+        place.nodes() < MORE_NODES
+            && place.own().hosts().isEmpty()
+            && Descriptions.of(place.own()).flatMap(file -> file.defaults().nodes()).isEmpty();
+    Reach wider = new Reach(reach.syncsFolders(), reach.partialMillis(), free);
+    return new Target(place, workloads, kinds, namesLeader, states, catalog, wider);
   }
 
   /** Like {@link #of}, but moves a built-in system into namespaces if that allows crash states. */
@@ -165,7 +192,7 @@ public record Target(
 
   /** The command that explores this system. */
   public PastedCommand command() {
-    String usual = place.own().file().isEmpty() && place.own().hosts().isEmpty() ? "3" : "";
+    String usual = reach.moreNodes() ? "" + place.nodes() : "";
     return RepeatCommand.system("explore", place)
         .option("--nodes", place.nodes(), usual)
         .option("--bug", place.bug())
@@ -224,12 +251,22 @@ public record Target(
     return "workload=%s\nnodes=%d\nconcurrency=%d\nrate=%d\n%s%s%s"
         .formatted(
             script.workload(),
-            place.nodes(),
-            place.concurrency(),
+            sized(script).nodes(),
+            sized(script).concurrency(),
             rate(script),
             watchesDisks() && script.stretches().isEmpty() ? PlanCodec.WATCH_DISKS + "=true\n" : "",
             script.duringStart() ? PlanCodec.DURING_START + "=true\n" : "",
             script.lines());
+  }
+
+  /** A larger cluster has as many clients per node. */
+  private RunSpec sized(Script script) {
+    Integer nodes = script.nodes();
+    return nodes == null
+        ? place
+        : place
+            .withNodes(nodes)
+            .withConcurrency(Math.ceilDiv(place.concurrency(), place.nodes()) * nodes);
   }
 
   private long rate(Script script) {
@@ -244,7 +281,10 @@ public record Target(
   /** A trial runs the text of its schedule, so a saved schedule is exactly the one tested. */
   ScriptedRun run(Script script, long seed) {
     RunSpec spec =
-        place.withWorkload(script.workload()).withRate((double) rate(script)).withSeed(seed);
+        sized(script)
+            .withWorkload(script.workload())
+            .withRate((double) rate(script))
+            .withSeed(seed);
     return FaultSchedule.parse("a generated schedule", schedule(script))
         .on(spec, Descriptions.nodeGroups(spec));
   }

@@ -66,6 +66,9 @@ public record DescribedSystem(
             .with(
                 Abilities.SyncsFolders.class,
                 description.claims.syncsFolders() ? new Abilities.SyncsFolders() : null)
+            .with(
+                Abilities.PartialPartitions.class,
+                description.claims.partialPartitions() ? new Abilities.PartialPartitions() : null)
             .with(Bounds.class, description.bounds)
             .with(Abilities.User.class, description.user.orElse(null)),
         clients,

@@ -67,7 +67,8 @@ public final class Description {
       String checkedFiles,
       boolean isolatedLogWrites,
       Optional<Abilities.ClockDrift> clockDrift,
-      boolean syncsFolders) {}
+      boolean syncsFolders,
+      boolean partialPartitions) {}
 
   /** Defaults for a run's options; empty where the file gives none. */
   public record Defaults(
@@ -185,7 +186,7 @@ public final class Description {
     var _ =
         claims.withKeys(
             "registers transactions failover recovery keeps-data power-loss checked-files"
-                + " isolated-log-writes clock-drift file-system");
+                + " isolated-log-writes clock-drift file-system partial-partitions");
     boolean keepsData = claims.get("keeps-data").optional(YamlValue::bool).orElse(true);
     return new Claims(
         word(claims.get("registers"), "model", List.of("linearizable", "sequential", "none"))
@@ -202,7 +203,17 @@ public final class Description {
         claims.get("isolated-log-writes").optional(YamlValue::bool).orElse(false),
         claims.get("clock-drift").optional(Description::drift),
         word(claims.get("file-system"), "model", List.of("journaling", "posix"))
-            .equals(Optional.of("posix")));
+            .equals(Optional.of("posix")),
+        partialPartitions(claims));
+  }
+
+  private static boolean partialPartitions(YamlValue claims) {
+    YamlValue value = claims.get("partial-partitions");
+    boolean claimed = value.optional(YamlValue::bool).orElse(false);
+    boolean none =
+        claims.get("failover").optional(Description::failover).filter(Duration::isZero).isPresent();
+    value.require(!claimed || !none, "cannot be true with failover: none");
+    return claimed;
   }
 
   private static Abilities.ClockDrift drift(YamlValue value) {
