@@ -353,7 +353,9 @@ final class Observer {
             .map(Entry::time)
             .toList();
     String name =
-        "recovery from " + String.valueOf(Events.fields(crash).get("kind")).replace('-', ' ');
+        Events.fields(crash).containsKey(RecordedDisks.BEFORE_SYNC)
+            ? Scenarios.AFTER_UNSYNCED
+            : "recovery from " + String.valueOf(Events.fields(crash).get("kind")).replace('-', ' ');
     return Events.crashes(history).size() > 1 || later.size() != 2
         ? List.of()
         : List.of(

@@ -29,6 +29,9 @@ import java.util.TreeMap;
 
 /** Plays back the disks of a recorded run together, to list and to write its crash states. */
 final class RecordedDisks implements AutoCloseable {
+  /** A field of the event of a kill that has interrupted a sync. */
+  static final String BEFORE_SYNC = "beforeSync";
+
   private static final int MOST_LOG_BYTES = 1 << 18;
   private static final int MOST_UNSYNCED = 8;
   private static final int SHOWN_CALLS = 8;
@@ -142,6 +145,10 @@ final class RecordedDisks implements AutoCloseable {
                 .map(call -> ", just before " + cut.node() + " could " + call)
                 .orElse(""));
     value.put("kind", cut.kind().word());
+    if (cut.loss() == DiskLoss.KILL
+        && own.callAt(nanos).filter(call -> call.startsWith("sync ")).isPresent()) {
+      value.put(BEFORE_SYNC, true);
+    }
     value.put("first", cut.first());
     value.put("unsynced", unsynced);
     value.put("calls", calls.reversed());

@@ -15,6 +15,7 @@ record Scenarios(Target target, List<String> roles) {
   static final String FIRST_START = "first start";
   static final String NORMAL = "normal operation";
   static final String ACROSS_PAGES = "a write across two pages";
+  static final String AFTER_UNSYNCED = "recovery from a kill before a sync";
   static final String RESTART = "restart of all nodes";
 
   /** Long enough for some acknowledged writes. */

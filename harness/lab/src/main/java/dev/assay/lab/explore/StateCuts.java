@@ -7,6 +7,7 @@ import dev.assay.cluster.disk.DiskPlayback;
 import dev.assay.cluster.disk.DiskPlayback.Outline;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,13 +27,14 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
   /** Where and when a crash point was recorded. {@code leader} may be empty. */
   record Place(CrashPoint point, String node, long nanos, String leader) {}
 
-  /** The first pass tries each of these once per file, if it differs from the simpler crashes. */
+  /** The first pass tries each before one sync of each file, if it differs from simpler crashes. */
   private static final Set<DiskLoss> SPECIAL =
-      Set.of(DiskLoss.ZEROS, DiskLoss.TORN, DiskLoss.FOLDERS);
+      Set.of(DiskLoss.KILL, DiskLoss.ZEROS, DiskLoss.TORN, DiskLoss.FOLDERS);
 
   private static List<String> special(CrashPoint point, DiskLoss loss) {
-    boolean first = point.phase().equals(Scenarios.FIRST_START);
-    return point.event().startsWith("sync:") && !first
+    return point.event().startsWith("sync:")
+            && weight(point) <= 1
+            && !point.phase().startsWith(Scenarios.AFTER_UNSYNCED)
         ? List.of(loss + " " + point.file())
         : List.of();
   }
@@ -83,10 +85,10 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
           List<Long> digests = images.values().stream().map(DiskImage::digest).toList();
           int shape = Objects.requireNonNull(images.get(place.node())).shape();
           DiskLoss name = simplest.computeIfAbsent(digests, _ -> loss);
-          List<String> goals =
-              name == loss && SPECIAL.contains(loss)
-                  ? special(place.point(), loss)
-                  : goals(place.point(), loss, losses);
+          List<String> goals = new ArrayList<>(goals(place.point(), loss, losses));
+          if (name == loss && SPECIAL.contains(loss)) {
+            goals.addAll(special(place.point(), loss));
+          }
           StateCut cut = cut(place, name, goals, shape);
           // At the end of a phase, each node that took part must be relied on in turn.
           List<String> order = place.point().event().isEmpty() ? cut.first() : List.of();
@@ -137,9 +139,15 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
 
   /**
    * A node that completes a bare quorum has the most to lose. The first start has no data yet, and
-   * a crash during a recovery is less likely than a single one.
+   * a crash during a recovery is less likely than a single one. But it alone shows a node that has
+   * synced new data on top of what a kill left unsynced.
    */
   private static double weight(CrashPoint point) {
+    if (point.phase().startsWith(Scenarios.AFTER_UNSYNCED)
+        && point.repeated()
+        && point.event().startsWith("sync:")) {
+      return 1;
+    }
     if (point.phase().equals(Scenarios.FIRST_START) || point.phase().startsWith("recovery from")) {
       return 4;
     }
