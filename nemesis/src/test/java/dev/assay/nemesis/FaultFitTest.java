@@ -57,6 +57,18 @@ class FaultFitTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"0", "10000", "30000"})
+  void theDefaultRunKillsTheLeaderWithAndWithoutStretches(long failoverMillis) {
+    FaultPolicy usual = FaultFit.usual(failoverMillis, true);
+    List<String> possible = FaultKinds.expand(MIXED, 3, means(usual));
+    for (long seed = 0; seed < 200; seed++) {
+      RunSpec timed = fitted(FREE, usual, MIXED, 3, 30, seed);
+      assertThat(plan(timed)).as("seed %d", seed).anyMatch(it -> it.kind().equals("kill-leader"));
+      assertThat(FaultFit.afterStretches(timed, MIXED, possible).faults()).contains("kill-leader");
+    }
+  }
+
+  @ParameterizedTest
   @CsvSource({"mixed, 4", "mixed, 30", "all, 300", "kill pause partition, 9", "kill core, 30"})
   void everyKindIsPlannedAndEveryFaultKeepsTheGivenTimes(String words, int seconds) {
     for (long seed = 0; seed < 200; seed++) {

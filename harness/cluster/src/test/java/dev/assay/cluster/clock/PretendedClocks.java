@@ -31,7 +31,7 @@ public final class PretendedClocks implements AutoCloseable {
   /** Whether every clock shows the right time. */
   public boolean right() throws IOException {
     for (NodeClock clock : clocks.values()) {
-      if (offset(clock) != 0) {
+      if (offset(clock) != 0 || clock.ppm() != 0) {
         return false;
       }
     }
@@ -56,10 +56,12 @@ public final class PretendedClocks implements AutoCloseable {
     public List<ServerClock> look(FaultyNode node, NodeClock clock, boolean monotonic)
         throws IOException {
       String text = Files.readString(node.statusPlan().folder().resolve("clock"));
+      NodeClock.Setting wall = NodeClock.Setting.in(text).orElseThrow();
+      NodeClock.Setting read =
+          monotonic ? new NodeClock.Setting(clock.ppm() / 1e3, wall.version()) : wall;
       return node.running().isEmpty()
           ? List.of()
-          : List.of(
-              new Applied(node.name(), NodeClock.Setting.in(text).orElseThrow(), Duration.ZERO));
+          : List.of(new Applied(node.name(), read, Duration.ZERO));
     }
   }
 }

@@ -28,9 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dassay.kinds=kill,pause} picks a pair, and {@code -Dassay.stories=true} tells what happened.
  */
 class FaultPairsTest {
-  /** All that a cluster does to nodes and links; a change of the ring is the work of a client. */
+  /**
+   * All that a cluster does to nodes and to the proxy. A client changes the ring, and the proxy has
+   * no UDP.
+   */
   private static final List<ActionKind> KINDS =
-      FaultKinds.actions().stream().filter(kind -> kind != ActionKind.RING_CHANGE).toList();
+      FaultKinds.actions().stream()
+          .filter(kind -> kind != ActionKind.RING_CHANGE && kind != ActionKind.DATAGRAMS)
+          .toList();
 
   private static final int AT_ONCE = 64;
 

@@ -228,7 +228,7 @@ final class Meeting implements AutoCloseable {
       case CPU, MEMORY -> Objects.requireNonNull(groups.get(NODE)).limited();
       case DISK_SLOW, DISK_FULL, DISK_READONLY ->
           Objects.requireNonNull(disks.get(NODE)).troubled();
-      case CLOCK_JUMP, CLOCK_SKEW, CLOCK_DRIFT -> !clocks.right();
+      case CLOCK_JUMP, CLOCK_SKEW, CLOCK_DRIFT, CLOCK_RATE -> !clocks.right();
       case CUT, DELAY, LOSS, BANDWIDTH -> links.has(kind);
       default -> true;
     };

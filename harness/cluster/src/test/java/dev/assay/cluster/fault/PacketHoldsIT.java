@@ -141,6 +141,24 @@ final class PacketHoldsIT extends HoldScenarios {
         .isNotEqualTo(List.copyOf(new TreeSet<>(seen)));
   }
 
+  private static FaultAction lateDatagrams(long waitMillis) {
+    return new FaultAction(
+        1,
+        ActionKind.DATAGRAMS,
+        List.of(),
+        List.of(AB),
+        Map.of(FaultAction.WAIT_MILLIS, waitMillis));
+  }
+
+  @Test
+  void theFaultDatagramsSparesConnectionsAndDoesNotApplyWithoutADatagram() throws Exception {
+    Ends ends = connect();
+    assertThat(faults.inject(lateDatagrams(100)).wasInapplicable()).isTrue();
+    send(ends.a(), 7);
+    assertThat(ends.b().getInputStream().read()).isEqualTo(7);
+    assertThat(heal(lateDatagrams(100))).containsEntry("held", 0L);
+  }
+
   @Test
   void aFullGateDropsTheExcess() throws Exception {
     connect();

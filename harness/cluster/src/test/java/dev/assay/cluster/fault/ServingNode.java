@@ -3,6 +3,7 @@ package dev.assay.cluster.fault;
 import dev.assay.cluster.disk.UnmountedDisk;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Abilities;
 import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -63,7 +64,7 @@ public final class ServingNode implements FaultyNode {
 
   @Override
   public ServerDefinition server() {
-    return server;
+    return server.with(Abilities.ClockDrift.class, new Abilities.ClockDrift(100_000));
   }
 
   /** Gives it data before it is started for the first time. */

@@ -104,7 +104,7 @@ public record StretchDecision(List<String> kinds, String reason, boolean expecte
     if (allowed.equals(List.of(POWER_LOSS))) {
       return Optional.of("power losses alone find more under a steady load");
     }
-    // Stretches have no faults of disks, clocks or resources, and would take the time of these.
+    // Stretches lack most faults of disks, clocks and resources, and would take the time of these.
     if (2 * prepared.size() < allowed.size()) {
       return Optional.of("they could use less than half of the run's fault kinds");
     }

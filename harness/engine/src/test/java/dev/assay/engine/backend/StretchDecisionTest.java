@@ -91,7 +91,7 @@ class StretchDecisionTest {
           core kill             | ''               | the fault core
           kill store:kill       | ''               | the fault store:kill
           power-loss            | ''               | power losses alone
-          clock-jump delay kill | ''               | less than half
+          clock-skew delay kill | ''               | less than half
           kill partition-oneway | keeps-data=false | keeps no data
           """)
   void aRunWithoutStretchesReportsWhy(String kinds, String options, String reason) {
@@ -102,7 +102,7 @@ class StretchDecisionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', ''", "delay clock-jump, ''", "partition-bridge, ''", "kill, nodes=1"})
+  @CsvSource({"'', ''", "delay clock-skew, ''", "partition-bridge, ''", "kill, nodes=1"})
   void nothingIsPrintedIfNoStretchesCanBeExpected(String kinds, String options) {
     StretchDecision decision = fitted(kinds, options).stretches();
 
@@ -129,7 +129,7 @@ class StretchDecisionTest {
   @Test
   void aSearchOrAReplayNeedsNoTimeForATimedPlan() {
     RunSpec spec = RunRequest.DEFAULTS.withFaults(List.of()).withTimeLimitMillis(1_000);
-    List<String> kinds = words("bit-flip clock-jump delay power-loss");
+    List<String> kinds = words("bit-flip clock-skew delay power-loss");
 
     RunSpec earlier =
         spec.withSeed(spec.seed() + 1).withFaultPolicy(FaultPolicy.DEFAULT.withSwarm(kinds));

@@ -39,7 +39,8 @@ final class Coverage {
     Job job = outcome.job();
     Seen seen = outcome.seen();
     if (job.finding() > 0 || job.purpose() == Purpose.STRETCH) {
-      return Seen.suspecting(seen.suspects());
+      return new Seen(
+          List.of(), List.of(), "", 0, seen.ignoresClocks(), seen.suspects(), List.of(), null);
     }
     boolean learned = job.purpose() == Purpose.LEARN;
     List<StateCut> newStates =

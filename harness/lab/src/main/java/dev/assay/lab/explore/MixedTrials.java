@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MixedTrials implements TrialSource {
   /** A clock fault is dropped once it was unproven in this many trials in a row. */
-  private static final int MOST_CLOCK_MISSES = 2;
+  static final int MOST_CLOCK_MISSES = 2;
 
   private static final long LEAST_OUTAGE_MILLIS = 1_500;
   private static final long MOST_OUTAGE_MILLIS = 20_000;
@@ -119,7 +119,12 @@ final class MixedTrials implements TrialSource {
     if (election > 0 && (electionMillis == 0 || election < electionMillis)) {
       electionMillis = election;
     }
-    for (String kind : job.finding() == 0 ? job.script().clockKinds() : List.<String>of()) {
+    // A stretch waits too briefly for its clock fault's proof to say much about a mix's.
+    boolean counts =
+        job.finding() == 0
+            && (job.purpose() != Purpose.STRETCH
+                || (outcome.status() == Status.ERROR && job.script().nodes() == null));
+    for (String kind : counts ? job.script().clockKinds() : List.<String>of()) {
       if (outcome.seen().ignoresClocks()) {
         missesOfAllClocks +=
             outcome.status() == Status.ERROR ? MOST_CLOCK_MISSES : clockProven ? 0 : 1;

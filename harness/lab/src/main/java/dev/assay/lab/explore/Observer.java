@@ -145,7 +145,7 @@ final class Observer {
           "",
           "",
           judgement.reason(),
-          stretches ? Seen.NOTHING : seen(proven),
+          stretches ? new Seen(List.of(), List.of(), "", 0, ignoresClocks()) : seen(proven),
           folder,
           millis,
           0);
@@ -248,13 +248,15 @@ final class Observer {
             .limit(MOST_LEADERS)
             .map(each -> "" + nodes.indexOf(each.actor().toString()))
             .collect(Collectors.joining());
-    boolean ignoresClocks =
-        nemesis(history, EntryType.INFO)
-            .filter(each -> Boolean.FALSE.equals(Events.fields(each).get(FaultFields.PROVEN)))
-            .flatMap(each -> FaultKind.of(each.f()).stream())
-            .anyMatch(kind -> kind.track() == FaultKind.Track.CLOCK);
     List<CrashPoint> points = places.values().stream().map(Place::point).toList();
-    return new Seen(points, templates, roles, electionMillis(), ignoresClocks).with(writing());
+    return new Seen(points, templates, roles, electionMillis(), ignoresClocks()).with(writing());
+  }
+
+  private boolean ignoresClocks() {
+    return nemesis(history, EntryType.INFO)
+        .filter(each -> Boolean.FALSE.equals(Events.fields(each).get(FaultFields.PROVEN)))
+        .flatMap(each -> FaultKind.of(each.f()).stream())
+        .anyMatch(kind -> kind.track() == FaultKind.Track.CLOCK);
   }
 
   private @Nullable Writing writing() {

@@ -48,9 +48,10 @@ final class StretchTrials implements TrialSource {
   /** Whether the first stretch has shown a violation, which would end every further trial early. */
   private boolean firstFails;
 
-  /** Whether a cluster has failed to start with clock faults, or with more nodes. */
-  private boolean clocksFail;
+  /** The trials in a row whose clock faults were not proven. */
+  private int clockMisses;
 
+  /** Whether a cluster has failed to start with more nodes. */
   private boolean largerFails;
 
   StretchTrials(Target target, Shard shard) {
@@ -76,7 +77,9 @@ final class StretchTrials implements TrialSource {
     Target allowed = turn.omission().from(target);
     List<String> kinds =
         allowed.stretchKinds().stream()
-            .filter(kind -> !clocksFail || FaultKind.named(kind).track() != FaultKind.Track.CLOCK)
+            .filter(kind ->
+                clockMisses < MixedTrials.MOST_CLOCK_MISSES
+                    || FaultKind.named(kind).track() != FaultKind.Track.CLOCK)
             .toList();
     if (kinds.isEmpty() || failures >= MOST_FAILURES) {
       return null;
@@ -123,9 +126,12 @@ final class StretchTrials implements TrialSource {
   public void ended(Outcome outcome) {
     boolean larger = outcome.job().script().nodes() != null;
     boolean error = outcome.status() == Status.ERROR;
+    if (!larger && outcome.job().finding() == 0 && !outcome.job().script().clockKinds().isEmpty()) {
+      int misses = error ? MixedTrials.MOST_CLOCK_MISSES : clockMisses + 1;
+      clockMisses = outcome.seen().ignoresClocks() ? misses : 0;
+    }
     if (error && (larger || outcome.seen().ignoresClocks())) {
       largerFails |= larger;
-      clocksFail |= !larger;
     } else if (outcome.job().purpose() == Purpose.STRETCH) {
       firstFails |= outcome.seen().suspects().contains(1L);
       finished += outcome.job().script().stretches().size();

@@ -154,7 +154,7 @@ class LiveTrialsTest {
 
   @Test
   void aServerThatDoesNotStartWithAClockFaultGetsNoMore() {
-    assertThat(clockFaults(Status.ERROR, _ -> true)).hasSize(1);
+    assertThat(clockTrials(Status.ERROR)).hasSize(1);
   }
 
   @Test
@@ -171,7 +171,34 @@ class LiveTrialsTest {
         .contains("clock-jump", "clock-skew");
   }
 
-  /** The clock faults of a search. {@code fails} sees those so far, and decides on the last. */
+  @Test
+  void stretchesDropClockFaultsThatWereNotProvenTwice() {
+    assertThat(clockTrials(Status.VALID))
+        .filteredOn(job -> job.purpose() == Purpose.STRETCH)
+        .hasSize(2);
+  }
+
+  /** The trials with clock faults in a search in which none of these works. */
+  private static List<Job> clockTrials(Status failure) {
+    Target target = Searches.target(3, true);
+    OneLane search = new OneLane(target, new Shard(1, 1));
+    Outcome.Seen ignored = new Outcome.Seen(List.of(), List.of(), "", 0, true);
+    List<Job> jobs = new ArrayList<>();
+    for (int trial = 0; trial < 200; trial++) {
+      Job job = search.start();
+      boolean failed = !job.script().clockKinds().isEmpty() && jobs.add(job);
+      search.end(
+          failed
+              ? new Outcome(
+                  job, failure, failure == Status.VALID, "", "", "", ignored, "", 1_000, 0)
+              : Searches.valid(job, target));
+    }
+    return jobs;
+  }
+
+  /**
+   * The clock faults of a search's mixes. {@code fails} sees those so far, and decides on the last.
+   */
   private static List<String> clockFaults(Status failure, Predicate<List<String>> fails) {
     Target target = Searches.target(3, true);
     OneLane search = new OneLane(target, new Shard(1, 1));
@@ -179,7 +206,10 @@ class LiveTrialsTest {
     List<String> kinds = new ArrayList<>();
     for (int trial = 0; trial < 200; trial++) {
       Job job = search.start();
-      boolean failed = kinds.addAll(job.script().clockKinds()) && fails.test(kinds);
+      boolean failed =
+          job.purpose() != Purpose.STRETCH
+              && kinds.addAll(job.script().clockKinds())
+              && fails.test(kinds);
       search.end(
           failed
               ? new Outcome(job, failure, false, "", "", "", ignored, "", 1_000, 0)

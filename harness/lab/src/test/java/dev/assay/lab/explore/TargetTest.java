@@ -73,9 +73,9 @@ class TargetTest {
   }
 
   @Test
-  void withoutKeptDataStretchesOnlyCutAndPause() {
+  void withoutKeptDataStretchesRestartNoNode() {
     assertThat(Searches.target(3, false).stretchKinds())
         .isNotEmpty()
-        .allMatch(kind -> kind.startsWith("partition") || kind.startsWith("pause"));
+        .allMatch(kind -> kind.matches("partition.*|pause.*|clock-jump|clock-rate|datagrams"));
   }
 }
