@@ -52,29 +52,33 @@ public record DescribedSystem(
     NodeProbes probes = new NodeProbes(description.port, hooks, status, program);
     Abilities.CheckedFiles checked = new OwnSystem(program)::durableFiles;
     return new SystemDefinition(
-        new ServerDefinition(name(), launcher, probes, claims(builtIn))
+        withClaims(new ServerDefinition(name(), launcher, probes, claims(builtIn)))
             .with(Abilities.Containers.class, launcher)
             .with(DescribedSecrets.class, description.secrets())
             .with(Abilities.Bootstrap.class, clients)
             .with(Abilities.CheckedFiles.class, program.logFiles().isEmpty() ? null : checked)
             .with(Membership.class, description.changesMembers() ? hooks : null)
             .with(Abilities.Outage.class, hooks.has("outage") ? hooks : null)
-            .with(
-                Abilities.IsolatedLogWrites.class,
-                description.claims.isolatedLogWrites() ? new Abilities.IsolatedLogWrites() : null)
-            .with(Abilities.ClockDrift.class, description.claims.clockDrift().orElse(null))
-            .with(
-                Abilities.SyncsFolders.class,
-                description.claims.syncsFolders() ? new Abilities.SyncsFolders() : null)
-            .with(
-                Abilities.PartialPartitions.class,
-                description.claims.partialPartitions() ? new Abilities.PartialPartitions() : null)
             .with(Bounds.class, description.bounds)
             .with(Abilities.User.class, description.user.orElse(null)),
         clients,
         description.groups.stream()
             .map(group -> group.define(settings, global, builtIns))
             .toList());
+  }
+
+  private ServerDefinition withClaims(ServerDefinition server) {
+    Description.Claims own = description.claims;
+    return server
+        .with(
+            Abilities.IsolatedLogWrites.class,
+            own.isolatedLogWrites() ? new Abilities.IsolatedLogWrites() : null)
+        .with(Abilities.ClockDrift.class, own.clockDrift().orElse(null))
+        .with(
+            Abilities.SyncsFolders.class, own.syncsFolders() ? new Abilities.SyncsFolders() : null)
+        .with(
+            Abilities.PartialPartitions.class,
+            own.partialPartitions() ? new Abilities.PartialPartitions() : null);
   }
 
   private Claims claims(@Nullable SystemDefinition builtIn) {
