@@ -68,7 +68,7 @@ public final class NodeFaults implements FaultFamily {
   private final Map<String, Set<Integer>> paused = new HashMap<>();
 
   private final List<Consumer<String>> killListeners = new ArrayList<>();
-  private volatile Consumer<String> restarting = _ -> {};
+  private final List<Consumer<String>> restartListeners = new ArrayList<>();
   private volatile Predicate<String> stalled = _ -> false;
   private volatile Function<FaultyNode, Deadline.Condition> majority =
       node -> () -> majorityRuns(node);
@@ -206,8 +206,8 @@ public final class NodeFaults implements FaultFamily {
   }
 
   /** Registers a listener for the name of each node that is about to be restarted. */
-  public void beforeRestart(Consumer<String> listener) {
-    restarting = listener;
+  public synchronized void beforeRestart(Consumer<String> listener) {
+    restartListeners.add(listener);
   }
 
   /** Registers a test, by node name, of whether a fault stalls a running node. */
@@ -299,7 +299,7 @@ public final class NodeFaults implements FaultFamily {
     NodeHealth.prepareRestart(node.groupAmong(nodes.values()));
     Deadline deadline = Deadline.in(patience);
     node.settle();
-    restarting.accept(node.name());
+    restartListeners.forEach(each -> each.accept(node.name()));
     while (true) {
       try {
         return node.start();

@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -309,12 +308,12 @@ public final class ResourceFaults implements FaultFamily {
     for (String name : action.nodes()) {
       free.put(name, limits.hold(name) || free(name, ofCpu));
     }
-    victims.end(action.id());
+    List<String> hit = victims.end(action.id());
     List<String> ended =
         ofCpu
             ? List.of()
             : action.nodes().stream()
-                .filter(name -> processes.node(name).running().isEmpty())
+                .filter(name -> hit.contains(name) || processes.node(name).running().isEmpty())
                 .toList();
     Evidence again = processes.replace(action.on(ended));
     List<String> seen = new ArrayList<>();
@@ -396,90 +395,6 @@ public final class ResourceFaults implements FaultFamily {
           .mapToLong(Long::longValue)
           .min()
           .orElse(Cgroup.NONE);
-    }
-  }
-
-  /** The memory-limited processes by fault id, so that a slow OOM kill is still attributed. */
-  static final class MemoryVictims {
-    private static final Duration LIMIT = Duration.ofSeconds(5);
-
-    /** The time within which a killed process is gone. */
-    private static final Duration GONE = Duration.ofSeconds(1);
-
-    private final NodeFaults processes;
-    private final Function<FaultyNode.Life, Optional<Cgroup>> groups;
-    private final Map<Integer, Map<String, Victim>> byFault = new ConcurrentHashMap<>();
-
-    /** A process, and its cgroup's OOM kill count before the fault. */
-    private record Victim(FaultyNode.Life life, Cgroup group, long killsBefore) {
-      /** Whether the count has risen, or the cgroup is gone with all its processes. */
-      boolean hit() {
-        return kills(group) > killsBefore;
-      }
-    }
-
-    MemoryVictims(NodeFaults processes, Function<FaultyNode.Life, Optional<Cgroup>> groups) {
-      this.processes = processes;
-      this.groups = groups;
-    }
-
-    private static long kills(Cgroup group) {
-      try {
-        return group.kills();
-      } catch (IOException gone) {
-        return Long.MAX_VALUE;
-      }
-    }
-
-    private Optional<? extends FaultyNode.Life> running(String node) {
-      return processes.node(node).running();
-    }
-
-    /** Records the processes in these cgroups; called before they are limited. */
-    void begin(int fault, Map<String, Cgroup> limited) throws IOException {
-      Map<String, Victim> victims = new TreeMap<>();
-      for (Map.Entry<String, Cgroup> each : limited.entrySet()) {
-        Optional<? extends FaultyNode.Life> life = running(each.getKey());
-        if (life.isPresent()) {
-          Cgroup group = each.getValue();
-          victims.put(each.getKey(), new Victim(life.get(), group, group.kills()));
-        }
-      }
-      byFault.put(fault, victims);
-    }
-
-    /** Waits until OOM-killed processes are gone; called after the limits are lifted. */
-    void end(int fault) throws IOException, InterruptedException {
-      Map<String, Victim> victims = byFault.remove(fault);
-      if (victims != null) {
-        var _ =
-            Deadline.in(LIMIT)
-                .poll(() ->
-                    victims.values().stream()
-                        .noneMatch(victim -> victim.life().running() && victim.hit()));
-        var _ =
-            Deadline.in(GONE)
-                .poll(() ->
-                    victims.entrySet().stream()
-                        .noneMatch(each -> mayBeHit(each.getKey(), each.getValue())));
-      }
-    }
-
-    /** A process started after the first has no baseline count, so any kill may be its own. */
-    private boolean mayBeHit(String node, Victim first) {
-      return running(node)
-          .filter(life -> !life.equals(first.life()))
-          .flatMap(groups)
-          .filter(group -> kills(group) > 0)
-          .isPresent();
-    }
-
-    /** Whether the node died for lack of memory, rather than being killed by a fault. */
-    boolean endedByTheKernel(String node) {
-      return byFault.values().stream()
-          .flatMap(victims -> Optional.ofNullable(victims.get(node)).stream())
-          .map(Victim::life)
-          .anyMatch(life -> !life.running() && !life.provoked().get());
     }
   }
 }

@@ -89,6 +89,13 @@ class FaultPairsTest {
   }
 
   @Test
+  void aProcessThatExitsLateAfterAnOomKillIsReplaced() throws IOException, InterruptedException {
+    try (Meeting meeting = new Meeting(folder, new SplittableRandom(1))) {
+      assertThat(meeting.exitsLateAfterAnOomKill()).isEmpty();
+    }
+  }
+
+  @Test
   @Tag("runs")
   void anyTwoFaultsOnOneNodeHealCompletely() throws InterruptedException, ExecutionException {
     long seed = Long.getLong("assay.seed", System.nanoTime());

@@ -58,6 +58,7 @@ final class Meeting implements AutoCloseable {
   private final List<String> story = new ArrayList<>();
   private final long began = MonotonicClock.nanos();
   private volatile boolean over;
+  private volatile boolean kernelKills = true;
 
   Meeting(Path folder, SplittableRandom dice) throws IOException {
     this(folder, dice, ServingNode.Manner.values());
@@ -107,7 +108,8 @@ final class Meeting implements AutoCloseable {
         Optional<ServingNode.Lived> life = node.running();
         try {
           if (life.isPresent()
-              && Objects.requireNonNull(groups.get(node.name())).press(kernel.nextInt(4) == 0)) {
+              && Objects.requireNonNull(groups.get(node.name()))
+                  .press(kernel.nextInt(4) == 0 && kernelKills)) {
             life.get().signal(ThreadGrip.KILL);
           }
         } catch (IOException e) {
@@ -215,6 +217,26 @@ final class Meeting implements AutoCloseable {
       disk.write(name, disk.size(name), new byte[] {1}, true);
     }
     return end(cut).join();
+  }
+
+  /**
+   * Under a memory limit, the node is restarted and its next process is killed by the kernel, but
+   * takes longer to exit than healing takes.
+   *
+   * @return what is not as it was
+   */
+  List<String> exitsLateAfterAnOomKill() throws IOException, InterruptedException {
+    kernelKills = false;
+    FaultAction limit = action(1, ActionKind.MEMORY);
+    FaultAction kill = action(2, ActionKind.KILL);
+    begin(limit).join();
+    begin(kill).join();
+    end(kill).join();
+    ServingNode.Lived doomed = node().running().orElseThrow();
+    var _ = Objects.requireNonNull(groups.get(NODE)).press(true);
+    end(limit).join();
+    doomed.signal(ThreadGrip.KILL);
+    return wrong();
   }
 
   /** Ends of servers that no fault is to blame for. */
