@@ -96,14 +96,27 @@ final class CrashTrials implements TrialSource {
     return lastCost <= FAMILIAR;
   }
 
-  /** Stretches leave a short search little time, and a valid result needs one crash point. */
+  /**
+   * Stretches leave a short search little time. But a valid result needs one crash point, and
+   * nothing else tries a failed write-back.
+   */
   @Override
   public boolean isUrgent(Turn turn) {
-    return hadStretches
-        && running == 0
-        && !states.isOn()
-        && results.size() < MOST_EARLY
-        && !results.containsValue(Status.VALID);
+    boolean lacksPoint =
+        !states.isOn() && results.size() < MOST_EARLY && !results.containsValue(Status.VALID);
+    return hadStretches && running == 0 && (lacksPoint || canFailFirstWriteBack(turn));
+  }
+
+  private boolean canFailFirstWriteBack(Turn turn) {
+    for (Reachable each : coverage.points()) {
+      CrashAim aim = new CrashAim(Crash.FAILED_WRITE_BACK, each.point());
+      if (lacksFailedWriteBack(aim)
+          && isLive(each, aim.crash(), turn.omission())
+          && isMine(each, aim)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The cheapest crash; null once every crash of this shard was tried twice. */
@@ -148,7 +161,7 @@ final class CrashTrials implements TrialSource {
             + (point.phase().equals(Scenarios.FIRST_START) ? EMPTY : 0)
             + (point.repeated() ? DEEPER : 0)
             + (isComputed(point, aim.crash()) ? FAMILIAR : 0)
-            - (lacksFailedWriteBack(aim) ? Likeness.POINT.cost / 2 : 0)
+            - (lacksFailedWriteBack(aim) ? Likeness.POINT.cost : 0)
             - (lacksKill(aim) ? Likeness.POINT.cost / 2 : 0)
             + misses.getOrDefault(point.key(), 0);
     for (Likeness likeness : Likeness.values()) {

@@ -34,6 +34,7 @@ final class MixedTrials implements TrialSource {
   private boolean clockProven;
   private int mixes;
   private final List<Script> partial;
+  private @Nullable Job runningPartial;
 
   /** The shortest election of a learning trial; 0 if there was none. */
   private long electionMillis;
@@ -57,12 +58,12 @@ final class MixedTrials implements TrialSource {
 
   /**
    * The first two mixes expose registers and sessions to faults of links and clocks. Nothing else
-   * tests a claim on partial partitions.
+   * tests a claim on partial partitions; those trials are long, and get one lane.
    */
   @Override
   public boolean isUrgent(Turn turn) {
     return (mixes < 2 && !stretches.inFirstPass())
-        || partial.stream().anyMatch(turn.omission()::allows);
+        || (runningPartial == null && partial.stream().anyMatch(turn.omission()::allows));
   }
 
   /** A variation of a trial that reached something new. */
@@ -101,7 +102,9 @@ final class MixedTrials implements TrialSource {
 
   @Override
   public void started(Job job) {
-    if (job.purpose() == Purpose.MIX && !partial.remove(job.script())) {
+    if (job.purpose() == Purpose.MIX && partial.remove(job.script())) {
+      runningPartial = job;
+    } else if (job.purpose() == Purpose.MIX) {
       String workload = job.script().workload();
       mixes++;
       uses.merge(workload, 1, Integer::sum);
@@ -115,6 +118,7 @@ final class MixedTrials implements TrialSource {
   @Override
   public void ended(Outcome outcome) {
     Job job = outcome.job();
+    runningPartial = job.equals(runningPartial) ? null : runningPartial;
     long election = job.purpose() == Purpose.LEARN ? outcome.seen().electionMillis() : 0;
     if (election > 0 && (electionMillis == 0 || election < electionMillis)) {
       electionMillis = election;

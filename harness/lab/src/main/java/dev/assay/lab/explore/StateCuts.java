@@ -31,11 +31,20 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
   private static final Set<DiskLoss> SPECIAL =
       Set.of(DiskLoss.KILL, DiskLoss.ZEROS, DiskLoss.TORN, DiskLoss.FOLDERS);
 
-  private static List<String> special(CrashPoint point, DiskLoss loss) {
-    return point.event().startsWith("sync:")
-            && weight(point) <= 1
-            && !point.phase().startsWith(Scenarios.AFTER_UNSYNCED)
-        ? List.of(loss + " " + point.file())
+  private static List<String> special(CrashPoint point, DiskLoss loss, DiskLoss simplest) {
+    if (point.event().startsWith("rename:") && weight(point) <= 1 && loss == DiskLoss.KILL) {
+      return List.of(StateTrials.SPECIAL + loss + " " + point.event());
+    }
+    if (!point.event().startsWith("sync:") || weight(point) > 1) {
+      return List.of();
+    }
+    if (point.phase().startsWith(Scenarios.AFTER_UNSYNCED)) {
+      return loss == DiskLoss.UNSYNCED
+          ? List.of(StateTrials.SPECIAL + Scenarios.AFTER_UNSYNCED + " " + point.file())
+          : List.of();
+    }
+    return loss == simplest && SPECIAL.contains(loss)
+        ? List.of(StateTrials.SPECIAL + loss + " " + point.file())
         : List.of();
   }
 
@@ -86,14 +95,17 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
           int shape = Objects.requireNonNull(images.get(place.node())).shape();
           DiskLoss name = simplest.computeIfAbsent(digests, _ -> loss);
           List<String> goals = new ArrayList<>(goals(place.point(), loss, losses));
-          if (name == loss && SPECIAL.contains(loss)) {
-            goals.addAll(special(place.point(), loss));
-          }
+          List<String> special = special(place.point(), loss, name);
+          goals.addAll(special);
           StateCut cut = cut(place, name, goals, shape);
           // At the end of a phase, each node that took part must be relied on in turn.
           List<String> order = place.point().event().isEmpty() ? cut.first() : List.of();
+          // After a kill, equal content may differ in what is synced.
+          boolean unsynced = loss == DiskLoss.KILL && !special.isEmpty();
           distinct.merge(
-              cut.kind() + " " + digests + order, cut, (earlier, later) -> later.covering(earlier));
+              cut.kind() + " " + digests + order + unsynced,
+              cut,
+              (earlier, later) -> later.covering(earlier));
         }
       }
     }

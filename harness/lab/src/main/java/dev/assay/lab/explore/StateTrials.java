@@ -31,6 +31,9 @@ final class StateTrials implements TrialSource {
   /** Starts the goals that belong to the end of a phase. */
   static final String END = "end of ";
 
+  /** Starts the goals of the crashes that no live trial is likely to cause. */
+  static final String SPECIAL = "special ";
+
   private static final int MOST_CONTROLS = 2;
   private static final int MOST_ORDERS = 10;
 
@@ -67,12 +70,15 @@ final class StateTrials implements TrialSource {
   private @Nullable Outcome unclaimed;
 
   private int controls;
+  private int running;
   private int starts;
   private int withoutQuorum;
   private int metAlone;
 
-  /** The groups in which states are tried. The first two are the first pass. */
+  /** The groups in which states are tried. The first three are the first pass. */
   private enum Rank {
+    /** The first of a special kind in its file. These few do not wait for the states' share. */
+    URGENT,
     /** Preferred in a phase with much to lose, or with a new combination of empty files. */
     IMPORTANT,
     /** The first at one of its points. */
@@ -175,6 +181,9 @@ final class StateTrials implements TrialSource {
     if (left.tries > 0) {
       return Rank.OTHER;
     }
+    if (cut.goals().stream().anyMatch(goal -> goal.startsWith(SPECIAL) && !met.contains(goal))) {
+      return Rank.URGENT;
+    }
     boolean preferred = !met.containsAll(cut.goals());
     boolean newShape = !uses.containsKey(cut.features().getFirst());
     boolean important =
@@ -203,7 +212,14 @@ final class StateTrials implements TrialSource {
 
   @Override
   public boolean isUrgent(Turn turn) {
-    return !repeats.isEmpty() && repeats.getFirst().alone();
+    if (!repeats.isEmpty()) {
+      return repeats.getFirst().alone();
+    }
+    return running == 0
+        && untried.entrySet().stream()
+            .anyMatch(each ->
+                rank(each.getKey(), each.getValue()) == Rank.URGENT
+                    && turn.omission().allows(each.getKey()));
   }
 
   /** Like {@link #next}, but never repeats a trial. */
@@ -229,6 +245,7 @@ final class StateTrials implements TrialSource {
   private double priority(StateCut cut, Untried left) {
     return cost(cut)
         + switch (rank(cut, left)) {
+          case URGENT -> -1e9;
           case IMPORTANT -> 0;
           case COVERING -> 1e9 - 1e5 * newPoints(cut) - (met.containsAll(cut.goals()) ? 0 : 5e4);
           case PREFERRED -> 2e9;
@@ -253,6 +270,7 @@ final class StateTrials implements TrialSource {
     if (cut == null) {
       return;
     }
+    running++;
     Untried left = untried.get(cut.starting(List.of()));
     if (!repeats.remove(job) && job.finding() == 0 && left != null) {
       left.orders.remove(cut.first());
@@ -271,6 +289,7 @@ final class StateTrials implements TrialSource {
       return;
     }
     Status status = outcome.status();
+    running--;
     starts++;
     if (cut.control()) {
       trusted = status == Status.VALID;
