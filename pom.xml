@@ -25,6 +25,7 @@
     <module>nemesis</module>
     <module>workloads</module>
     <module>harness/cluster</module>
+    <module>harness/virtual</module>
     <module>harness/plugin</module>
     <module>harness/systems/zookeeper-client</module>
     <module>harness/systems/reference</module>
@@ -132,6 +133,11 @@
       <dependency>
         <groupId>dev.assay</groupId>
         <artifactId>assay-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.assay</groupId>
+        <artifactId>assay-virtual</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

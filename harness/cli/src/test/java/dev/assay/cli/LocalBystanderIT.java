@@ -45,6 +45,8 @@ final class LocalBystanderIT {
     Set<ActionKind> actions = new TreeSet<>(possible.actions());
     // The reference server has fixed members; etcd gets this fault below.
     actions.remove(ActionKind.MEMBERSHIP);
+    // It claims no clock drift, and sends no datagrams. Clock jumps and holds use the same means.
+    actions.removeAll(Set.of(ActionKind.CLOCK_RATE, ActionKind.DATAGRAMS));
     try (PausedRun run = PausedRun.begin(folder, actions, "--cluster " + cluster);
         LocalBystander bystander = LocalBystander.start()) {
       run.awaitPause();

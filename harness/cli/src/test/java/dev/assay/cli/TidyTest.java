@@ -34,20 +34,20 @@ final class TidyTest {
       Map.of(
           "dev.assay.checker.MonotonicClock", "how long a check may take",
           "dev.assay.core.runner.RealTimeDriver", "the clock of a run",
-          "dev.assay.plugin.description.MonotonicClock", "timeouts and pacing of hooks",
-          "dev.assay.cluster.MonotonicClock", "probes, delays and limits of a cluster",
-          "dev.assay.systems.zookeeper.client.ServerWord", "how long a session may take to connect",
-          "dev.assay.systems.etcd.Attachment", "when a lease is kept alive again",
+          "dev.assay.core.machine.RealMachine", "the timeouts of clients, hooks, probes and faults",
+          "dev.assay.virtual.time.Fibers", "how long a fiber may keep the driver waiting",
           "dev.assay.server.runtime.SystemClock", "the clock of a server's node",
           "dev.assay.engine.Stopwatch", "what runs and commands say of their own duration");
 
   /** Who may let time pass, and why waiting for a signal would not do. */
   private static final Map<String, String> PAUSES =
       Map.of(
-          "dev.assay.plugin.description.MonotonicClock",
-          "the pause between two attempts",
-          "dev.assay.cluster.Deadline",
-          "the pause between two looks at a state",
+          "dev.assay.core.machine.RealMachine",
+          "the pause between two attempts, or two looks at a state",
+          "dev.assay.virtual.kernel.Watchdog",
+          "the interval between two samples of hosted processes",
+          "dev.assay.virtual.time.Fibers",
+          "the limit of the wait for a fiber",
           "dev.assay.cluster.proxy.Pump",
           "the delay of a link, which is time and nothing else",
           "dev.assay.cluster.fault.ProxyBypass",

@@ -1,5 +1,6 @@
 package dev.assay.cluster;
 
+import dev.assay.core.machine.Machine;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,7 @@ public final class Deadline {
 
   /** Sleeps until the deadline. */
   public void sleep() throws InterruptedException {
-    Thread.sleep(left());
+    Machine.current().sleep(left());
   }
 
   /**
@@ -43,7 +44,8 @@ public final class Deadline {
         return false;
       }
       long waited = MonotonicClock.nanos() - began;
-      TimeUnit.NANOSECONDS.sleep(Math.clamp(waited / 2, SHORTEST_STEP_NANOS, LONGEST_STEP_NANOS));
+      long step = Math.clamp(waited / 2, SHORTEST_STEP_NANOS, LONGEST_STEP_NANOS);
+      Machine.current().sleep(Duration.ofNanos(step));
     }
     return true;
   }

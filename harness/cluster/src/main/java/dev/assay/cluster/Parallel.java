@@ -1,5 +1,6 @@
 package dev.assay.cluster;
 
+import dev.assay.core.machine.Machine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 
-/** Runs blocking tasks concurrently. */
+/** Runs blocking tasks concurrently; on virtual time, one after another. */
 public final class Parallel {
   private static final ExecutorService THREADS = pool("parallel");
 
@@ -49,6 +50,12 @@ public final class Parallel {
   public static <T, R> List<R> map(Collection<? extends T> all, Query<T, R> query)
       throws IOException, InterruptedException {
     List<R> results = new ArrayList<>();
+    if (Machine.current().isVirtual()) {
+      for (T one : all) {
+        results.add(query.of(one));
+      }
+      return results;
+    }
     Semaphore finished = new Semaphore(0);
     List<Future<R>> futures = new ArrayList<>();
     try {

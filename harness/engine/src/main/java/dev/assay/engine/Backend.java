@@ -8,6 +8,8 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.run.RunDescription;
+import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.system.Claims;
@@ -63,7 +65,11 @@ public interface Backend {
     SCHEDULES,
     EARLY_STOP,
     EXPLORATION,
-    STRETCHES
+    STRETCHES,
+    /** A seed repeats a run exactly. */
+    EXACT_REPLAY,
+    /** Disk faults and crash states need no FUSE. */
+    UNMOUNTED_DISKS
   }
 
   boolean supports(Feature feature);
@@ -78,9 +84,19 @@ public interface Backend {
     return type.isInstance(this) ? type.cast(this) : usual;
   }
 
-  /** Whether a seed repeats a run exactly. */
+  /** Whether the nodes are simulated, and no programs. */
   default boolean deterministic() {
     return false;
+  }
+
+  /** The rate of a run without {@code --rate}, which would have this one elsewhere. */
+  default double rate(double usual) {
+    return usual;
+  }
+
+  /** This backend, for the repetition of an earlier run with the same settings. */
+  default Backend replaying(RunDescription run, RunFiles files) throws IOException {
+    return this;
   }
 
   /**

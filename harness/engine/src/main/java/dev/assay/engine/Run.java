@@ -124,7 +124,10 @@ public final class Run {
       throws EnvironmentException {
     // An invalid limit is reported before any file is written.
     var _ = listener.dataLimit();
-    String noDisks = asked.state() == null ? "" : NodeDisk.lack(false);
+    String noDisks =
+        asked.state() == null || hosting.supports(Backend.Feature.UNMOUNTED_DISKS)
+            ? ""
+            : NodeDisk.lack(false);
     EnvironmentException.refuse(!noDisks.isEmpty(), "cannot replay a crash state: " + noDisks);
     if (!Plan.of(asked.faults().plan()).stretches().isEmpty()) {
       RunSpec spec = asked.spec();

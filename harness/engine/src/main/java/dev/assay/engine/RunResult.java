@@ -203,7 +203,7 @@ public record RunResult(
     boolean again =
         judgement.verdict() == Verdict.INVALID
             && rerun.isEmpty()
-            && !hosting.deterministic()
+            && !hosting.supports(Backend.Feature.EXACT_REPLAY)
             && seeded;
     return again ? Optional.of(fromCommand()) : Optional.empty();
   }

@@ -1,11 +1,13 @@
 package dev.assay.plugin;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Calls user code, which may hang, with a timeout. */
@@ -14,16 +16,31 @@ final class BoundedCalls {
 
   /** Runs the code on its own thread, which is interrupted on timeout. */
   static <T> T call(Callable<T> code, long millis) throws IOException, InterruptedException {
+    return call(Machine.current(), code, millis);
+  }
+
+  static <T> T call(Machine machine, Callable<T> code, long millis)
+      throws IOException, InterruptedException {
     FutureTask<T> task = new FutureTask<>(code);
-    Thread.ofVirtual().name("bounded").start(task);
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    Machine.Task thread =
+        machine.start(
+            Thread.ofVirtual().name("bounded").factory(),
+            () -> {
+              task.run();
+              ended.complete(true);
+            });
     try {
-      return task.get(millis, TimeUnit.MILLISECONDS);
+      var _ = machine.await(ended, Duration.ofMillis(millis));
+      return task.get();
     } catch (TimeoutException late) {
       throw new IOException("no answer within " + millis + " ms", late);
     } catch (ExecutionException failed) {
       throw new IOException(ErrorText.of(failed.getCause()), failed.getCause());
     } finally {
-      task.cancel(true);
+      if (task.cancel(false)) {
+        thread.interrupt();
+      }
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.assay.plugin;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ProcessTree;
 import java.io.IOException;
 import java.util.Collections;
@@ -75,7 +76,10 @@ record Greeting(
         process.getOutputStream().close();
         LineReader lines = new LineReader(process.getInputStream());
         return parse(
-                BoundedCalls.call(() -> Objects.requireNonNullElse(lines.next(), ""), START_MILLIS))
+                BoundedCalls.call(
+                    Machine.real(),
+                    () -> Objects.requireNonNullElse(lines.next(), ""),
+                    START_MILLIS))
             .orElse(NONE);
       } finally {
         ProcessTree.kill(process);

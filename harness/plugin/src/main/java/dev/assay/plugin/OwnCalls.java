@@ -1,12 +1,14 @@
 package dev.assay.plugin;
 
 import dev.assay.checker.history.Events;
+import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.runner.PausingClient;
 import dev.assay.core.runner.SlowToOpen;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import dev.assay.core.stall.OpenClients;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -15,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -36,6 +37,7 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
   /** How long an operation waits for its client to open before it fails as not done. */
   private static final long OPEN_MILLIS = 3_000;
 
+  private final Machine machine = Machine.current();
   private final Supplier<String> notReady;
   private final Callable<OwnClient> opener;
   private final WorkloadCalls workload;
@@ -43,7 +45,7 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private volatile String answeredBy = "";
   private @Nullable Opening opening;
-  private @Nullable Thread calling;
+  private Machine.@Nullable Task calling;
   private @Nullable ExecutorService dedicated;
   private boolean closed;
 
@@ -79,14 +81,15 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
   @Override
   @SuppressWarnings("CatchingUnchecked")
   public void open(Runnable done) {
-    Thread.startVirtualThread(() -> {
-      try {
-        var _ = opening().client().whenComplete((_, _) -> done.run());
-      } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
-        LOG.debug("a client cannot be opened yet", e);
-        done.run();
-      }
-    });
+    var _ =
+        machine.start(() -> {
+          try {
+            var _ = opening().client().whenComplete((_, _) -> done.run());
+          } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
+            LOG.debug("a client cannot be opened yet", e);
+            done.run();
+          }
+        });
   }
 
   @Override
@@ -100,8 +103,7 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
         operation,
         outcome -> {
           if (nothingCameOf(outcome)) {
-            CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS)
-                .execute(() -> completion.accept(outcome));
+            machine.after(Duration.ofMillis(PAUSE_MILLIS), () -> completion.accept(outcome));
           } else {
             completion.accept(outcome);
           }
@@ -114,7 +116,9 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
     if (dedicated != null && !closed) {
       dedicated.execute(() -> call(operation, completion));
     } else {
-      calling = Thread.ofVirtual().name("own-client").start(() -> call(operation, completion));
+      calling =
+          machine.start(
+              Thread.ofVirtual().name("own-client").factory(), () -> call(operation, completion));
     }
   }
 
@@ -159,7 +163,7 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
     Opening begun = opening();
     OwnClient opened;
     try {
-      opened = begun.client().get(OPEN_MILLIS, TimeUnit.MILLISECONDS);
+      opened = machine.await(begun.client(), Duration.ofMillis(OPEN_MILLIS));
     } catch (TimeoutException _) {
       throw new NotDoneException("the client is still being opened");
     } catch (InterruptedException _) {
@@ -179,7 +183,7 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
   }
 
   /** The client, once it is open. If opening outlasts an operation, the next one keeps waiting. */
-  private record Opening(Thread thread, CompletableFuture<OwnClient> client) {}
+  private record Opening(Machine.Task thread, CompletableFuture<OwnClient> client) {}
 
   private Opening opening() throws NotDoneException {
     synchronized (this) {
@@ -197,7 +201,7 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
       }
       if (opening == null) {
         CompletableFuture<OwnClient> opened = new CompletableFuture<>();
-        opening = new Opening(Thread.startVirtualThread(() -> open(opened)), opened);
+        opening = new Opening(machine.start(() -> open(opened)), opened);
       }
       return opening;
     }
@@ -289,7 +293,7 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
       var _ =
           opening
               .client()
-              .thenAcceptAsync(OwnCalls::close, Thread::startVirtualThread)
+              .thenAcceptAsync(OwnCalls::close, machine::start)
               .whenComplete((_, _) -> released.complete(true));
     }
   }

@@ -1,7 +1,7 @@
 package dev.assay.plugin;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.run.HelperMark;
-import dev.assay.core.run.ProcessTree;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,9 +65,10 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private static final ThreadFactory READERS =
       Thread.ofPlatform().daemon().name("client-program").factory();
 
+  private final Machine machine = Machine.current();
   private final Process process;
   private final long timeoutMillis;
-  private final Thread errors;
+  private final CompletableFuture<Boolean> errorsRead = new CompletableFuture<>();
   private final ErrorOutput errorOutput;
   private volatile String answeredBy = "";
   private volatile UnaryOperator<String> names = UnaryOperator.identity();
@@ -87,7 +88,6 @@ public final class ProgramClient implements OwnClient, OperationClient {
     this.errorOutput =
         new ErrorOutput(
             log ? line -> LOG.info("client program {}: {}", process.pid(), line) : _ -> {});
-    this.errors = READERS.newThread(this::readErrors);
   }
 
   /**
@@ -120,9 +120,10 @@ public final class ProgramClient implements OwnClient, OperationClient {
   /** Does not wait. With {@code log}, the first lines of its standard error are logged. */
   static ProgramClient start(String address, List<String> words, long timeoutMillis, boolean log)
       throws IOException {
-    ProgramClient client = new ProgramClient(builder(address, words).start(), timeoutMillis, log);
-    client.errors.start();
-    READERS.newThread(client::listen).start();
+    Process process = Machine.current().launch(builder(address, words));
+    ProgramClient client = new ProgramClient(process, timeoutMillis, log);
+    var _ = client.machine.start(READERS, client::readErrors);
+    var _ = client.machine.start(READERS, client::listen);
     return client;
   }
 
@@ -156,7 +157,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
       }
       why = ended();
     } catch (IOException | IllegalArgumentException e) {
-      ProcessTree.kill(process);
+      machine.kill(process);
       why = "the client program wrote " + e.getMessage() + lastError();
     }
     fail(why);
@@ -171,13 +172,17 @@ public final class ProgramClient implements OwnClient, OperationClient {
       }
     } catch (IOException e) {
       LOG.debug("stopped reading the stderr of a client program: {}", e.toString());
+    } finally {
+      errorsRead.complete(true);
     }
   }
 
   /** The last error line of an exited program, in parentheses; empty if there is none. */
   private String lastError() {
     try {
-      var _ = errors.join(ERRORS_LIMIT);
+      var _ = machine.await(errorsRead, ERRORS_LIMIT);
+    } catch (ExecutionException | TimeoutException _) {
+      // A process that it started keeps the stream open.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -221,7 +226,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
       open.completion().completeExceptionally(new IOException(broken));
       open = null;
     }
-    ProcessTree.kill(process);
+    machine.kill(process);
   }
 
   private Completion ask(String f, String key, @Nullable Object value, long waitMillis)
@@ -240,7 +245,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     }
     send(line, waitMillis);
     try {
-      return asked.completion().get(waitMillis, TimeUnit.MILLISECONDS);
+      return machine.await(asked.completion(), Duration.ofMillis(waitMillis));
     } catch (TimeoutException late) {
       String why = silence(asked, waitMillis);
       fail(why);
@@ -255,16 +260,18 @@ public final class ProgramClient implements OwnClient, OperationClient {
     errorOutput.allowOperation();
     CompletableFuture<Boolean> blocked = new CompletableFuture<>();
     var _ =
-        blocked
-            .completeOnTimeout(true, waitMillis, TimeUnit.MILLISECONDS)
+        machine
+            .completeAfter(Duration.ofMillis(waitMillis), blocked, true)
             .thenAccept(expired -> {
               if (expired) {
-                Thread.startVirtualThread(() ->
-                    fail("the client program did not read its input for " + waitMillis + " ms"));
+                var _ =
+                    machine.start(() ->
+                        fail(
+                            "the client program did not read its input for " + waitMillis + " ms"));
               }
             });
     try {
-      line.writeTo(process.getOutputStream());
+      process.getOutputStream().write(line.toByteArray());
       process.getOutputStream().flush();
     } catch (IOException _) {
       // It closed its input; its exit or the timeout will report why.
@@ -296,7 +303,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     }
     try {
       process.getOutputStream().close();
-      var _ = asked.completion().get(FLUSH_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = machine.await(asked.completion(), Duration.ofMillis(FLUSH_MILLIS));
       why = "the client program answered only after its input was closed";
     } catch (IOException | ExecutionException | TimeoutException _) {
       why += lastError();
@@ -401,7 +408,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   public void close() {
     fail("the client was closed");
     // Closes the streams, which waits for any write that is still blocked.
-    Thread.startVirtualThread(process::destroyForcibly);
+    var _ = machine.start(process::destroyForcibly);
   }
 
   /**

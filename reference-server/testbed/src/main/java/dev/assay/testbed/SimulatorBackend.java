@@ -62,7 +62,7 @@ public final class SimulatorBackend implements Backend, SuiteSizing, Shrinking {
 
   @Override
   public boolean supports(Feature feature) {
-    return feature == Feature.STRETCHES;
+    return feature == Feature.STRETCHES || feature == Feature.EXACT_REPLAY;
   }
 
   @Override

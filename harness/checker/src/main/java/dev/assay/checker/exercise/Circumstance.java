@@ -76,10 +76,15 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
     since(line, history, evidence).forEach(each -> all.add(each.sentence(begin)));
     all.addAll(ofCrashes(history));
     long end = evidence.stream().mapToLong(Entry::index).max().orElse(Long.MAX_VALUE);
-    if (!all.contains(NO_SYNCFS) && discardedData(history, end)) {
+    if (!all.contains(NO_SYNCFS) && missesSyncfs(history) && discardedData(history, end)) {
       all.add(NO_SYNCFS);
     }
     return all;
+  }
+
+  /** Only virtual time intercepts these calls. */
+  private static boolean missesSyncfs(List<Entry> history) {
+    return !"virtual".equals(Events.run(history).get("cluster"));
   }
 
   /** Only the power losses of real disks record the bytes that they discard. */
@@ -106,8 +111,10 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
                   String.join(", ", Events.texts(fields, "first"))));
       Events.texts(fields, "unsynced").forEach(line -> all.add(UNSYNCED + line + "."));
     }
-    if (Events.crashes(history).stream()
-        .anyMatch(crash -> FaultKind.POWER_LOSS.word().equals(Events.fields(crash).get("kind")))) {
+    if (missesSyncfs(history)
+        && Events.crashes(history).stream()
+            .anyMatch(
+                crash -> FaultKind.POWER_LOSS.word().equals(Events.fields(crash).get("kind")))) {
       all.add(NO_SYNCFS);
     }
     return all;

@@ -49,9 +49,12 @@ public final class DoctorCommand extends Subcommand.WithResults {
     Faults processes = Doctor.of(Backends.PROCESS);
     Faults namespaces = Doctor.of(Backends.NAMESPACE);
     Faults containers = Doctor.of(Backends.DOCKER);
+    Faults virtual = Doctor.of(Backends.VIRTUAL);
     if (json) {
       Map<String, Object> all = json(processes.or(namespaces).or(containers));
-      all.put("clusters", new Clusters(json(processes), json(namespaces), json(containers)));
+      all.put(
+          "clusters",
+          new Clusters(json(processes), json(namespaces), json(containers), json(virtual)));
       all.put("systems", Doctor.systems());
       printJson(all);
     } else {
@@ -59,6 +62,7 @@ public final class DoctorCommand extends Subcommand.WithResults {
       print("local processes", processes);
       print("namespaces", namespaces);
       print("containers", containers);
+      print("virtual time", virtual);
     }
     return ExitCode.VALID;
   }
@@ -97,7 +101,10 @@ public final class DoctorCommand extends Subcommand.WithResults {
   }
 
   record Clusters(
-      Map<String, Object> process, Map<String, Object> namespace, Map<String, Object> docker) {}
+      Map<String, Object> process,
+      Map<String, Object> namespace,
+      Map<String, Object> docker,
+      Map<String, Object> virtual) {}
 
   record Lack(String fault, String why) {}
 

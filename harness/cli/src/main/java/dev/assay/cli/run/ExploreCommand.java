@@ -95,11 +95,13 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         movable
             ? Target.preferringStates(place, workloads, faults)
             : Target.of(place, workloads, faults);
+    // On virtual time, each trial keeps exactly one core busy.
+    Lanes usual = explored.isDeterministic() ? Lanes.exactly(Trials.CORES) : Lanes.ofMachine();
     return explore(
         target.nodes == null ? explored.withFreeSize() : explored,
         from,
         waivers,
-        parallel != null || target.sharesMachines() ? Lanes.exactly(atOnce) : Lanes.ofMachine());
+        parallel != null || target.sharesMachines() ? Lanes.exactly(atOnce) : usual);
   }
 
   private PastedCommand command(Target explored) {

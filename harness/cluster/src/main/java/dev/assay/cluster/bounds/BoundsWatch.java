@@ -8,6 +8,7 @@ import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Signal;
 import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.system.Bounds;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -214,5 +215,10 @@ public final class BoundsWatch implements AutoCloseable {
       }
     }
     return none;
+  }
+
+  /** The detail of the event for an offender that something else has watched. */
+  public static String overrunText(String title, Bounds.Resource resource, long limit) {
+    return Excess.sentences(title, resource, Excess.exceeded(resource, limit));
   }
 }

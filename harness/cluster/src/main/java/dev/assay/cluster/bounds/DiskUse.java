@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Measures a node's folders once. It follows no links, and does not touch a mount point in a
  * folder: a faulty disk would count or stall the call, and its backing files are measured anyway.
  */
-final class DiskUse extends SimpleFileVisitor<Path> {
+public final class DiskUse extends SimpleFileVisitor<Path> {
   /** The least that a file counts for, so that empty files cannot use up the inodes. */
   private static final long BLOCK_BYTES = 4_096;
 
@@ -48,7 +48,7 @@ final class DiskUse extends SimpleFileVisitor<Path> {
   }
 
   /** Whether the folders take more than {@code limit} bytes, not counting the file {@code log}. */
-  static boolean exceeds(List<Path> folders, Path log, long limit)
+  public static boolean exceeds(List<Path> folders, Path log, long limit)
       throws IOException, InterruptedException {
     DiskUse use = new DiskUse(limit);
     for (Path folder : folders) {

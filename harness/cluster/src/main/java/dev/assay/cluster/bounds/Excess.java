@@ -7,7 +7,11 @@ import java.util.Locale;
 /** A tenant's use of too much of a resource; {@code what} follows its name in a sentence. */
 record Excess(Tenant tenant, Resource resource, String what) {
   static Excess over(Tenant tenant, Resource resource, long limit) {
-    return new Excess(tenant, resource, "exceeded its bound of " + amount(resource, limit));
+    return new Excess(tenant, resource, exceeded(resource, limit));
+  }
+
+  static String exceeded(Resource resource, long limit) {
+    return "exceeded its bound of " + amount(resource, limit);
   }
 
   static String amount(Resource resource, long number) {
@@ -29,10 +33,14 @@ record Excess(Tenant tenant, Resource resource, String what) {
   }
 
   String sentences() {
+    return sentences(tenant.title(), resource, what);
+  }
+
+  static String sentences(String title, Resource resource, String what) {
     return ("%s %s, so Assay killed it and ended the run. To allow more, set bounds.%s in the"
             + " description, or else %s=%s=%s.")
         .formatted(
-            tenant.title(),
+            title,
             what,
             resource.word(),
             Bounds.VARIABLE,

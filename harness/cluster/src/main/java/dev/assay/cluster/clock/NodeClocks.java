@@ -56,6 +56,10 @@ public final class NodeClocks implements AutoCloseable {
     }
   }
 
+  public static NodeClocks none() {
+    return new NodeClocks(null);
+  }
+
   /** Gives each node a clock if a planned action needs one. */
   public static NodeClocks open(Set<ActionKind> planned, Collection<NodePlan> plans)
       throws IOException {

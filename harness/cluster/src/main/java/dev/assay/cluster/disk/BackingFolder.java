@@ -291,7 +291,7 @@ final class BackingFolder {
     return bytes;
   }
 
-  private void writeBack() throws IOException {
+  void writeBack() throws IOException {
     evictDroppedPages();
     List<Inode> written = List.copyOf(model.dirty());
     model.writeBack();

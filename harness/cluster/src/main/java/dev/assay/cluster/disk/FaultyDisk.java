@@ -66,7 +66,7 @@ final class FaultyDisk implements FuseOperations {
   private boolean used;
   final WriteBackErrors writeBackErrors = new WriteBackErrors();
 
-  private interface FileCall {
+  interface FileCall {
     int run() throws IOException;
   }
 
@@ -126,7 +126,7 @@ final class FaultyDisk implements FuseOperations {
   }
 
   /** Wraps a change so that it returns 0 on success. */
-  private static FileCall done(BackingFolder.Work change) {
+  static FileCall done(BackingFolder.Work change) {
     return () -> {
       change.run();
       return 0;
@@ -141,7 +141,7 @@ final class FaultyDisk implements FuseOperations {
     });
   }
 
-  private synchronized int attempt(FileCall work) {
+  synchronized int attempt(FileCall work) {
     try {
       return work.run();
     } catch (NoSuchFileException _) {
@@ -167,7 +167,7 @@ final class FaultyDisk implements FuseOperations {
   }
 
   /** Applies a change that a fault may intercept by call and file name. */
-  private int change(String call, String path, FileCall work) {
+  int change(String call, String path, FileCall work) {
     return passes(call, path) ? change(path, work) : -DiskTroubles.EIO;
   }
 
@@ -423,7 +423,7 @@ final class FaultyDisk implements FuseOperations {
     info.setFh(lastHandle);
   }
 
-  private OpenFile handle(FileInfo info) throws IOException {
+  OpenFile handle(FileInfo info) throws IOException {
     OpenFile handle = handles.get(info.getFh());
     if (handle == null) {
       throw new IOException("no open file " + info.getFh());

@@ -1,6 +1,7 @@
 package dev.assay.cluster.disk;
 
 import dev.assay.cluster.Deadline;
+import dev.assay.core.machine.Machine;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -94,7 +95,7 @@ final class NamedCalls {
   synchronized void end(int fault) {
     awaited.remove(fault);
     holding.remove(fault);
-    notifyAll();
+    Machine.current().wakeAll(this);
   }
 
   /** Aborts held calls, since a killed node cannot exit before they return. */
@@ -104,7 +105,7 @@ final class NamedCalls {
       log.reset();
     }
     holding.clear();
-    notifyAll();
+    Machine.current().wakeAll(this);
   }
 
   /** Whether a call of the node is carried out; blocks while it is held. */
@@ -137,7 +138,7 @@ final class NamedCalls {
     holding.add(fault);
     try {
       while (holding.contains(fault) && !deadline.passed()) {
-        wait(1 + deadline.left().toMillis());
+        Machine.current().waitOn(this, deadline.left());
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -5,6 +5,7 @@ import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.MonotonicClock;
 import dev.assay.cluster.linux.Libraries;
 import dev.assay.cluster.linux.Privileges;
+import dev.assay.core.machine.Machine;
 import dev.assay.core.run.RunFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -63,9 +64,14 @@ public final class NodeDisk implements AutoCloseable {
   }
 
   NodeDisk(Path folder, Errno errno, Opening opening) throws IOException {
+    this(folder, errno, opening, false);
+  }
+
+  /** The real files of a {@code direct} disk are in {@code data} itself. */
+  NodeDisk(Path folder, Errno errno, Opening opening, boolean direct) throws IOException {
     this.mount = Files.createDirectories(folder.resolve(DATA));
-    Path backing = folder.resolve(BACKING);
-    Path root = Files.createDirectories(backing.resolve(FILES));
+    Path backing = Files.createDirectories(folder.resolve(BACKING));
+    Path root = direct ? mount : Files.createDirectories(backing.resolve(FILES));
     // A node of another user must reach these files only through the mount.
     Files.setAttribute(backing, "unix:mode", 0700);
     this.journal = new DiskJournal(folder);
@@ -162,6 +168,10 @@ public final class NodeDisk implements AutoCloseable {
     }
   }
 
+  BackingFolder backing() {
+    return names;
+  }
+
   DiskPower power() {
     return power;
   }
@@ -225,7 +235,12 @@ public final class NodeDisk implements AutoCloseable {
     journal.end();
     try {
       access.close();
-      putBack(mount);
+      if (names.path("").equals(mount)) {
+        Files.deleteIfExists(mount.resolve(FaultyDisk.PROBE));
+        RunFiles.delete(mount.resolveSibling(BACKING));
+      } else {
+        putBack(mount);
+      }
     } catch (IOException | TimeoutException e) {
       LOG.warn(
           "cannot move the node's data from {} back to {}: {}",
@@ -283,7 +298,7 @@ public final class NodeDisk implements AutoCloseable {
       Deadline limit = Deadline.in(MOST_FADING);
       try {
         while (outages == before && !(fading ? limit : deadline).passed()) {
-          wait(1 + (fading ? limit : deadline).left().toMillis());
+          Machine.current().waitOn(this, (fading ? limit : deadline).left());
         }
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
@@ -299,19 +314,19 @@ public final class NodeDisk implements AutoCloseable {
     /** Blocks syncs from now until the power is steady again or cut. */
     synchronized void fade() {
       fading = true;
-      notifyAll();
+      Machine.current().wakeAll(this);
     }
 
     synchronized void steady() {
       fading = false;
-      notifyAll();
+      Machine.current().wakeAll(this);
     }
 
     /** Cuts the power, which fails the waiting syncs. */
     synchronized void cut() {
       outages++;
       fading = false;
-      notifyAll();
+      Machine.current().wakeAll(this);
     }
   }
 

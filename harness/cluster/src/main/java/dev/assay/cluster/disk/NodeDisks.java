@@ -73,10 +73,29 @@ public final class NodeDisks implements AutoCloseable {
         }
       }
     }
-    if (planned.stream().filter(actions()::contains).allMatch(ActionKind.POWER_LOSS::equals)) {
-      all.disks.values().forEach(disk -> disk.troubles().latency().makeInstant());
+    return all.paced(planned);
+  }
+
+  /** Like {@link #open}, without mounts. Puts each disk into {@code direct}, by its node's name. */
+  public static NodeDisks direct(
+      Set<ActionKind> planned, Collection<NodePlan> plans, Map<String, DirectDisk> direct)
+      throws IOException {
+    NodeDisks all = new NodeDisks();
+    if (planned.stream().anyMatch(actions()::contains)) {
+      for (NodePlan plan : plans) {
+        DirectDisk disk = new DirectDisk(plan.folder());
+        direct.put(plan.name(), disk);
+        all.disks.put(plan.name(), disk.disk);
+      }
     }
-    return all;
+    return all.paced(planned);
+  }
+
+  private NodeDisks paced(Set<ActionKind> planned) {
+    if (planned.stream().filter(actions()::contains).allMatch(ActionKind.POWER_LOSS::equals)) {
+      disks.values().forEach(disk -> disk.troubles().latency().makeInstant());
+    }
+    return this;
   }
 
   /** Writes a node's configuration, hidden from the faults that wait for a named call. */

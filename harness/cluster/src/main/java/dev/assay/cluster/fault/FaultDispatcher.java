@@ -6,6 +6,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.Traffic;
+import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
 import java.io.IOException;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class FaultDispatcher implements AutoCloseable {
   private static final Evidence HALTED =
       Evidence.skipped("not injected, because an earlier fault could not be healed");
   private static final Logger LOG = LoggerFactory.getLogger(FaultDispatcher.class);
+  private final Machine machine = Machine.current();
   private final List<FaultFamily> families;
   private final ExecutorService threads = Parallel.pool("fault");
   private final Map<Integer, CompletableFuture<Evidence>> injections = new ConcurrentHashMap<>();
@@ -64,7 +66,11 @@ public final class FaultDispatcher implements AutoCloseable {
   /** Runs the task on its own thread, or runs {@code refused} if this is closed. */
   public void execute(Runnable task, Runnable refused) {
     try {
-      threads.execute(task);
+      if (machine.isVirtual()) {
+        var _ = machine.start(task);
+      } else {
+        threads.execute(task);
+      }
     } catch (RejectedExecutionException _) {
       refused.run();
     }

@@ -2,10 +2,13 @@ package dev.assay.cluster.fault;
 
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.core.run.RunFiles;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.ServerDefinition;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -101,6 +104,19 @@ public interface FaultyNode {
 
   /** Makes a stopped node's next start read its plan and folder afresh. */
   void renew() throws IOException;
+
+  /** Empties a stopped node's data directory but keeps it, since it may be a mount. */
+  default void eraseData() throws IOException {
+    Path data = statusPlan().folder().resolve("data");
+    if (!Files.isDirectory(data)) {
+      return;
+    }
+    RunFiles.empty(data);
+    // A power loss must not bring the files back.
+    try (FileChannel names = FileChannel.open(data)) {
+      names.force(true);
+    }
+  }
 
   /** One server process of the node, from start to exit. */
   interface Life {

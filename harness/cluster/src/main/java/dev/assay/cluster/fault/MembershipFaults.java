@@ -4,13 +4,9 @@ import dev.assay.cluster.Deadline;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.run.RunFiles;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +25,6 @@ public record MembershipFaults(NodeFaults processes) implements FaultFamily {
 
   private static final Duration JOIN_LIMIT = Duration.ofSeconds(15);
   private static final Duration LIST_LIMIT = Duration.ofSeconds(8);
-  private static final String DATA = "data";
 
   /** With this parameter, a removed member keeps running, and keeps its data. */
   public static final String KEEP = "keep";
@@ -101,7 +96,7 @@ public record MembershipFaults(NodeFaults processes) implements FaultFamily {
       return new Evidence(true, "the remaining members are " + String.join(", ", left), Map.of());
     }
     Evidence stopped = processes.kill(action);
-    forget(name);
+    processes.node(name).eraseData();
     return new Evidence(
         stopped.proven() || processes.node(name).running().isEmpty(),
         "the remaining members are %s; %s, and its data is deleted"
@@ -127,7 +122,7 @@ public record MembershipFaults(NodeFaults processes) implements FaultFamily {
           var _ = processes.kill(action);
         }
         // It may have exited by itself on learning late of its removal.
-        forget(name);
+        processes.node(name).eraseData();
       }
       var _ =
           askOthers(
@@ -161,18 +156,5 @@ public record MembershipFaults(NodeFaults processes) implements FaultFamily {
       throw new IOException(name + " is not a member: " + members);
     }
     return members;
-  }
-
-  /** Empties a node's data directory but keeps it, since it may be a mount. */
-  private void forget(String name) throws IOException {
-    Path data = processes.node(name).statusPlan().folder().resolve(DATA);
-    if (!Files.isDirectory(data)) {
-      return;
-    }
-    RunFiles.empty(data);
-    // A power loss must not bring the files back.
-    try (FileChannel names = FileChannel.open(data)) {
-      names.force(true);
-    }
   }
 }

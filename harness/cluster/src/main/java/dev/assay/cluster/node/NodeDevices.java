@@ -39,9 +39,7 @@ public record NodeDevices(NodeDisks disks, NodeClocks clocks, Map<String, NodeUs
 
   public static NodeDevices none() throws IOException {
     return new NodeDevices(
-        NodeDisks.open(Set.of(), List.of(), "", _ -> ""),
-        NodeClocks.open(Set.of(), List.of()),
-        Map.of());
+        NodeDisks.open(Set.of(), List.of(), "", _ -> ""), NodeClocks.none(), Map.of());
   }
 
   /** Lets a launcher write a stopped node's files, and returns its command. */

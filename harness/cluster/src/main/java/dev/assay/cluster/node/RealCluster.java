@@ -9,13 +9,14 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.Traffic;
+import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.Cluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +29,12 @@ public abstract class RealCluster implements Cluster {
   /** A subclass adds its fault families in its constructor, and closes the dispatcher. */
   protected final FaultDispatcher dispatcher = new FaultDispatcher(List.of());
 
-  private final LinkProxy proxy;
+  private final @Nullable LinkProxy proxy;
   private volatile Consumer<NodeEvent> listener = _ -> {};
   private volatile @Nullable BoundsWatch bounds;
 
-  protected RealCluster(LinkProxy proxy) {
+  /** Without a proxy, a subclass must override {@link #address}. */
+  protected RealCluster(@Nullable LinkProxy proxy) {
     this.proxy = proxy;
   }
 
@@ -47,7 +49,8 @@ public abstract class RealCluster implements Cluster {
   public final void listen(Consumer<NodeEvent> events) {
     listener = events;
     stopWatching();
-    bounds = BoundsWatch.start(watched(), events);
+    List<WatchedNode> watched = watched();
+    bounds = watched.isEmpty() ? null : BoundsWatch.start(watched, events);
   }
 
   /** Passes a node event to the listener. An exit that a bound has caused follows the overrun. */
@@ -73,12 +76,12 @@ public abstract class RealCluster implements Cluster {
   }
 
   /** The {@code host:port} at which clients reach a node through the fault proxy. */
-  public final String address(String node) {
-    return "127.0.0.1:" + proxy.clientPort(node);
+  public String address(String node) {
+    return "127.0.0.1:" + proxy().clientPort(node);
   }
 
   protected final LinkProxy proxy() {
-    return proxy;
+    return Objects.requireNonNull(proxy);
   }
 
   @Override
@@ -89,9 +92,8 @@ public abstract class RealCluster implements Cluster {
         () -> answer.complete(question.get()),
         () -> answer.complete(unreachable(FaultDispatcher.CLOSED)));
     var _ =
-        answer
-            .completeOnTimeout(
-                unreachable("no answer"), STATUS_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+        Machine.current()
+            .completeAfter(STATUS_LIMIT, answer, unreachable("no answer"))
             .thenAccept(done);
   }
 

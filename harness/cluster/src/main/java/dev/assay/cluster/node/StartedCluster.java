@@ -35,6 +35,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +51,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
 
   private final Topology topology;
 
-  protected StartedCluster(Topology topology, LinkProxy proxy) {
+  protected StartedCluster(Topology topology, @Nullable LinkProxy proxy) {
     super(proxy);
     this.topology = topology;
   }
@@ -104,7 +105,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   }
 
   @Override
-  protected final List<WatchedNode> watched() {
+  protected List<WatchedNode> watched() {
     return nodes.values().stream()
         .map(node ->
             new WatchedNode(node.name(), Bounds.of(node.server()), addresses(node), local(node)))

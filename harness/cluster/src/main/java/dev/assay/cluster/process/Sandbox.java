@@ -129,7 +129,7 @@ public final class Sandbox {
   }
 
   /** How to permit namespaces on the machine whose file system starts at {@code root}. */
-  static String remedy(Path root) {
+  public static String remedy(Path root) {
     if (Stream.of(".dockerenv", "run/.containerenv", "run/secrets/kubernetes.io")
         .anyMatch(marker -> Files.exists(root.resolve(marker)))) {
       return "start this container with --privileged, and run Assay as root in it (docs/ci.md)";

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param address the {@code host:port} of the node for which it was started
  */
 public record HelperMark(long program, String address) {
-  private static final String VARIABLE = "ASSAY_HELPER";
+  public static final String VARIABLE = "ASSAY_HELPER";
 
   /** Identifies this JVM. Its pid alone is not unique across PID namespaces. */
   private static final String HARNESS =

@@ -1,5 +1,6 @@
 package dev.assay.core.run;
 
+import dev.assay.core.spi.Driver;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -75,6 +76,19 @@ public final class LogTimesRecorder implements AutoCloseable {
         recorder.timer.scheduleWithFixedDelay(
             () -> recorder.sample(false), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     return recorder;
+  }
+
+  /** Like {@link #start}, but samples in the tasks of a driver on virtual time. */
+  public static LogTimesRecorder on(
+      Driver driver, RunFiles run, Collection<String> nodes, Consumer<String> warnings) {
+    LogTimesRecorder recorder = new LogTimesRecorder(run, nodes, driver::now, warnings);
+    recorder.sampleOn(driver);
+    return recorder;
+  }
+
+  private void sampleOn(Driver driver) {
+    sample(false);
+    driver.after(TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS), () -> sampleOn(driver));
   }
 
   synchronized void sample(boolean last) {

@@ -12,6 +12,7 @@ import java.util.TreeMap;
  * @param started the start as an ISO 8601 instant; with real servers, time 0 of the history
  * @param versions the version of each component: {@code assay}, {@code java}, ...
  * @param unavailable the fault kinds of the named groups that could not be used, with reasons
+ * @param hosted on virtual time, the run's hash and the programs' environment; otherwise empty
  */
 public record RunDescription(
     RunSpec spec,
@@ -19,15 +20,36 @@ public record RunDescription(
     String started,
     Map<String, String> versions,
     List<PlannedFault> plan,
-    Map<String, String> unavailable) {
+    Map<String, String> unavailable,
+    Map<String, String> hosted) {
+  /** The entry of {@code hosted} for a run that drew its faults from the seed. */
+  public static final String PLAN = "plan";
+
+  public static final String DRAWN = "drawn";
+
   public RunDescription {
+    hosted = new TreeMap<>(hosted);
     faultWords = List.copyOf(faultWords);
     versions = new TreeMap<>(versions);
     plan = List.copyOf(plan);
     unavailable = new TreeMap<>(unavailable);
   }
 
+  public RunDescription(
+      RunSpec spec,
+      List<String> faultWords,
+      String started,
+      Map<String, String> versions,
+      List<PlannedFault> plan,
+      Map<String, String> unavailable) {
+    this(spec, faultWords, started, versions, plan, unavailable, Map.of());
+  }
+
+  public RunDescription withHosted(Map<String, String> other) {
+    return new RunDescription(spec, faultWords, started, versions, plan, unavailable, other);
+  }
+
   public RunDescription withPlan(List<PlannedFault> other) {
-    return new RunDescription(spec, faultWords, started, versions, other, unavailable);
+    return new RunDescription(spec, faultWords, started, versions, other, unavailable, hosted);
   }
 }

@@ -196,6 +196,11 @@ public record RunFiles(Path folder) {
     return folder.resolve("log-times.tsv");
   }
 
+  /** Exists only on virtual time: two bytes of the run's hash after each system call. */
+  public Path trail() {
+    return folder.resolve("hashes.bin");
+  }
+
   /** Exists only if the run stalled: the stacks of Assay's threads. */
   public Path threads() {
     return folder.resolve("threads.txt");

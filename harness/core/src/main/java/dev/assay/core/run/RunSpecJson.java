@@ -13,7 +13,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,7 +45,13 @@ public final class RunSpecJson {
   @JsonSetter(nulls = Nulls.AS_EMPTY)
   private @interface Omissible {}
 
-  private record Unavailable(String fault, String why) {}
+  private record Unavailable(String fault, String why) {
+    static List<Unavailable> all(Map<String, String> reasons) {
+      return reasons.entrySet().stream()
+          .map(it -> new Unavailable(it.getKey(), it.getValue()))
+          .toList();
+    }
+  }
 
   /** The fields of the file, in order. */
   private record RunFile(
@@ -82,13 +87,13 @@ public final class RunSpecJson {
       @Omissible List<String> hosts,
       String started,
       Map<String, String> versions,
+      @Omissible Map<String, String> virtual,
       List<PlannedFault> plan) {
 
     static RunFile of(RunDescription run) {
       RunSpec spec = run.spec();
       RunSpec.Own own = spec.own();
-      List<Unavailable> unavailable = new ArrayList<>();
-      run.unavailable().forEach((fault, why) -> unavailable.add(new Unavailable(fault, why)));
+
       return new RunFile(
           spec.system(),
           spec.cluster(),
@@ -96,7 +101,7 @@ public final class RunSpecJson {
           spec.workload(),
           spec.faults(),
           run.faultWords(),
-          unavailable,
+          Unavailable.all(run.unavailable()),
           ends(spec.faultPolicy().duration()),
           ends(spec.faultPolicy().interval()),
           !spec.faultPolicy().keepsData(),
@@ -122,6 +127,7 @@ public final class RunSpecJson {
           own.hosts(),
           run.started(),
           run.versions(),
+          run.hosted(),
           run.plan());
     }
 
@@ -163,7 +169,7 @@ public final class RunSpecJson {
       Map<String, String> unavailable = new TreeMap<>();
       faultsUnavailable.forEach(each -> unavailable.put(each.fault(), each.why()));
       plan.forEach(fault -> requirePlain(List.copyOf(fault.parameters().values())));
-      return new RunDescription(spec, faultWords, started, versions, plan, unavailable);
+      return new RunDescription(spec, faultWords, started, versions, plan, unavailable, virtual);
     }
   }
 

@@ -35,14 +35,14 @@ public class VirtualTimeDriver implements Driver {
       if (tasks.isEmpty() || tasks.firstTime() > limitNanos) {
         return false;
       }
-      now = tasks.firstTime();
+      now = Math.max(now, tasks.firstTime());
       executed++;
       tasks.remove().run();
     }
     return true;
   }
 
-  /** Advances the clock over an idle period. */
+  /** Advances the clock. Tasks that it passes run late. */
   protected final void advanceTo(long nanos) {
     now = Math.max(now, nanos);
   }

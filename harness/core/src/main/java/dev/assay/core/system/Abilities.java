@@ -64,6 +64,14 @@ public final class Abilities {
   /** Claims its failover time whenever a majority is fully connected, whatever else is cut. */
   public record PartialPartitions() {}
 
+  /**
+   * Its clients, hooks and status probe get all their threads, time and sockets from {@link
+   * dev.assay.core.machine.Machine}, and so can run on virtual time.
+   *
+   * @param membership whether its changes of members do so too
+   */
+  public record VirtualTime(boolean membership) {}
+
   /** Keeps running on damaged files, so that healing cannot undo the damage. */
   public record LastingDamage() {}
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 public final class Backends {
   public static final Backend PROCESS = new ProcessBackend();
   public static final Backend NAMESPACE = new NamespaceBackend(null);
+  public static final Backend VIRTUAL = new VirtualBackend();
   public static final Backend DOCKER = new DockerBackend();
   public static final Backend COMPOSE = new ComposeBackend();
   public static final Backend HOSTS = new HostsBackend();
@@ -18,7 +19,14 @@ public final class Backends {
   private static final List<Backend> ALL =
       Stream.concat(
               Stream.of(
-                  PROCESS, NAMESPACE, DOCKER, COMPOSE, HOSTS, ENDPOINTS, new BorrowedBackend(null)),
+                  PROCESS,
+                  NAMESPACE,
+                  VIRTUAL,
+                  DOCKER,
+                  COMPOSE,
+                  HOSTS,
+                  ENDPOINTS,
+                  new BorrowedBackend(null)),
               ServiceLoader.load(Backend.class, Backend.class.getClassLoader()).stream()
                   .map(ServiceLoader.Provider::get))
           .toList();

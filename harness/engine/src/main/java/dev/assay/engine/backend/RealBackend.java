@@ -33,7 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** A backend whose nodes run in real time. */
+/** A backend whose nodes are real programs. */
 abstract class RealBackend implements Backend {
   private final String name;
   private final String notSelectable;
@@ -84,10 +84,11 @@ abstract class RealBackend implements Backend {
   }
 
   @Override
-  public final boolean supports(Feature feature) {
+  public boolean supports(Feature feature) {
     return switch (feature) {
       case SCHEDULES, EARLY_STOP -> true;
       case EXPLORATION, STRETCHES -> !outlivesRuns();
+      case EXACT_REPLAY, UNMOUNTED_DISKS -> false;
     };
   }
 

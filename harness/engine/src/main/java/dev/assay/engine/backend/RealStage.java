@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +53,7 @@ import org.slf4j.LoggerFactory;
 /** A cluster in real time, with progress reports and Ctrl-C. */
 final class RealStage implements Stage {
   private static final Logger LOG = LoggerFactory.getLogger(RealStage.class);
-  private static final long SESSION_MILLIS = 4_000;
+  static final long SESSION_MILLIS = 4_000;
 
   /** The recovery time that the runner's default limits allow for. */
   private static final long USUAL_RECOVERY_MILLIS = 20_000;
@@ -132,21 +133,25 @@ final class RealStage implements Stage {
     Client.Factory clients =
         openClients.tracking(
             system.clients().clients(workload, cluster::address, scope, SESSION_MILLIS));
-    long limit = spec.timeLimitMillis();
+    Cluster faulty =
+        Sharding.of(system).map(shards -> shards.around(cluster, driver)).orElse(cluster);
+    return new Parts(
+        driver, faulty, workload, clients, settings(test, backend.faultTime(spec)), true);
+  }
+
+  /** Each injection or heal may take {@code faultTime} longer than usual. */
+  static RunnerSettings settings(TestDefinition test, Duration faultTime) {
+    SystemDefinition system = test.system();
+    long limit = test.spec().timeLimitMillis();
     long grace = Math.min(3 * limit, MOST_GRACE_MILLIS);
     long failover = system.claims().failoverMillis();
     // Healing a fault waits for a restarted node for as long as recovery may take.
     long slowStart = Math.max(0, system.claims().recoveryMillis() - USUAL_RECOVERY_MILLIS);
-    RunnerSettings settings =
-        RunnerSettings.of(limit, grace, system.claims().recoveryMillis(), failover)
-            .withPartialPartitions(
-                system.server().ability(Abilities.PartialPartitions.class).isPresent())
-            .withInit(initMillis() * 1_000_000)
-            .withSlowerNemesis(
-                backend.faultTime(spec).plusMillis(slowStart + SLOW_PROOF_MILLIS).toNanos());
-    Cluster faulty =
-        Sharding.of(system).map(shards -> shards.around(cluster, driver)).orElse(cluster);
-    return new Parts(driver, faulty, workload, clients, settings, true);
+    return RunnerSettings.of(limit, grace, system.claims().recoveryMillis(), failover)
+        .withPartialPartitions(
+            system.server().ability(Abilities.PartialPartitions.class).isPresent())
+        .withInit(test.topology().initMillis() * 1_000_000)
+        .withSlowerNemesis(faultTime.plusMillis(slowStart + SLOW_PROOF_MILLIS).toNanos());
   }
 
   @Override
@@ -164,10 +169,6 @@ final class RealStage implements Stage {
       checked.append(entry);
       MissedTraffic.in(entry).filter(reported::add).ifPresent(progress::notice);
     };
-  }
-
-  private long initMillis() {
-    return test.topology().initMillis();
   }
 
   private void stopEarly(Guarantee guarantee) {
@@ -220,28 +221,31 @@ final class RealStage implements Stage {
   private RunCompletion await(CompletableFuture<RunCompletion> end, Execution runner)
       throws IOException, InterruptedException {
     try (ProgressLines.Ticker _ = progress.tick()) {
-      long limit =
-          spec.timeLimitMillis()
-              + runner.mostOvertimeNanos() / 1_000_000
-              + 2 * initMillis()
-              + 5 * system.claims().recoveryMillis()
-              + ALLOWANCE.plus(backend.faultTime(spec)).toMillis();
-      return end.get(limit, TimeUnit.MILLISECONDS);
+      return end.get(mostMillis(test, runner, backend.faultTime(spec)), TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
-      if (failed.getCause() instanceof OutputException full) {
-        throw full;
-      }
-      if (failed.getCause() instanceof StalledRunException stall) {
-        throw stall;
-      }
-      if (failed.getCause() instanceof UsageException ofWorkload) {
-        throw ofWorkload;
-      }
-      throw new IllegalStateException(
-          "the run failed: " + ErrorText.of(failed.getCause()), failed.getCause());
+      throw failure(failed.getCause());
     } catch (TimeoutException _) {
       throw stalled("the run outlasted all its deadlines");
     }
+  }
+
+  /** An upper bound on a whole run. */
+  static long mostMillis(TestDefinition test, Execution runner, Duration faultTime) {
+    return test.spec().timeLimitMillis()
+        + runner.mostOvertimeNanos() / 1_000_000
+        + 2 * test.topology().initMillis()
+        + 5 * test.system().claims().recoveryMillis()
+        + ALLOWANCE.plus(faultTime).toMillis();
+  }
+
+  /** What to throw for a runner that has failed. */
+  static RuntimeException failure(@Nullable Throwable cause) {
+    return switch (Objects.requireNonNull(cause)) {
+      case OutputException full -> full;
+      case StalledRunException stall -> stall;
+      case UsageException ofWorkload -> ofWorkload;
+      default -> new IllegalStateException("the run failed: " + ErrorText.of(cause), cause);
+    };
   }
 
   /** Fails the run, after which closing the stage cleans up without the driver. */

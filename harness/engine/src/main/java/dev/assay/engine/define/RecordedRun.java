@@ -118,7 +118,7 @@ public record RecordedRun(
           // Refuses a malformed plan as bad input.
           var _ = Plan.of(run.plan());
           Path history = new RunFiles(file.toAbsolutePath().resolveSibling("")).history();
-          if (Backends.named(run.spec().cluster()).deterministic()
+          if (Backends.named(run.spec().cluster()).supports(Backend.Feature.EXACT_REPLAY)
               || !Files.isRegularFile(history)) {
             return run;
           }

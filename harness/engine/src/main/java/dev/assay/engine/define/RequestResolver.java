@@ -5,9 +5,9 @@ import static dev.assay.engine.UsageException.unlessGiven;
 import static dev.assay.engine.UsageException.within;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
+import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemAdapter;
@@ -33,6 +33,8 @@ import dev.assay.plugin.ProtocolSystem;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.plugin.description.Description;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,13 +75,13 @@ final class RequestResolver {
     RunSpec base = defaults().withSeed(seed);
     List<String> words = file.map(each -> each.defaults().faults()).orElse(List.of());
     List<String> workloads = Descriptions.workloads(request.workloads, request.own);
-    List<PlannedFault> plan = null;
+    RunDescription earlier = null;
     if (request.from != null) {
-      RunDescription earlier = RecordedRun.forReplay(request.from, request.own.plugin());
+      earlier = RecordedRun.forReplay(request.from, request.own.plugin());
       base = earlier.spec();
       words = earlier.faultWords();
       workloads = request.workloads;
-      plan = earlier.plan();
+
     } else if (request.bug != null) {
       base = exposing(request.bug, seed);
       words = base.faults();
@@ -96,11 +98,26 @@ final class RequestResolver {
       FittedRun fitted = completed(placed, workload, sameCluster() ? base.faults() : words);
       RunSpec spec = fitted.spec();
       setup.requireReady(spec);
-      TestDefinition test = setup.test(spec, words, spec.equals(base) ? plan : null);
+      TestDefinition test = test(setup, spec, words, earlier);
       test = test.withNotice(fitted.stretches().notice());
       all.add(byDefault ? test.withOmissionsReported() : state.map(test::on).orElse(test));
     }
     return all;
+  }
+
+  private TestDefinition test(
+      TestSetup setup, RunSpec spec, List<String> words, @Nullable RunDescription earlier)
+      throws IOException {
+    Path from = request.from;
+    if (from == null || earlier == null || !spec.equals(earlier.spec())) {
+      return setup.test(spec, words, null);
+    }
+    RunFiles files = new RunFiles(Files.isDirectory(from) ? from : from.resolveSibling(""));
+    Backend hosting = setup.hosting().replaying(earlier, files);
+    // Drawing faults reacts to the run, so an exact replay must draw them again.
+    boolean drawn = RunDescription.DRAWN.equals(earlier.hosted().get(RunDescription.PLAN));
+    return new TestSetup(setup.system(), hosting, setup.workloads(), setup.rerun())
+        .test(spec, words, drawn ? null : earlier.plan());
   }
 
   RunSpec place() throws IOException {
@@ -205,12 +222,13 @@ final class RequestResolver {
     FaultKinds.Means means = placed.setup().means(base);
     List<String> exact = sameCluster() ? means.naming(words) : words;
     int clients = requireNonNullElse(request.concurrency, base.concurrency());
-    double rate = requireNonNullElse(request.rate, base.rate());
+    Backend hosting = placed.setup().hosting();
+    double rate =
+        requireNonNullElse(request.rate, sameCluster() ? base.rate() : hosting.rate(base.rate()));
     refuse(!(rate >= 0 && rate <= 1e6), "--rate must be between 0 and 1000000, not " + rate);
     Duration limit = request.timeLimit;
     long millis = limit == null ? base.timeLimitMillis() : limit.toMillis();
     Workload workload = placed.setup().workloads().named(name);
-    Backend hosting = placed.setup().hosting();
     RunSpec spec =
         base.withWorkload(workload.name())
             .withFaults(unlessGiven(() -> FaultKinds.expand(exact, base.nodes(), means)))

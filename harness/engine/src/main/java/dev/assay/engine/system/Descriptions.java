@@ -92,7 +92,9 @@ public final class Descriptions {
 
   /** Nodes of a description use fixed ports, and so need addresses of their own. */
   public static void requireCluster(Description description, String cluster) {
-    boolean namespace = Set.of(Backends.NAMESPACE.name(), Backends.HOSTS.name()).contains(cluster);
+    boolean namespace =
+        Set.of(Backends.NAMESPACE.name(), Backends.VIRTUAL.name(), Backends.HOSTS.name())
+            .contains(cluster);
     UsageException.refuse(
         !namespace && !cluster.equals(Backends.DOCKER.name()),
         "the nodes of a description file use fixed ports, so each needs its own IP address: use"

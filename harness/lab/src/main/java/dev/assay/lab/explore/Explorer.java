@@ -5,9 +5,12 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.core.run.PastedCommand;
+import dev.assay.core.run.RunFiles;
+import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.InterruptedRunException;
+import dev.assay.engine.NoInputException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
@@ -26,6 +29,7 @@ import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +37,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -157,7 +162,18 @@ public final class Explorer {
     }
     start(job);
     budget.started(job);
-    return new Numbered(job, own.fork("run").random().nextInt(Integer.MAX_VALUE), between);
+    long drawn = own.fork("run").random().nextInt(Integer.MAX_VALUE);
+    Optional<Finding> repeated =
+        findings.all().stream().filter(it -> it.number == job.finding()).findFirst();
+    return new Numbered(job, repeated.flatMap(this::exactSeed).orElse(drawn), between);
+  }
+
+  /** On virtual time, a finding is replayed and shrunk with the seed that showed it. */
+  private Optional<Long> exactSeed(Finding finding) {
+    Path file = new RunFiles(files.resolve(finding.first.folder())).run();
+    return target.isDeterministic() && Files.exists(file)
+        ? Optional.of(NoInputException.unlessRead(file, () -> RunSpecJson.read(file)).spec().seed())
+        : Optional.empty();
   }
 
   private void start(Job job) {
@@ -193,7 +209,7 @@ public final class Explorer {
     errors = outcome.status() == Status.ERROR ? errors + 1 : 0;
     if (errors > 0 && (errors >= MOST_ERRORS || (trials.isEmpty() && !seen.ignoresClocks()))) {
       String hint =
-          target.watchesDisks()
+          target.watchesDisks() && !target.isDeterministic()
               ? "; explore puts the server's data on a FUSE file system: if the server cannot run"
                   + " on FUSE, pass --faults mixed, which leaves out the disk faults"
               : "";
@@ -287,6 +303,7 @@ public final class Explorer {
             : "state=" + state.folder().getFileName() + "\n",
         state == null
             ? files.again(target, finding.number)
+                + exactSeed(finding).map(it -> " --seed " + it).orElse("")
             : PastedCommand.of("run", "--replay", state.folder().toString()),
         // Older versions deleted the runs of a finding that duplicated another.
         Files.exists(files.resolve(smallest.folder())) ? smallest.folder() + "/report.html" : "",

@@ -16,6 +16,7 @@ final class LearningTrials implements TrialSource {
 
   private static final int MOST_EXTENSIONS = 3;
 
+  private final Target target;
   private final StateTrials states;
   private final List<Script> unlearned;
   private final Set<Script> relearned = new HashSet<>();
@@ -26,6 +27,7 @@ final class LearningTrials implements TrialSource {
   private @Nullable Writing longest;
 
   LearningTrials(Target target, StateTrials states) {
+    this.target = target;
     this.states = states;
     this.unlearned = new ArrayList<>(Scenarios.basic(target));
   }
@@ -62,9 +64,7 @@ final class LearningTrials implements TrialSource {
   private void extend(Script script, Writing writing) {
     longest = longest == null || writing.writes() > longest.writes() ? writing : longest;
     if (writing.nextMillis() > 0 && extensions++ < MOST_EXTENSIONS) {
-      List<Script.Step> steps = new ArrayList<>(Script.of("").work(writing.nextMillis()).steps());
-      steps.addAll(script.steps().stream().dropWhile(Script.Step::works).toList());
-      unlearned.addFirst(script.withSteps(steps));
+      unlearned.addFirst(Scenarios.sustained(target, script, writing.nextMillis()));
     }
   }
 

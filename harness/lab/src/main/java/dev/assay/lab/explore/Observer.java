@@ -261,10 +261,10 @@ final class Observer {
 
   private @Nullable Writing writing() {
     return phases().stream()
-        .filter(phase -> phase.name().equals(Scenarios.NORMAL))
+        .filter(phase -> Set.of(Scenarios.NORMAL, Scenarios.SUSTAINED).contains(phase.name()))
         .filter(_ -> target.watchesDisks() && Scenarios.isSustained(script))
+        .reduce((_, later) -> later)
         .map(phase -> Writing.of(history, calls.values(), phase.from(), phase.to()))
-        .findFirst()
         .orElse(null);
   }
 

@@ -14,6 +14,7 @@ record Scenarios(Target target, List<String> roles) {
   static final String KILL = FaultKind.KILL.word();
   static final String FIRST_START = "first start";
   static final String NORMAL = "normal operation";
+  static final String SUSTAINED = "sustained writes with a bare quorum";
   static final String ACROSS_PAGES = "a write across two pages";
   static final String AFTER_UNSYNCED = "recovery from a kill before a sync";
   static final String RESTART = "restart of all nodes";
@@ -45,12 +46,32 @@ record Scenarios(Target target, List<String> roles) {
     return all;
   }
 
-  /** Whether a script only writes at the busy rate, and then restarts one node. */
+  /** Whether a script only writes at the busy rate, with one restart. */
   static boolean isSustained(Script script) {
     return script.busy()
         && script.faults().size() == 1
         && script.kinds().contains(KILL)
-        && script.steps().stream().allMatch(step -> step.phase().isEmpty());
+        && script.steps().stream()
+            .allMatch(step -> step.phase().isEmpty() || step.phase().equals(SUSTAINED));
+  }
+
+  /**
+   * Sustained writes for longer. A minority is down meanwhile, since a node's loss of data shows
+   * only if no other node of a majority has them.
+   */
+  static Script sustained(Target target, Script earlier, long millis) {
+    Scenarios scenarios = new Scenarios(target, target.roles(false));
+    List<String> away = scenarios.roles.reversed().subList(0, Math.max(1, target.minority()));
+    Script start = earlier.first(0).work(WORK_MILLIS);
+    Script down =
+        target.minority() == 0
+            ? start.work(millis).begin(KILL, away)
+            : start
+                .begin(KILL, away)
+                .set(SERVE, target.without(away))
+                .phase(SUSTAINED)
+                .work(millis);
+    return scenarios.rejoin(down.end(), "");
   }
 
   /** Each partial partition that may disturb the leader, for longer than the claimed time. */

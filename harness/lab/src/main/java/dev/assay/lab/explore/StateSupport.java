@@ -6,7 +6,9 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.Sharding;
+import dev.assay.engine.backend.Backends;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Whether a search can compute crash states.
@@ -20,8 +22,9 @@ public record StateSupport(String obstacle, boolean bareMajority) {
 
   static StateSupport of(RunSpec place, SystemDefinition system, List<Workload> workloads) {
     String obstacle = "";
-    if (!place.cluster().equals(CLUSTER)) {
-      obstacle = "only --cluster namespace gives each trial the addresses of the recording";
+    if (!Set.of(CLUSTER, Backends.VIRTUAL.name()).contains(place.cluster())) {
+      obstacle =
+          "only --cluster namespace or virtual gives each trial the addresses of the recording";
     } else if (Sharding.of(system).isPresent()
         || !system.topology(place.nodes(), place.settings()).others().isEmpty()) {
       obstacle = "the system has several groups of nodes";

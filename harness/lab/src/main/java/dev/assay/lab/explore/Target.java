@@ -72,8 +72,8 @@ public record Target(
     Backend backend = Backends.named(place.cluster());
     UsageException.refuse(
         !backend.supports(Backend.Feature.EXPLORATION),
-        "explore must start and kill real nodes itself: use --cluster process, namespace or docker,"
-            + " or use --hosts");
+        "explore must start and kill real nodes itself: use --cluster process, namespace, virtual"
+            + " or docker, or use --hosts");
     TestSetup setup = TestSetup.of(place, backend);
     SystemDefinition system = setup.system();
     List<String> workloads = new ArrayList<>(Descriptions.workloads(asked, place.own()));
@@ -184,6 +184,11 @@ public record Target(
   private StretchDecision stretches(String workload) {
     Backend hosting = Backends.named(place.cluster());
     return StretchDecision.of(Origin.RESERVED, hosting, catalog.named(workload), place, kinds);
+  }
+
+  /** Whether a trial's seed and script repeat it exactly. */
+  public boolean isDeterministic() {
+    return Backends.named(place.cluster()).supports(Backend.Feature.EXACT_REPLAY);
   }
 
   boolean keepsData() {

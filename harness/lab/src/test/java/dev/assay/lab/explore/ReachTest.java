@@ -35,7 +35,7 @@ final class ReachTest {
                 return valid;
               }
               long millis =
-                  job.script().steps().stream().mapToLong(Script.Step::millis).limit(2).sum();
+                  job.script().steps().stream().mapToLong(Script.Step::millis).max().orElseThrow();
               long writes = millis * perSecond / 1_000;
               durations.add(millis / 1_000);
               long quiet = writes < lastNew ? writes : writes - lastNew;

@@ -1,7 +1,7 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.run.HelperMark;
-import dev.assay.core.run.ProcessTree;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -43,16 +43,21 @@ record Hook(String name, String script, Duration timeout) {
   Result run(Map<String, String> values, Duration limit, DescribedSecrets secrets)
       throws IOException, InterruptedException {
     String seconds = String.format(Locale.ROOT, "%.3f", (limit.toMillis() + 1) / 1e3);
-    List<String> words = new ArrayList<>(List.of("timeout", "-s", "KILL", seconds));
+    Machine machine = Machine.current();
+    // A virtual machine's programs die with the harness anyway.
+    List<String> words =
+        new ArrayList<>(
+            machine.isVirtual() ? List.of() : List.of("timeout", "-s", "KILL", seconds));
     words.addAll(Placeholders.words(script, values));
     HelperMark mark = HelperMark.ofHook(values.getOrDefault("address", ""));
-    Process process = mark.on(new ProcessBuilder(words)).redirectErrorStream(true).start();
+    Process process = machine.launch(mark.on(new ProcessBuilder(words)).redirectErrorStream(true));
     long began = MonotonicClock.nanos();
     try {
       process.getOutputStream().close();
       StringBuilder output = new StringBuilder();
-      Thread reader = Thread.ofPlatform().daemon().start(() -> keepEnd(process, output));
-      boolean ended = process.waitFor(limit.plus(OUTPUT_LIMIT));
+      Machine.Task reader =
+          machine.start(Thread.ofPlatform().daemon().factory(), () -> keepEnd(process, output));
+      boolean ended = process.waitFor(machine.isVirtual() ? limit : limit.plus(OUTPUT_LIMIT));
       // The program's clock started a little earlier than ours.
       boolean late = MonotonicClock.nanos() - began > limit.toNanos() / 2;
       int status = !ended || (late && process.exitValue() == 137) ? -1 : process.exitValue();
@@ -62,7 +67,7 @@ record Hook(String name, String script, Duration timeout) {
         return new Result(this, status, text, secrets.maskedOutput(text, values));
       }
     } finally {
-      ProcessTree.kill(process);
+      machine.kill(process);
     }
   }
 

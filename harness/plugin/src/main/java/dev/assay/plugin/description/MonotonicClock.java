@@ -1,16 +1,17 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.machine.Machine;
 import java.time.Duration;
 
-/** The only class of this module that reads the real clock. */
+/** The clock of the current {@link Machine}. */
 final class MonotonicClock {
   private MonotonicClock() {}
 
   static long nanos() {
-    return System.nanoTime();
+    return Machine.current().nanos();
   }
 
   static void pause(Duration time) throws InterruptedException {
-    Thread.sleep(time);
+    Machine.current().sleep(time);
   }
 }

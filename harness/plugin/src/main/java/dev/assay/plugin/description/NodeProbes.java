@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
@@ -13,10 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a node's status: from its port, the hooks, and the protocol or the client program. */
@@ -29,7 +27,7 @@ final class NodeProbes implements StatusProbe {
   private static final Duration RESTART_PAUSE = Duration.ofMillis(100);
 
   /** Longer than the pause between two probes. */
-  private static final Executor WHEN_IDLE = CompletableFuture.delayedExecutor(8, TimeUnit.SECONDS);
+  private static final Duration IDLE = Duration.ofSeconds(8);
 
   private final int port;
   private final NodeHooks hooks;
@@ -71,7 +69,7 @@ final class NodeProbes implements StatusProbe {
     if (protocol != null && !hooks.has("ready") && !hooks.has("leader")) {
       return ask(protocol, node);
     }
-    try (Socket socket = new Socket()) {
+    try (Socket socket = Machine.current().socket()) {
       socket.connect(new InetSocketAddress(InetAddress.getByName(host), port), CONNECT_MILLIS);
     } catch (IOException e) {
       return cache.down(
@@ -158,10 +156,13 @@ final class NodeProbes implements StatusProbe {
   private void keep(NodePlan node, ProgramClient client) {
     Idle again = new Idle(client, MonotonicClock.nanos());
     idle.put(node.name(), again);
-    WHEN_IDLE.execute(() -> {
-      if (idle.remove(node.name(), again)) {
-        client.close();
-      }
-    });
+    Machine.current()
+        .after(
+            IDLE,
+            () -> {
+              if (idle.remove(node.name(), again)) {
+                client.close();
+              }
+            });
   }
 }

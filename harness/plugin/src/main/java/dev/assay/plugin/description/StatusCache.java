@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import java.time.Duration;
 import java.util.HashMap;
@@ -24,7 +25,7 @@ final class StatusCache {
 
   private static final class Probes {
     NodeStatus last = new NodeStatus(false, "", -1, "its first status check has not finished");
-    @Nullable Thread running;
+    Machine.@Nullable Task running;
     long began;
     long due;
     long seenChanges = -1;
@@ -43,7 +44,7 @@ final class StatusCache {
   /** Starts the probe if one is due, and returns the newest result that can be trusted. */
   NodeStatus status(String node, Supplier<NodeStatus> probe) throws InterruptedException {
     Probes probes;
-    Thread running;
+    Machine.Task running;
     synchronized (this) {
       probes = nodes.computeIfAbsent(node, _ -> new Probes());
       long now = clock.getAsLong();
@@ -51,7 +52,7 @@ final class StatusCache {
         int life = probes.life;
         probes.began = now;
         probes.seenChanges = changes;
-        probes.running = Thread.startVirtualThread(() -> run(probes, life, probe));
+        probes.running = Machine.current().start(() -> run(probes, life, probe));
       }
       running = probes.running;
     }

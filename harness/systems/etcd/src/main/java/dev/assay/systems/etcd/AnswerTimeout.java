@@ -1,9 +1,10 @@
 package dev.assay.systems.etcd;
 
+import dev.assay.core.machine.Machine;
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The timeout for a response. */
@@ -12,7 +13,7 @@ record AnswerTimeout(long millis) {
   <T> T await(CompletableFuture<T> answer)
       throws ExecutionException, TimeoutException, InterruptedException {
     try {
-      return answer.get(millis, TimeUnit.MILLISECONDS);
+      return Machine.current().await(answer, Duration.ofMillis(millis));
     } catch (TimeoutException late) {
       answer.cancel(true);
       throw late;

@@ -1,13 +1,13 @@
 package dev.assay.systems.etcd;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.Coordination.Notice;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
-import io.etcd.jetcd.Client;
-import io.etcd.jetcd.ClientBuilder;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -41,14 +41,18 @@ final class Attachment {
   }
 
   private static final long NO_LEASE = 0;
+  private static final ThreadFactory CLOSERS =
+      Thread.ofPlatform().daemon().name("etcd-close").factory();
 
-  private final Function<String, ClientBuilder> clients;
+  private final Machine machine = Machine.current();
+
+  private final Function<String, MemberConnection> clients;
   private final long timeToLiveSeconds;
   private final Consumer<Notice> listener;
   private final SessionWatches watching;
   private final WriteFence fence;
   private String node;
-  private @Nullable Client client;
+  private @Nullable MemberConnection client;
   private @Nullable TransactionCalls calls;
   private boolean connected;
   private long lease = NO_LEASE;
@@ -57,7 +61,7 @@ final class Attachment {
 
   /** Does not connect yet. {@code later} queues a task for the thread that uses this object. */
   Attachment(
-      Function<String, ClientBuilder> clients,
+      Function<String, MemberConnection> clients,
       String node,
       String folder,
       long timeoutMillis,
@@ -123,22 +127,20 @@ final class Attachment {
     if (connected) {
       return "";
     }
-    Client opened = client == null ? open() : client;
+    MemberConnection opened = client == null ? clients.apply(node) : client;
     client = opened;
     AnswerTimeout patience = new AnswerTimeout(millis);
     try {
       if (lease == NO_LEASE) {
-        var granted =
-            patience.await(
-                opened.getLeaseClient().grant(timeToLiveSeconds, millis, TimeUnit.MILLISECONDS));
-        lease = granted.getID();
+        var granted = patience.await(opened.grant(timeToLiveSeconds, millis));
+        lease = granted.id();
         session = TreeKeys.session(lease);
-        connected(granted.getTTL());
+        connected(granted.seconds());
       } else {
-        connected(patience.await(opened.getLeaseClient().keepAliveOnce(lease)).getTTL());
+        connected(patience.await(opened.keepAlive(lease)).seconds());
       }
-      calls = new TransactionCalls(opened.getKVClient(), ANSWER, watching, fence);
-      watching.attach(opened.getWatchClient());
+      calls = new TransactionCalls(opened.keys(), ANSWER, watching, fence);
+      watching.attach(opened.watches());
       return "";
     } catch (TimeoutException _) {
       disconnect();
@@ -155,28 +157,23 @@ final class Attachment {
 
   private void connected(long seconds) {
     connected = true;
-    lastPulse = System.nanoTime();
+    lastPulse = machine.nanos();
     listener.accept(new Notice.Connected(session, TimeUnit.SECONDS.toMillis(seconds), node));
-  }
-
-  private Client open() {
-    ClientBuilder builder = clients.apply(node).retryMaxAttempts(0).waitForReady(true);
-    return builder.interceptor(new KeptLease()).build();
   }
 
   /** Renews the lease when due, and reconnects if the connection was lost. */
   void pulse() throws InterruptedException {
-    Client current = client;
-    if (lease == NO_LEASE || System.nanoTime() - lastPulse < PULSE_NANOS) {
+    MemberConnection current = client;
+    if (lease == NO_LEASE || machine.nanos() - lastPulse < PULSE_NANOS) {
       return;
     }
-    lastPulse = System.nanoTime();
+    lastPulse = machine.nanos();
     if (!connected || current == null) {
       var _ = connect(CONNECT_MILLIS);
       return;
     }
     try {
-      var _ = BRIEF.await(current.getLeaseClient().keepAliveOnce(lease));
+      var _ = BRIEF.await(current.keepAlive(lease));
       watching.open();
     } catch (TimeoutException | ExecutionException | EtcdException | StatusRuntimeException e) {
       if (ErrorMeanings.leaseGone(e)) {
@@ -203,12 +200,12 @@ final class Attachment {
   }
 
   private void hangUp() {
-    Client current = client;
+    MemberConnection current = client;
     client = null;
     calls = null;
     watching.detach();
     if (current != null) {
-      Thread.ofPlatform().daemon().name("etcd-close").start(current::close);
+      var _ = machine.start(CLOSERS, current::close);
     }
   }
 
@@ -229,12 +226,12 @@ final class Attachment {
       return new Reply.Done(null, null, null);
     }
     String wrong = connect(CONNECT_MILLIS);
-    Client current = client;
+    MemberConnection current = client;
     if (!wrong.isEmpty() || current == null) {
       return new Reply.NotDone(wrong);
     }
     try {
-      var _ = ANSWER.await(current.getLeaseClient().revoke(ended));
+      var _ = ANSWER.await(current.revoke(ended));
       return new Reply.Done(null, null, null);
     } catch (TimeoutException _) {
       return new Reply.Unknown("no answer in time");
@@ -254,24 +251,26 @@ final class Attachment {
 
   /** Tries briefly to revoke the lease, and disconnects. Does not block. */
   void close() {
-    Client current = client;
+    MemberConnection current = client;
     long ended = lease;
     client = null;
     if (current != null) {
-      Thread.ofPlatform().daemon().name("etcd-close").start(() -> giveBack(current, ended));
+      var _ = machine.start(CLOSERS, () -> giveBack(current, ended));
     }
     forget();
   }
 
-  private static void giveBack(Client client, long lease) {
-    try (client) {
+  private static void giveBack(MemberConnection client, long lease) {
+    try {
       if (lease != NO_LEASE) {
-        var _ = BRIEF.await(client.getLeaseClient().revoke(lease));
+        var _ = BRIEF.await(client.revoke(lease));
       }
     } catch (TimeoutException | ExecutionException | EtcdException | StatusRuntimeException _) {
       // The lease will expire.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
+    } finally {
+      client.close();
     }
   }
 }

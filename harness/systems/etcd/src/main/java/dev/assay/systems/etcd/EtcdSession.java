@@ -1,10 +1,10 @@
 package dev.assay.systems.etcd;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.Coordination;
-import io.etcd.jetcd.ClientBuilder;
-import java.util.concurrent.BlockingQueue;
+import java.time.Duration;
+import java.util.Queue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +17,10 @@ final class EtcdSession implements Coordination {
   private static final int WAITING_MAXIMUM = 1_000;
   private static final long PULSE_MILLIS = 500;
 
-  private final BlockingQueue<Work> waiting = new LinkedBlockingQueue<>();
+  private final Machine machine = Machine.current();
+  private final Queue<Work> waiting = new LinkedBlockingQueue<>();
   private final Attachment attachment;
-  private final Thread worker;
+  private final Machine.Task worker;
   private volatile Consumer<Notice> listener = _ -> {};
   private volatile boolean closed;
 
@@ -31,11 +32,11 @@ final class EtcdSession implements Coordination {
   }
 
   /**
-   * Connects with its first request. {@code clients} configures a client of a node, and {@code
+   * Connects with its first request. {@code clients} opens a connection to a node, and {@code
    * folder} holds all nodes that the session may watch.
    */
   EtcdSession(
-      Function<String, ClientBuilder> clients, String node, String folder, long timeoutMillis) {
+      Function<String, MemberConnection> clients, String node, String folder, long timeoutMillis) {
     attachment =
         new Attachment(
             clients,
@@ -43,11 +44,10 @@ final class EtcdSession implements Coordination {
             folder,
             timeoutMillis,
             notice -> listener.accept(notice),
-            news -> waiting.add(new Work.News(news)));
+            news -> add(new Work.News(news)));
     // Building a client takes much CPU time. A virtual thread is not preempted, and would stall the
     // fault proxy, which shares its carrier.
-    worker = Thread.ofPlatform().daemon().name("etcd-session").unstarted(this::work);
-    worker.start();
+    worker = machine.start(Thread.ofPlatform().daemon().name("etcd-session").factory(), this::work);
   }
 
   @Override
@@ -71,17 +71,30 @@ final class EtcdSession implements Coordination {
       completion.accept(new Reply.NotDone(closed ? "closed" : "too many requests are waiting"));
       return;
     }
-    waiting.add(new Work.Open(request, completion));
+    add(new Work.Open(request, completion));
     if (closed) {
       refuseWaiting();
     }
+  }
+
+  private synchronized void add(Work work) {
+    waiting.add(work);
+    machine.wakeAll(this);
+  }
+
+  /** Null if there is no work until the next pulse. */
+  private synchronized @Nullable Work next() throws InterruptedException {
+    if (waiting.isEmpty()) {
+      machine.waitOn(this, Duration.ofMillis(PULSE_MILLIS));
+    }
+    return waiting.poll();
   }
 
   private void work() {
     Work.Open current = null;
     try {
       while (!closed) {
-        Work work = waiting.poll(PULSE_MILLIS, TimeUnit.MILLISECONDS);
+        Work work = next();
         switch (work) {
           case null -> {}
           case Work.News(Runnable news) -> news.run();

@@ -1,5 +1,6 @@
 package dev.assay.systems.etcd;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
@@ -21,7 +22,6 @@ import dev.assay.core.system.StatusProbe;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
 import io.etcd.jetcd.Client;
-import io.etcd.jetcd.ClientBuilder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -75,6 +78,9 @@ public final class EtcdSystem
           "logger", "zap",
           "log-outputs", "stderr");
 
+  /** On virtual time, the connections for status queries, by address. */
+  private final Map<String, WireConnection> asked = new ConcurrentHashMap<>();
+
   /** Set for a running cluster with TLS or credentials. */
   private volatile @Nullable SecuredMembers secured;
 
@@ -96,6 +102,7 @@ public final class EtcdSystem
         new ServerDefinition(name(), this, this, claims)
             .with(Abilities.Containers.class, this)
             .with(Abilities.KnownIssues.class, this)
+            .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(true))
             .with(Membership.class, new Members()),
         this);
   }
@@ -239,7 +246,7 @@ public final class EtcdSystem
 
   @Override
   public NodeStatus status(NodePlan plan) {
-    return MemberStatus.ask(url(LOOPBACK, plan.clientPort()));
+    return statusOf(LOOPBACK, plan.clientPort());
   }
 
   @Override
@@ -248,7 +255,24 @@ public final class EtcdSystem
     if (members != null) {
       return members.status(host, port);
     }
-    return MemberStatus.ask(url(SecuredMembers.bracketed(host), port));
+    return Machine.current().isVirtual()
+        ? statusOnVirtualTime(host + ":" + port)
+        : MemberStatus.ask(url(SecuredMembers.bracketed(host), port));
+  }
+
+  /** Through the gateway, status queries would make a third of the members' system calls. */
+  private NodeStatus statusOnVirtualTime(String address) {
+    WireConnection connection =
+        asked.compute(
+            address, (_, old) -> old != null && old.isUsable() ? old : new WireConnection(address));
+    try {
+      return MemberStatus.of(Machine.current().await(connection.status(), MemberStatus.LIMIT));
+    } catch (ExecutionException | TimeoutException e) {
+      return new NodeStatus(false, "", -1, ErrorText.of(e));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return new NodeStatus(false, "", -1, "interrupted");
+    }
   }
 
   @Override
@@ -261,11 +285,16 @@ public final class EtcdSystem
   public Coordination.Factory sessionsIn(
       String folder, Function<String, String> address, long timeoutMillis) {
     SecuredMembers members = secured;
-    Function<String, ClientBuilder> clients =
-        node ->
-            members == null
-                ? Client.builder().endpoints("http://" + address.apply(node))
-                : members.client(node, address.apply(node));
+    Function<String, MemberConnection> clients =
+        node -> {
+          if (Machine.current().isVirtual()) {
+            return new WireConnection(address.apply(node));
+          }
+          return new LibraryConnection(
+              members == null
+                  ? Client.builder().endpoints("http://" + address.apply(node))
+                  : members.client(node, address.apply(node)));
+        };
     return node -> new EtcdSession(clients, node, folder, timeoutMillis);
   }
 

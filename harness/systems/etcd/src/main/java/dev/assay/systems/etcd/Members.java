@@ -1,14 +1,18 @@
 package dev.assay.systems.etcd;
 
+import dev.assay.core.machine.Machine;
+import dev.assay.core.machine.Sockets;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.StandardOpenOption;
@@ -22,8 +26,8 @@ import java.util.regex.Pattern;
 /** Changes cluster membership through the JSON gateway of etcd's cluster service. */
 final class Members implements Membership {
   private static final Duration LIMIT = Duration.ofSeconds(2);
-  private static final HttpClient CLIENT =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(LIMIT).build();
+  private static final int LONGEST = 1 << 20;
+  private static final Pattern RESPONSE = Pattern.compile("(?s)HTTP/\\S+ (\\d{3}).*?\r\n\r\n(.*)");
 
   /** A node with this file in its folder joins an existing cluster. */
   private static final String JOINS = "joins";
@@ -86,19 +90,49 @@ final class Members implements Membership {
 
   private static String post(NodePlan asked, String what, String body)
       throws IOException, InterruptedException {
-    HttpResponse<String> answer = send("http://127.0.0.1:" + asked.clientPort(), what, body, LIMIT);
-    if (answer.statusCode() != OK) {
+    Answer answer = send("http://127.0.0.1:" + asked.clientPort(), what, body, LIMIT);
+    if (answer.status() != OK) {
       throw new IOException(asked.name() + ": " + what + ": " + answer.body());
     }
     return answer.body();
   }
 
+  record Answer(int status, String body) {}
+
   /** Calls a service of etcd's JSON gateway. */
-  static HttpResponse<String> send(String url, String what, String body, Duration limit)
+  static Answer send(String url, String what, String body, Duration limit)
       throws IOException, InterruptedException {
+    if (Machine.current().isVirtual()) {
+      return sendPlainly(URI.create(url).getAuthority(), what, body, limit);
+    }
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + "/v3/" + what));
-    return CLIENT.send(
-        request.timeout(limit).POST(BodyPublishers.ofString(body)).build(),
-        BodyHandlers.ofString());
+    HttpResponse<String> answer =
+        Http.CLIENT.send(
+            request.timeout(limit).POST(BodyPublishers.ofString(body)).build(),
+            BodyHandlers.ofString());
+    return new Answer(answer.statusCode(), answer.body());
+  }
+
+  /** With HTTP 1.0, the body ends with the connection. */
+  private static Answer sendPlainly(String address, String what, String body, Duration limit)
+      throws IOException {
+    try (Socket socket = Sockets.connect(address, (int) limit.toMillis())) {
+      String request =
+          "POST /v3/%s HTTP/1.0\r\nContent-Length: %s\r\n\r\n%s"
+              .formatted(what, body.length(), body);
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+      String text = new String(socket.getInputStream().readNBytes(LONGEST), StandardCharsets.UTF_8);
+      Matcher answer = RESPONSE.matcher(text);
+      if (!answer.matches()) {
+        throw new IOException("the member's answer is not HTTP");
+      }
+      return new Answer(Integer.parseInt(answer.group(1)), answer.group(2));
+    }
+  }
+
+  /** Created at its first use, since it starts threads. */
+  private static final class Http {
+    static final HttpClient CLIENT =
+        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(LIMIT).build();
   }
 }

@@ -4,7 +4,6 @@ import dev.assay.core.spi.Coordination.Change;
 import dev.assay.core.spi.Coordination.Notice;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.Watch;
-import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.etcd.jetcd.watch.WatchResponse;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +30,7 @@ final class SessionWatches {
   private final Map<Place, Long> armed = new HashMap<>();
   private final Map<Place, Heard> last = new HashMap<>();
   private final List<Notice> due = new ArrayList<>();
-  private @Nullable Watch client;
+  private MemberConnection.@Nullable Watches client;
   private @Nullable Stream stream;
   private long next;
 
@@ -50,7 +49,7 @@ final class SessionWatches {
   /** The watch stream of one connection. */
   private final class Stream implements Watch.Listener {
     private volatile boolean over;
-    private Watch.@Nullable Watcher watcher;
+    private Runnable cancel = () -> {};
 
     @Override
     public void onNext(WatchResponse response) {
@@ -75,13 +74,11 @@ final class SessionWatches {
 
     private void close() {
       over = true;
-      if (watcher != null) {
-        watcher.close();
-      }
+      cancel.run();
     }
   }
 
-  void attach(Watch watch) {
+  void attach(MemberConnection.Watches watch) {
     client = watch;
     open();
   }
@@ -110,12 +107,11 @@ final class SessionWatches {
 
   /** Opens the stream if a watch has been set and it is not open yet. */
   void open() {
-    Watch watch = client;
+    MemberConnection.Watches watch = client;
     if (watch != null && stream == null && next > 0) {
       Stream opened = new Stream();
       stream = opened;
-      WatchOption option = WatchOption.builder().isPrefix(true).withRevision(next).build();
-      opened.watcher = watch.watch(TreeKeys.key(watched), option, opened);
+      opened.cancel = watch.watch(TreeKeys.key(watched), next, opened);
     }
   }
 

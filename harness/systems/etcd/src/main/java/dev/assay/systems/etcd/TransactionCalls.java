@@ -4,7 +4,6 @@ import dev.assay.core.spi.Coordination.Mode;
 import dev.assay.core.spi.Coordination.Refusal;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
-import io.etcd.jetcd.KV;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.Response;
 import io.etcd.jetcd.kv.GetResponse;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * sync is a no-op. Delete does not check for children: etcd's client has no such condition.
  */
 record TransactionCalls(
-    KV keys, AnswerTimeout patience, SessionWatches watching, WriteFence fence) {
+    MemberConnection.Keys keys, AnswerTimeout patience, SessionWatches watching, WriteFence fence) {
   private static final int TRIES = 20;
 
   /** Executes any request except session control, under the session's lease. */

@@ -1,6 +1,5 @@
 package dev.assay.systems.etcd;
 
-import io.etcd.jetcd.KV;
 import io.etcd.jetcd.op.Cmp;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
@@ -22,7 +21,7 @@ final class WriteFence {
   }
 
   /** Returns the condition of the next write, once no earlier one can still take effect. */
-  Cmp begin(KV keys, AnswerTimeout patience, long lease)
+  Cmp begin(MemberConnection.Keys keys, AnswerTimeout patience, long lease)
       throws ExecutionException, TimeoutException, InterruptedException {
     if (unanswered != null) {
       var _ =

@@ -90,7 +90,7 @@ final class SessionWatchesTest {
 
   @Test
   void aWatchIsUsedUpByTheFirstChangeAfterItsRead() {
-    watching.attach(streams);
+    watching.attach(MemberConnection.Watches.of(streams));
     assertThat(streams.revisions).isEmpty();
     watching.set(X, 10);
     watching.set(FOLDER, 12);
@@ -107,7 +107,7 @@ final class SessionWatchesTest {
 
   @Test
   void aBrokenStreamResumesAfterTheLastReceivedEvent() {
-    watching.attach(streams);
+    watching.attach(MemberConnection.Watches.of(streams));
     watching.set(X, 10);
     streams.say(put("/f/y", 2, 20));
     work();
@@ -116,7 +116,7 @@ final class SessionWatchesTest {
     watching.detach();
     work();
     assertThat(told).isEmpty();
-    watching.attach(streams);
+    watching.attach(MemberConnection.Watches.of(streams));
     assertThat(streams.revisions).containsExactly(11L, 21L);
     streams
         .listeners
@@ -135,7 +135,7 @@ final class SessionWatchesTest {
 
   @Test
   void aStreamThatBreaksByItselfIsOpenedAgain() {
-    watching.attach(streams);
+    watching.attach(MemberConnection.Watches.of(streams));
     watching.set(X, 10);
     streams.listeners.getFirst().onError(new IllegalStateException("reset"));
     work();
@@ -147,7 +147,7 @@ final class SessionWatchesTest {
   /** A member may answer from an old state while its stream is ahead. */
   @Test
   void eventsBeforeAnOldReadAreDeliveredAfterItsReply() {
-    watching.attach(streams);
+    watching.attach(MemberConnection.Watches.of(streams));
     watching.set(FOLDER, 10);
     streams.say(put("/f/x", 2, 21));
     work();
@@ -162,7 +162,7 @@ final class SessionWatchesTest {
 
   @Test
   void aDeletionIsNotifiedOnceAndWatchesEndWithTheSession() {
-    watching.attach(streams);
+    watching.attach(MemberConnection.Watches.of(streams));
     watching.set(new Place("/f", false), 10);
     watching.set(FOLDER, 10);
     watching.set(X, 10);
@@ -173,7 +173,7 @@ final class SessionWatchesTest {
     streams.say(put("/f/x", 2, 12));
     work();
     watching.detach();
-    watching.attach(streams);
+    watching.attach(MemberConnection.Watches.of(streams));
     assertThat(told).hasSize(1);
     assertThat(streams.revisions).hasSize(1);
   }

@@ -42,7 +42,9 @@ final class TransactionCallsTest {
                 new Class<?>[] {KV.class},
                 (_, _, _) -> TxnImpl.newTxn(this::execute, ByteSequence.EMPTY));
     SessionWatches watches = new SessionWatches("/a", _ -> {}, Runnable::run);
-    return new TransactionCalls(keys, new AnswerTimeout(1_000), watches, fence).call(request, 7);
+    return new TransactionCalls(
+            MemberConnection.Keys.of(keys), new AnswerTimeout(1_000), watches, fence)
+        .call(request, 7);
   }
 
   private CompletableFuture<TxnResponse> execute(TxnRequest request) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * operation that reads a value does a write conditional on its revision; a read rewrites the value.
  */
 final class BucketCalls {
-  private static final String BUCKET = "assay";
+  static final String BUCKET = "assay";
   private static final String ABSENT = "-";
 
   /** The bucket's stream. */
@@ -27,13 +27,54 @@ final class BucketCalls {
    * The errors that refuse an update before it is proposed: its revision is wrong (10071), or, from
    * 2.11 on, another update of the key is in flight (10164).
    */
-  private static final Set<Integer> CONFLICTS = Set.of(10071, 10164);
+  static final Set<Integer> CONFLICTS = Set.of(10071, 10164);
 
   private static final int MOST_ATTEMPTS = 5;
 
   private final Connection connection;
   private final int replicas;
   private @Nullable KeyValue opened;
+
+  /** The requests that the operations consist of. A value's sequence number is its revision. */
+  interface Bucket {
+    StreamCalls.@Nullable Stored get(String key) throws IOException, JetStreamApiException;
+
+    long put(String key, String value) throws IOException, JetStreamApiException;
+
+    /** Returns false if the server refuses it as one of the {@link #CONFLICTS}. */
+    boolean update(String key, String value, long revision)
+        throws IOException, JetStreamApiException;
+  }
+
+  /** The library's bucket. */
+  record OfLibrary(KeyValue bucket) implements Bucket {
+    @Override
+    public StreamCalls.@Nullable Stored get(String key) throws IOException, JetStreamApiException {
+      KeyValueEntry entry = bucket.get(key);
+      return entry == null
+          ? null
+          : new StreamCalls.Stored(entry.getRevision(), String.valueOf(entry.getValueAsString()));
+    }
+
+    @Override
+    public long put(String key, String value) throws IOException, JetStreamApiException {
+      return bucket.put(key, value);
+    }
+
+    @Override
+    public boolean update(String key, String value, long revision)
+        throws IOException, JetStreamApiException {
+      try {
+        bucket.update(key, value, revision);
+        return true;
+      } catch (JetStreamApiException refused) {
+        if (!CONFLICTS.contains(refused.getApiErrorCode())) {
+          throw refused;
+        }
+        return false;
+      }
+    }
+  }
 
   BucketCalls(Connection connection, int replicas) {
     this.connection = connection;
@@ -42,7 +83,11 @@ final class BucketCalls {
 
   @Nullable Object call(String f, String key, @Nullable Object value)
       throws IOException, JetStreamApiException {
-    KeyValue bucket = bucket();
+    return call(new OfLibrary(bucket()), f, key, value);
+  }
+
+  static @Nullable Object call(Bucket bucket, String f, String key, @Nullable Object value)
+      throws IOException, JetStreamApiException {
     if (f.equals("write")) {
       return bucket.put(key, String.valueOf(value));
     }
@@ -91,24 +136,20 @@ final class BucketCalls {
   }
 
   /** Returns the replaced value. Every attempt before the last was definitely rejected. */
-  static String update(KeyValue bucket, String key, UnaryOperator<String> change)
+  static String update(Bucket bucket, String key, UnaryOperator<String> change)
       throws IOException, JetStreamApiException {
     for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
-      KeyValueEntry entry = get(bucket, key);
-      String old = entry == null ? ABSENT : String.valueOf(entry.getValueAsString());
-      try {
-        bucket.update(key, change.apply(old), entry == null ? 0 : entry.getRevision());
+      StreamCalls.Stored entry = get(bucket, key);
+      String old = entry == null ? ABSENT : entry.text();
+      if (bucket.update(key, change.apply(old), entry == null ? 0 : entry.sequence())) {
         return old;
-      } catch (JetStreamApiException refused) {
-        if (!CONFLICTS.contains(refused.getApiErrorCode())) {
-          throw refused;
-        }
       }
     }
     throw new NotDoneException(NotDoneException.CONTENDED);
   }
 
-  private static @Nullable KeyValueEntry get(KeyValue bucket, String key) throws NotDoneException {
+  private static StreamCalls.@Nullable Stored get(Bucket bucket, String key)
+      throws NotDoneException {
     try {
       return bucket.get(key);
     } catch (IOException | JetStreamApiException e) {

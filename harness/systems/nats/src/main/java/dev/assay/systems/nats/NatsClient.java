@@ -16,10 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** One connection to one server, without reconnects or retries. */
 final class NatsClient implements OperationClient {
   static final Duration LIMIT = Duration.ofSeconds(2);
-  private static final Set<String> OF_STREAMS = Set.of("add", "elements", "enqueue", "dequeue");
+  static final Set<String> OF_STREAMS = Set.of("add", "elements", "enqueue", "dequeue");
 
-  private static final Set<String> STREAM_WORKLOADS =
-      Set.of("set", "set-full", "queue", "total-queue");
+  static final Set<String> STREAM_WORKLOADS = Set.of("set", "set-full", "queue", "total-queue");
 
   private final Connection connection;
   private final BucketCalls bucket;

@@ -1,6 +1,7 @@
 package dev.assay.systems.nats;
 
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.InstalledServer;
@@ -87,6 +88,7 @@ public final class NatsSystem extends InstalledSystem {
     ServerDefinition server =
         server(new Claims(60_000, 30_000))
             .with(Abilities.CheckedFiles.class, NatsSystem::checkedFiles)
+            .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(true))
             .with(Abilities.LastingDamage.class, new Abilities.LastingDamage());
     String why =
         "it can make fsync fail, but JetStream rarely calls fsync unless you add --set "
@@ -204,6 +206,9 @@ public final class NatsSystem extends InstalledSystem {
   @Override
   protected OperationClient open(String node, Function<String, String> address)
       throws IOException, InterruptedException {
+    if (Machine.current().isVirtual()) {
+      return new WireClient(address.apply(node), replicas);
+    }
     RunningCluster cluster = running;
     return new NatsClient(
         address.apply(node),

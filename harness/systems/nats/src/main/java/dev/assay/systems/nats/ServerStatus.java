@@ -1,5 +1,6 @@
 package dev.assay.systems.nats;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
@@ -9,7 +10,6 @@ import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.UUID;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -29,10 +29,12 @@ final class ServerStatus implements AutoCloseable {
   private static final int MOST_LINES = 10;
   private static final String ASKED = "{\"accounts\":true,\"streams\":true}";
 
-  private Socket socket = new Socket();
+  private Socket socket;
   private BufferedReader in = new BufferedReader(BufferedReader.nullReader());
 
-  private ServerStatus() {}
+  private ServerStatus() throws IOException {
+    socket = Machine.current().socket();
+  }
 
   /** Asks a server that Assay has started for its own view, on the system account. */
   static NodeStatus ask(String host, int port) {
@@ -125,7 +127,7 @@ final class ServerStatus implements AutoCloseable {
   }
 
   private JsonNode request(String subject, String body) throws IOException {
-    String inbox = "_INBOX." + UUID.randomUUID();
+    String inbox = "_INBOX." + Machine.current().uniqueName();
     send("SUB %1$s 1\r\nPUB %2$s %1$s %3$s\r\n%4$s".formatted(inbox, subject, body.length(), body));
     var _ = await("MSG ");
     return MAPPER.readTree(in);

@@ -3,7 +3,6 @@ package dev.assay.systems.nats;
 import dev.assay.plugin.InstalledSystem;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
-import io.nats.client.JetStreamManagement;
 import io.nats.client.JetStreamSubscription;
 import io.nats.client.Message;
 import io.nats.client.PushSubscribeOptions;
@@ -33,12 +32,23 @@ final class StreamCalls {
   private final Connection connection;
   private final int replicas;
 
-  /** How far this client has replayed each queue, and its contents at that point. */
-  private final Map<String, Replayed> queues = new HashMap<>();
+  private final Operations operations = new Operations(new OfLibrary());
 
-  private static final class Replayed {
-    private final Deque<String> elements = new ArrayDeque<>();
-    private long sequence;
+  record Stored(long sequence, String text) {}
+
+  /** The requests that the operations consist of. */
+  interface Messages {
+    void requireStream() throws IOException, JetStreamApiException;
+
+    /** Returns the message's sequence number. */
+    long publish(String subject, String text) throws IOException, JetStreamApiException;
+
+    /** A subject's first message from a sequence number on. */
+    Stored next(String subject, long sequence) throws IOException, JetStreamApiException;
+
+    /** A subject's messages, up to the first one at or beyond a sequence number. */
+    List<String> upTo(String subject, long mark)
+        throws IOException, JetStreamApiException, InterruptedException;
   }
 
   StreamCalls(Connection connection, int replicas) {
@@ -53,17 +63,7 @@ final class StreamCalls {
 
   @Nullable Object call(String f, String key, @Nullable Object value)
       throws IOException, JetStreamApiException, InterruptedException {
-    if (InstalledSystem.isProbe(key)) {
-      // This reports a lost stream as such; a publication would only find no responders.
-      connection.jetStreamManagement().getStreamInfo(STREAM);
-    }
-    String subject = STREAM + "." + key;
-    byte[] data = (value == null ? MARK : value.toString()).getBytes(StandardCharsets.UTF_8);
-    long sequence = connection.jetStream().publish(subject, data).getSeqno();
-    if (value != null || InstalledSystem.isProbe(key)) {
-      return null;
-    }
-    return f.equals("dequeue") ? dequeued(subject, sequence) : elements(subject, sequence);
+    return operations.call(f, key, value);
   }
 
   /** Creates the stream unless it exists. */
@@ -85,52 +85,104 @@ final class StreamCalls {
     }
   }
 
-  private @Nullable String dequeued(String subject, long mark)
-      throws IOException, JetStreamApiException {
-    Replayed queue = queues.computeIfAbsent(subject, _ -> new Replayed());
-    JetStreamManagement stream = connection.jetStreamManagement();
-    while (true) {
-      MessageInfo next = stream.getNextMessage(STREAM, queue.sequence + 1, subject);
-      if (next.getSeq() <= queue.sequence || next.getSeq() > mark) {
-        throw new IOException("the acknowledged message " + mark + " is misplaced in the stream");
+  /** One client's operations. */
+  static final class Operations {
+    private final Messages stream;
+
+    /** How far this client has replayed each queue, and its contents at that point. */
+    private final Map<String, Replayed> queues = new HashMap<>();
+
+    private static final class Replayed {
+      private final Deque<String> elements = new ArrayDeque<>();
+      private long sequence;
+    }
+
+    Operations(Messages stream) {
+      this.stream = stream;
+    }
+
+    @Nullable Object call(String f, String key, @Nullable Object value)
+        throws IOException, JetStreamApiException, InterruptedException {
+      if (InstalledSystem.isProbe(key)) {
+        // This reports a lost stream as such; a publication would only find no responders.
+        stream.requireStream();
       }
-      queue.sequence = next.getSeq();
-      if (queue.sequence == mark) {
-        return queue.elements.poll();
+      String subject = STREAM + "." + key;
+      long sequence = stream.publish(subject, value == null ? MARK : value.toString());
+      if (value != null || InstalledSystem.isProbe(key)) {
+        return null;
       }
-      String text = new String(Objects.requireNonNull(next.getData()), StandardCharsets.UTF_8);
-      if (text.equals(MARK)) {
-        queue.elements.poll();
-      } else {
-        queue.elements.add(text);
+      return f.equals("dequeue")
+          ? dequeued(subject, sequence)
+          : stream.upTo(subject, sequence).stream().filter(text -> !text.equals(MARK)).toList();
+    }
+
+    private @Nullable String dequeued(String subject, long mark)
+        throws IOException, JetStreamApiException {
+      Replayed queue = queues.computeIfAbsent(subject, _ -> new Replayed());
+      while (true) {
+        Stored next = stream.next(subject, queue.sequence + 1);
+        if (next.sequence <= queue.sequence || next.sequence > mark) {
+          throw new IOException("the acknowledged message " + mark + " is misplaced in the stream");
+        }
+        queue.sequence = next.sequence;
+        if (queue.sequence == mark) {
+          return queue.elements.poll();
+        }
+        if (next.text.equals(MARK)) {
+          queue.elements.poll();
+        } else {
+          queue.elements.add(next.text);
+        }
       }
     }
   }
 
-  private List<String> elements(String subject, long mark)
-      throws IOException, JetStreamApiException, InterruptedException {
-    JetStreamSubscription consumer =
-        connection
-            .jetStream()
-            .subscribe(
-                subject, PushSubscribeOptions.builder().stream(STREAM).ordered(true).build());
-    try {
-      List<String> elements = new ArrayList<>();
-      while (true) {
-        Message next = consumer.nextMessage(NatsClient.LIMIT);
-        if (next == null) {
-          throw new IOException("the consumer did not reach message " + mark);
+  /** The library's requests. */
+  private final class OfLibrary implements Messages {
+    @Override
+    public void requireStream() throws IOException, JetStreamApiException {
+      connection.jetStreamManagement().getStreamInfo(STREAM);
+    }
+
+    @Override
+    public long publish(String subject, String text) throws IOException, JetStreamApiException {
+      return connection
+          .jetStream()
+          .publish(subject, text.getBytes(StandardCharsets.UTF_8))
+          .getSeqno();
+    }
+
+    @Override
+    public Stored next(String subject, long sequence) throws IOException, JetStreamApiException {
+      MessageInfo next = connection.jetStreamManagement().getNextMessage(STREAM, sequence, subject);
+      byte[] data = Objects.requireNonNull(next.getData());
+      return new Stored(next.getSeq(), new String(data, StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public List<String> upTo(String subject, long mark)
+        throws IOException, JetStreamApiException, InterruptedException {
+      JetStreamSubscription consumer =
+          connection
+              .jetStream()
+              .subscribe(
+                  subject, PushSubscribeOptions.builder().stream(STREAM).ordered(true).build());
+      try {
+        List<String> texts = new ArrayList<>();
+        while (true) {
+          Message next = consumer.nextMessage(NatsClient.LIMIT);
+          if (next == null) {
+            throw new IOException("the consumer did not reach message " + mark);
+          }
+          texts.add(new String(next.getData(), StandardCharsets.UTF_8));
+          if (next.metaData().streamSequence() >= mark) {
+            return texts;
+          }
         }
-        String text = new String(next.getData(), StandardCharsets.UTF_8);
-        if (!text.equals(MARK)) {
-          elements.add(text);
-        }
-        if (next.metaData().streamSequence() >= mark) {
-          return elements;
-        }
+      } finally {
+        consumer.unsubscribe();
       }
-    } finally {
-      consumer.unsubscribe();
     }
   }
 }

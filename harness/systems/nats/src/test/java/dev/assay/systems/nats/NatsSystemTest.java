@@ -88,7 +88,7 @@ class NatsSystemTest {
                   new PublishAck(NatsMessage.builder().subject("s").data(answer).build());
                   throw new AssertionError("jnats accepted " + answer);
                 });
-    assertThatThrownBy(() -> BucketCalls.update(bucket, "k", old -> old))
+    assertThatThrownBy(() -> BucketCalls.update(new BucketCalls.OfLibrary(bucket), "k", old -> old))
         .isInstanceOf(fails ? NotDoneException.class : JetStreamApiException.class);
   }
 

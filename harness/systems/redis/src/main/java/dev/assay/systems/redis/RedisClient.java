@@ -1,5 +1,7 @@
 package dev.assay.systems.redis;
 
+import dev.assay.core.machine.Machine;
+import dev.assay.core.machine.Sockets;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.OperationClient;
@@ -81,8 +83,19 @@ record RedisClient(Jedis master, int awaited, String answeredBy) implements Oper
             .user(security.user().isEmpty() ? null : security.user())
             .password(security.password().isEmpty() ? null : security.password())
             .build();
-    JedisSocketFactory plain = new DefaultJedisSocketFactory(address, config);
+    JedisSocketFactory plain =
+        Machine.current().isVirtual()
+            ? () -> emulated(address, millis)
+            : new DefaultJedisSocketFactory(address, config);
     return new Jedis(() -> secured(plain.createSocket(), security, host), config);
+  }
+
+  private static Socket emulated(HostAndPort address, int millis) {
+    try {
+      return Sockets.connect(address.toString(), millis);
+    } catch (IOException e) {
+      throw new JedisConnectionException("cannot connect to " + address + ": " + e.getMessage());
+    }
   }
 
   private static Socket secured(Socket plain, ClientSecurity security, String host) {

@@ -9,6 +9,7 @@ import dev.assay.core.spi.RunningCluster;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
+import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Claims;
 import dev.assay.core.system.NodePorts;
 import dev.assay.core.system.SystemDefinition;
@@ -85,7 +86,11 @@ public final class RedisSystem extends InstalledSystem {
   public SystemDefinition define(Map<String, String> settings) {
     Claims claims = new Claims(75_000, 0, true, Consistency.STRICT_SERIALIZABLE.word(), false);
     String why = "redis-server hangs at startup when libfaketime is loaded";
-    return new SystemDefinition(server(claims).withoutClocks(why), this);
+    return new SystemDefinition(
+        server(claims)
+            .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(true))
+            .withoutClocks(why),
+        this);
   }
 
   @Override

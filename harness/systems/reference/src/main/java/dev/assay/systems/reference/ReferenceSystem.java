@@ -122,6 +122,7 @@ public final class ReferenceSystem
     ServerDefinition server =
         new ServerDefinition(name(), system, system, claims)
             .with(Abilities.Containers.class, system)
+            .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(false))
             .with(Abilities.CheckedFiles.class, ReferenceSystem::durableFiles)
             .with(Abilities.Upgrade.class, upgrade);
     return new SystemDefinition(

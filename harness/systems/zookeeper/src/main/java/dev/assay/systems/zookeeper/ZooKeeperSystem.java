@@ -1,6 +1,7 @@
 package dev.assay.systems.zookeeper;
 
 import dev.assay.checker.verdict.Earliest;
+import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest.Command;
@@ -115,6 +116,7 @@ public final class ZooKeeperSystem
         new ServerDefinition(name(), this, this, new Claims(RECOVERY_MILLIS, failover))
             .with(Abilities.Containers.class, this)
             .with(Abilities.KnownIssues.class, this)
+            .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(false))
             .with(Abilities.Upgrade.class, new Abilities.Upgrade(Map.of(), VERSION_LINE));
     return new SystemDefinition(
         new Reconfig(node -> lines.getOrDefault(node.name(), "")).offeredBy(server, settings),
@@ -307,6 +309,10 @@ public final class ZooKeeperSystem
     int timeout = Math.toIntExact(timeoutMillis);
     // The first session is opened when all nodes serve, and before any is upgraded.
     AtomicReference<Optional<Boolean>> old = new AtomicReference<>(Optional.empty());
+    if (Machine.current().isVirtual()) {
+      // There, each session asks for the version itself.
+      return node -> ZooKeeperSession.open(address, node, timeout, /* plainCreate= */ false);
+    }
     return node -> {
       boolean plainCreate = old.get().orElseGet(() -> isBefore35(address.apply(node)));
       old.set(Optional.of(plainCreate));

@@ -109,7 +109,7 @@ record Calls(ZooKeeper client, boolean plainCreate) {
         parts, (code, _, _, results) -> completion.accept(reply(code, () -> done(results))), null);
   }
 
-  private static Op part(Request.Single part) {
+  static Op part(Request.Single part) {
     return switch (part) {
       case Request.Create(String path, byte[] data, Mode mode, boolean own) ->
           Op.create(path, data, acl(own), mode(mode), ttl(mode));
@@ -139,12 +139,12 @@ record Calls(ZooKeeper client, boolean plainCreate) {
     return mode == Mode.TTL ? Coordination.TTL_MILLIS : -1;
   }
 
-  private static Reply done(@Nullable String path, Stat stat) {
+  static Reply done(@Nullable String path, Stat stat) {
     return new Reply.Done(path, stat(stat), Long.toString(stat.getMzxid()));
   }
 
   /** All parts of a multi share one zxid; it is taken from the first setData result. */
-  private static Reply done(List<OpResult> results) {
+  static Reply done(List<OpResult> results) {
     for (OpResult result : results) {
       if (result instanceof OpResult.SetDataResult set) {
         return done(null, set.getStat());

@@ -1,6 +1,8 @@
 package dev.assay.systems.zookeeper.client;
 
+import dev.assay.core.machine.Sockets;
 import dev.assay.core.spi.Coordination.Reply;
+import dev.assay.core.spi.Coordination.Request;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -18,20 +20,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** ZooKeeper's client, pinned to one address and extended beyond its public API. */
-final class Handle extends ZooKeeper {
+final class Handle extends ZooKeeper implements SessionHandle {
   private static final Logger LOG = LoggerFactory.getLogger(Handle.class);
 
   private final SingleHostProvider host;
+  private final boolean plainCreate;
 
-  private Handle(String address, int timeoutMillis, Watcher watcher, SingleHostProvider host)
+  private Handle(
+      String address,
+      int timeoutMillis,
+      Watcher watcher,
+      SingleHostProvider host,
+      boolean plainCreate)
       throws IOException {
     super(address, timeoutMillis, watcher, false, host, config());
     this.host = host;
+    this.plainCreate = plainCreate;
   }
 
   /** Opens a new session. The watcher may be called before this returns. */
-  static Handle open(String address, int timeoutMillis, Watcher watcher) throws IOException {
-    return new Handle(address, timeoutMillis, watcher, new SingleHostProvider(address));
+  static Handle open(String address, int timeoutMillis, Watcher watcher, boolean plainCreate)
+      throws IOException {
+    return new Handle(
+        address, timeoutMillis, watcher, new SingleHostProvider(address), plainCreate);
   }
 
   private static ZKClientConfig config() {
@@ -40,11 +51,18 @@ final class Handle extends ZooKeeper {
     return config;
   }
 
-  /**
-   * Drops the connection and resumes the session at that address. The client restores its watches
-   * there; a server that is behind the client refuses it.
-   */
-  void move(String address) {
+  @Override
+  public void send(Request request, Consumer<Reply> completion) {
+    new Calls(this, plainCreate).send(request, completion);
+  }
+
+  @Override
+  public boolean isConnected() {
+    return getState().isConnected();
+  }
+
+  @Override
+  public void move(String address) {
     try {
       updateServerList(address);
       // The client's thread sleeps until its next ping and misses that its socket was closed. A
@@ -56,25 +74,13 @@ final class Handle extends ZooKeeper {
     }
   }
 
-  /** Whether the current connection is to the requested address. */
-  boolean isWhereItShallBe() {
+  @Override
+  public boolean isWhereItShallBe() {
     return host.address().equals(testableRemoteSocketAddress());
   }
 
-  /**
-   * After {@code Expired}: whether a server reported it. The client also expires a session itself
-   * after 4/3 of the timeout in silence. A server reports expiry as a timeout of zero, which the
-   * client stores before notifying; otherwise the last granted timeout remains.
-   */
-  boolean endedByServer() {
-    return getSessionTimeout() <= 0;
-  }
-
-  /**
-   * Closes the session after all pending requests; later ones fail. Unlike {@link #close}, reports
-   * {@code Done}, or {@code Unknown} without confirmation, on the client's event thread.
-   */
-  void end(Consumer<Reply> answer) {
+  @Override
+  public void end(Consumer<Reply> answer) {
     RequestHeader header = new RequestHeader();
     header.setType(ZooDefs.OpCode.closeSession);
     AsyncCallback.VoidCallback callback =
@@ -86,15 +92,11 @@ final class Handle extends ZooKeeper {
     cnxn.queuePacket(header, new ReplyHeader(), null, null, callback, null, null, null, null);
   }
 
-  /**
-   * Stops the client without notifying the server, as in a crash, so the session expires. Blocks
-   * briefly. Pending requests fail; then the watcher receives {@code Expired} or {@code Closed}.
-   */
-  void abandon() {
+  @Override
+  public void abandon() {
     cnxn.disconnect();
   }
 
-  /** Closes the session, which is slow if the server is unresponsive. */
   @Override
   public synchronized void close() {
     try {
@@ -112,14 +114,7 @@ final class Handle extends ZooKeeper {
     private volatile InetSocketAddress address;
 
     SingleHostProvider(String address) {
-      this.address = parse(address);
-    }
-
-    /** Parses {@code host:port}. */
-    static InetSocketAddress parse(String address) {
-      int colon = address.lastIndexOf(':');
-      return new InetSocketAddress(
-          address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+      this.address = Sockets.address(address);
     }
 
     InetSocketAddress address() {

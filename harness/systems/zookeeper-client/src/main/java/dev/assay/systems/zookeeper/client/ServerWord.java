@@ -1,5 +1,6 @@
 package dev.assay.systems.zookeeper.client;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import java.io.IOException;
@@ -28,15 +29,15 @@ public final class ServerWord {
 
   /** The answer to any four-letter word; blocks for about a second at most. */
   public static String send(String host, int port, String word) throws IOException {
-    long deadline = System.nanoTime() + LIMIT_MILLIS * 1_000_000L;
-    try (Socket socket = new Socket()) {
+    long deadline = Machine.current().nanos() + LIMIT_MILLIS * 1_000_000L;
+    try (Socket socket = Machine.current().socket()) {
       socket.connect(new InetSocketAddress(host, port), LIMIT_MILLIS);
       socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
       byte[] answer = new byte[SIZE_MAXIMUM];
       int length = 0;
       InputStream in = socket.getInputStream();
       while (length < answer.length) {
-        long leftMillis = Math.ceilDiv(deadline - System.nanoTime(), 1_000_000L);
+        long leftMillis = Math.ceilDiv(deadline - Machine.current().nanos(), 1_000_000L);
         if (leftMillis <= 0) {
           throw new SocketTimeoutException("incomplete response to " + word);
         }

@@ -1,14 +1,13 @@
 package dev.assay.systems.zookeeper.client;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.Coordination;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.zookeeper.WatchedEvent;
@@ -17,22 +16,22 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session through ZooKeeper's official client, pinned to one address at a time. It reconnects
- * automatically but never resends: operations in flight on a broken connection are unknown. After
- * the session ends, the next request opens a new one with a new handle.
+ * A session through ZooKeeper's official client, or on virtual time a {@link WireHandle}, pinned to
+ * one address at a time. It reconnects automatically but never resends: operations in flight on a
+ * broken connection are unknown. After the session ends, the next request opens a new one with a
+ * new handle.
  *
  * <p>Replies and events arrive in one order on the handle's event thread. Mutable state is guarded
  * by this object's lock, and no listener is called under it.
  */
 public final class ZooKeeperSession implements Coordination {
   /** How long a request waits for a connection before it fails unsent. */
-  private static final Executor PATIENCE =
-      CompletableFuture.delayedExecutor(1_000, TimeUnit.MILLISECONDS);
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   /** The same for a move: the client pauses for up to a second before it reconnects. */
-  private static final Executor MOVE_PATIENCE =
-      CompletableFuture.delayedExecutor(2_500, TimeUnit.MILLISECONDS);
+  private static final Duration MOVE_PATIENCE = Duration.ofMillis(2_500);
 
+  private final Machine machine = Machine.current();
   private final Function<String, String> address;
   private final int timeoutMillis;
   private final boolean plainCreate;
@@ -62,14 +61,15 @@ public final class ZooKeeperSession implements Coordination {
 
   /** One session and its handle. */
   private final class Life implements Watcher {
-    private final Handle handle;
-    private final Calls calls;
+    private final SessionHandle handle;
     private boolean connected;
     private Runnable whenStopped = () -> {};
 
     private Life() throws IOException {
-      handle = Handle.open(address.apply(node), timeoutMillis, this);
-      calls = new Calls(handle, plainCreate);
+      handle =
+          machine.isVirtual()
+              ? new WireHandle(address.apply(node), timeoutMillis, this)
+              : Handle.open(address.apply(node), timeoutMillis, this, plainCreate);
     }
 
     @Override
@@ -226,8 +226,7 @@ public final class ZooKeeperSession implements Coordination {
         waiting.add(open);
         sendWaiting();
         if (waiting.contains(open)) {
-          Executor patience = move == null ? PATIENCE : MOVE_PATIENCE;
-          patience.execute(() -> giveUp(open));
+          machine.after(move == null ? PATIENCE : MOVE_PATIENCE, () -> giveUp(open));
         }
       }
     }
@@ -248,14 +247,14 @@ public final class ZooKeeperSession implements Coordination {
     Life current = life;
     while (current != null
         && state == State.SERVED
-        && current.handle.getState().isConnected()
+        && current.handle.isConnected()
         && !waiting.isEmpty()) {
       Open open = waiting.remove();
       if (open.request() instanceof Request.End) {
         state = State.ENDING;
         current.handle.end(reply -> ended(current, open, reply));
       } else {
-        current.calls.send(open.request(), open.completion());
+        current.handle.send(open.request(), open.completion());
       }
     }
   }
@@ -272,7 +271,7 @@ public final class ZooKeeperSession implements Coordination {
       state = State.CONNECTING;
       current.handle.move(address.apply(target));
     }
-    MOVE_PATIENCE.execute(() -> giveUpMove(open));
+    machine.after(MOVE_PATIENCE, () -> giveUpMove(open));
   }
 
   private void giveUpMove(Open open) {
@@ -313,8 +312,8 @@ public final class ZooKeeperSession implements Coordination {
     stop(which.handle::abandon);
   }
 
-  private static void stop(Runnable handle) {
-    Thread.ofVirtual().name("session-close").start(handle);
+  private void stop(Runnable handle) {
+    var _ = machine.start(handle);
   }
 
   @Override

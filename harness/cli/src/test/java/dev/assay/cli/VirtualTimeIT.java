@@ -1,0 +1,130 @@
+package dev.assay.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.assay.cluster.linux.Program;
+import dev.assay.engine.backend.Backends;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Whole runs with {@code --cluster virtual}. */
+@Tag("runs")
+final class VirtualTimeIT {
+  private static final Path ROOT = SourceTree.ofProject().root();
+
+  @TempDir private Path folder;
+
+  @BeforeAll
+  static void needsNamespaces() {
+    assumeTrue(Backends.VIRTUAL.unavailable().isEmpty(), Backends.VIRTUAL.unavailable());
+    assumeTrue(Program.isThere("python3"), "python3 is not installed");
+  }
+
+  private AssayProcess assay(String words) throws IOException, InterruptedException {
+    return AssayProcess.run(folder, words.split(" ", -1));
+  }
+
+  private Path latest() throws IOException {
+    return folder.resolve("results/latest").toRealPath();
+  }
+
+  /** The tutorial's store, whose backups serve stale reads. */
+  private void describeStore(String command) throws IOException {
+    for (String name : List.of("store.py", "client.py")) {
+      Files.copy(ROOT.resolve("examples/tutorial").resolve(name), folder.resolve(name));
+    }
+    Files.writeString(
+        folder.resolve("assay.yaml"),
+        """
+        name: store
+        port: 7000
+        command: %s
+        hooks: {leader: "test {{name}} = n1"}
+        client: {program: exec python3 client.py}
+        claims: {failover: none}
+        defaults: {concurrency: 3, workloads: [register]}
+        """
+            .formatted(command));
+  }
+
+  private void assertReplays(int code) throws IOException, InterruptedException {
+    Path first = latest();
+    AssayProcess again = assay("run --replay " + first);
+    assertThat(again.exitCode()).as(again.out() + again.err()).isEqualTo(code);
+    assertThat(again.err()).contains("equal to the replayed run's");
+    assertThat(latest()).isNotEqualTo(first);
+    assertThat(latest().resolve("history.jsonl"))
+        .hasSameBinaryContentAs(first.resolve("history.jsonl"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          etcd      | --workload register --faults partition,kill,pause,power-loss,clock-jump
+          reference | --workload watch --faults partition,kill
+          """)
+  void aCorrectServerIsValidAndRepeatsByteForByte(String system, String options)
+      throws IOException, InterruptedException {
+    assumeTrue(system.equals("reference") || Program.isThere(system), system + " is not installed");
+    AssayProcess run =
+        assay("run --cluster virtual --seed 1 --time-limit 8s --system " + system + " " + options);
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    assertReplays(0);
+  }
+
+  @Test
+  void aViolationRepeatsAndAChangedServerIsReported() throws IOException, InterruptedException {
+    describeStore("exec python3 store.py {{name}} {{data}}");
+    AssayProcess run =
+        assay(
+            "run --file assay.yaml --cluster virtual --seed 1 --time-limit 6s --faults partition");
+    assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(1);
+    assertThat(run.out()).contains("Not linearizable");
+    assertReplays(1);
+
+    Path store = folder.resolve("store.py");
+    Files.writeString(store, "import os; os.urandom(1)\n" + Files.readString(store));
+    assertThat(assay("run --replay " + latest()).err())
+        .containsPattern("THE REPLAY DIFFERS, first at system call .* by thread \\d+ of n\\d");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          (sleep 2; unshare -U true) & | made the system call unshare, which is not emulated
+          (sleep 2; exec yes) &        | exceeded its bound of 1 MiB of log output
+          """)
+  void aGapOrABoundIsUnknownAndNoViolation(String background, String reason)
+      throws IOException, InterruptedException {
+    describeStore(background + " exec python3 store.py {{name}} {{data}}");
+    Files.writeString(
+        folder.resolve("assay.yaml"), "bounds: {log: 1m}\n", StandardOpenOption.APPEND);
+    AssayProcess run = assay("run --file assay.yaml --cluster virtual --nodes 1 --faults none");
+    assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(2);
+    assertThat(run.out()).contains("unknown: Node n1 " + reason);
+  }
+
+  @Test
+  void aClientWithRealSocketsIsRefused() throws IOException, InterruptedException {
+    Files.writeString(
+        folder.resolve("assay.yaml"),
+        "name: sql\nport: 5432\ncommand: sleep 9\nclient: {protocol: postgres}\n");
+    AssayProcess run = assay("run --file assay.yaml --cluster virtual --workload register");
+    assertThat(run.exitCode()).isEqualTo(64);
+    assertThat(run.err()).contains("--cluster virtual cannot host sql", "--cluster namespace");
+  }
+}

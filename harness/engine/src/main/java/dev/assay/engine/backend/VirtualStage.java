@@ -1,0 +1,197 @@
+package dev.assay.engine.backend;
+
+import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.run.ErrorText;
+import dev.assay.core.run.HistorySink;
+import dev.assay.core.run.HistoryWriter;
+import dev.assay.core.run.LogTimesRecorder;
+import dev.assay.core.run.RunFiles;
+import dev.assay.core.runner.CrashRecovery;
+import dev.assay.core.runner.Execution;
+import dev.assay.core.runner.Runner;
+import dev.assay.core.runner.Runner.RunCompletion;
+import dev.assay.core.spi.Client;
+import dev.assay.engine.CrashState;
+import dev.assay.engine.InterruptedRunException;
+import dev.assay.engine.Interruption;
+import dev.assay.engine.NotStartedException;
+import dev.assay.engine.Sharding;
+import dev.assay.engine.StalledRunException;
+import dev.assay.engine.Stopwatch;
+import dev.assay.engine.TestDefinition;
+import dev.assay.engine.UsageException;
+import dev.assay.virtual.cluster.VirtualCluster;
+import dev.assay.virtual.cluster.VirtualMachine;
+import dev.assay.virtual.linux.Affinity;
+import dev.assay.virtual.time.Timeline;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A cluster on virtual time. Its driver is a thread of its own, which traces the processes. */
+final class VirtualStage implements Stage {
+  private static final Logger LOG = LoggerFactory.getLogger(VirtualStage.class);
+
+  private final Recording recording;
+  private final VirtualMachine machine;
+  private final VirtualCluster cluster;
+  private final ProgressLines progress;
+  private final BooleanSupplier cancelled;
+  private volatile long now;
+
+  private VirtualStage(
+      Recording recording,
+      VirtualMachine machine,
+      VirtualCluster.Setting setting,
+      BooleanSupplier cancelled)
+      throws IOException {
+    this.recording = recording;
+    this.machine = machine;
+    this.cancelled = cancelled;
+    this.cluster = new VirtualCluster(recording.test().topology(), machine, setting);
+    this.progress = new ProgressLines(recording.listener(), () -> now);
+  }
+
+  /** Records the history. All processes are gone when it returns. */
+  static void record(Recording recording, VirtualCluster.Setting setting)
+      throws IOException, InterruptedException {
+    AtomicBoolean abandoned = new AtomicBoolean();
+    CompletableFuture<Boolean> done = new CompletableFuture<>();
+    try (Interruption interruption = Interruption.watch()) {
+      interruption.then(() -> abandoned.set(true));
+      Thread driver =
+          Thread.ofPlatform()
+              .name("virtual-driver")
+              .daemon()
+              .uncaughtExceptionHandler((_, failure) -> done.completeExceptionally(failure))
+              .start(() -> drive(recording, setting, abandoned::get, done));
+      try {
+        // The kernel's watchdog and the runner's deadlines bound this.
+        driver.join();
+      } finally {
+        abandoned.set(true);
+      }
+    }
+    switch (done.isCompletedExceptionally() ? done.exceptionNow() : null) {
+      case null -> {}
+      case IOException failure -> throw failure;
+      case RuntimeException failure -> throw failure;
+      case Throwable failure -> throw new IllegalStateException(ErrorText.of(failure), failure);
+    }
+  }
+
+  private static void drive(
+      Recording recording,
+      VirtualCluster.Setting setting,
+      BooleanSupplier cancelled,
+      CompletableFuture<Boolean> done) {
+    Stopwatch clock = recording.clock();
+    try (Affinity _ = new Affinity()) {
+      VirtualMachine machine = new VirtualMachine(clock.began(), clock.beganNanos());
+      machine.enter(() -> {
+        try {
+          onMachine(recording, () -> new VirtualStage(recording, machine, setting, cancelled));
+        } catch (IOException | InterruptedException e) {
+          done.completeExceptionally(e);
+        }
+      });
+    }
+  }
+
+  private static void onMachine(Recording recording, Recording.Opener opener)
+      throws IOException, InterruptedException {
+    CrashState state = recording.test().state();
+    if (state == null) {
+      recording.on(opener);
+      return;
+    }
+    try (HistoryWriter writer = HistoryWriter.create(recording.files().history());
+        VirtualStage stage = (VirtualStage) opener.open()) {
+      stage.machine.timeline.pass(state.history().getLast().time());
+      Parts parts = stage.parts();
+      var run = parts.of(recording.test().spec(), List.of(), Set.of(), stage.observing(writer));
+      stage.run(new CrashRecovery(run, parts.settings(), state.history()));
+    }
+  }
+
+  @Override
+  public Parts parts() {
+    TestDefinition test = recording.test();
+    Client.Factory clients =
+        test.system()
+            .clients()
+            .clients(test.workload(), cluster::address, "run", RealStage.SESSION_MILLIS);
+    UsageException.refuse(
+        Sharding.of(test.system()).isPresent(), "a ring needs --cluster process or sim");
+    return new Parts(
+        machine.timeline,
+        cluster,
+        test.workload(),
+        clients,
+        RealStage.settings(test, Duration.ZERO),
+        true);
+  }
+
+  @Override
+  public HistorySink observing(HistorySink sink) {
+    return entry -> {
+      sink.append(entry);
+      progress.append(entry);
+      now = entry.time();
+    };
+  }
+
+  @Override
+  public void execute(Runner runner) throws IOException {
+    run(runner);
+  }
+
+  private void run(Execution runner) throws IOException {
+    Timeline timeline = machine.timeline;
+    RunFiles files = recording.files();
+    RunCompletion end;
+    try (var _ = LogTimesRecorder.on(timeline, files, NodeGroups.of(cluster).all(), LOG::warn);
+        ProgressLines.Ticker _ = progress.tick()) {
+      CompletableFuture<RunCompletion> ended = runner.start();
+      long limit =
+          timeline.now()
+              + RealStage.mostMillis(recording.test(), runner, Duration.ZERO) * 1_000_000;
+      BooleanSupplier over =
+          () -> {
+            cluster.check();
+            return ended.isDone();
+          };
+      var _ = timeline.runUntil(() -> over.getAsBoolean() || cancelled.getAsBoolean(), limit);
+      if (cancelled.getAsBoolean()) {
+        // The second call skips the healing.
+        runner.cancel();
+        runner.cancel();
+      }
+      if (!timeline.runUntil(over, limit)) {
+        throw new StalledRunException("the run outlasted all its deadlines");
+      }
+      if (ended.isCompletedExceptionally()) {
+        throw RealStage.failure(ended.exceptionNow());
+      }
+      end = ended.resultNow();
+    }
+    if (end instanceof RunCompletion.NotStarted(String reason)) {
+      throw new NotStartedException(
+          new VirtualBackend().notStarted(recording.test().spec(), reason, files));
+    }
+    if (end instanceof RunCompletion.Interrupted) {
+      throw new InterruptedRunException();
+    }
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}

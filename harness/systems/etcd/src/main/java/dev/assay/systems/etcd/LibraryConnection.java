@@ -1,0 +1,49 @@
+package dev.assay.systems.etcd;
+
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.ClientBuilder;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** A connection of etcd's own Java client. */
+record LibraryConnection(Client client) implements MemberConnection {
+  LibraryConnection(ClientBuilder builder) {
+    this(builder.retryMaxAttempts(0).waitForReady(true).interceptor(new KeptLease()).build());
+  }
+
+  @Override
+  public CompletableFuture<Lease> grant(long seconds, long millis) {
+    return client
+        .getLeaseClient()
+        .grant(seconds, millis, TimeUnit.MILLISECONDS)
+        .thenApply(granted -> new Lease(granted.getID(), granted.getTTL()));
+  }
+
+  @Override
+  public CompletableFuture<Lease> keepAlive(long lease) {
+    return client
+        .getLeaseClient()
+        .keepAliveOnce(lease)
+        .thenApply(it -> new Lease(lease, it.getTTL()));
+  }
+
+  @Override
+  public CompletableFuture<?> revoke(long lease) {
+    return client.getLeaseClient().revoke(lease);
+  }
+
+  @Override
+  public Keys keys() {
+    return Keys.of(client.getKVClient());
+  }
+
+  @Override
+  public Watches watches() {
+    return Watches.of(client.getWatchClient());
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,111 @@
+package dev.assay.virtual.cluster;
+
+import dev.assay.cluster.node.PlannedNode;
+import dev.assay.core.run.JvmFlags;
+import dev.assay.core.spi.SystemUnderTest.Command;
+import dev.assay.virtual.linux.Namespaces;
+import dev.assay.virtual.linux.RootFolder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What every hosted process sees of its surroundings: addresses, paths, system files and the
+ * environment. None of it depends on the run's folder or on the user.
+ */
+public final class Layout {
+  /** The name of the guest that runs client programs and hooks. */
+  static final String HELPERS = "assay";
+
+  static final String SUBNET = "10.77.0.";
+  static final int FIRST_HOST = 10;
+
+  /** The variables of the harness that programs need to find their files. */
+  private static final List<String> INHERITED = List.of("PATH", "JAVA_HOME", "LD_LIBRARY_PATH");
+
+  private static final Pattern TEMPORARY = Pattern.compile("(?<![\\w./-])/tmp/([\\w.@+-]+)");
+
+  private final Path nodes;
+  private final Map<String, String> environment;
+
+  Layout(Path nodes, Map<String, String> environment) {
+    this.nodes = nodes;
+    this.environment = environment;
+  }
+
+  /** The environment of all hosted programs, to which a description adds its own variables. */
+  public static Map<String, String> environment() {
+    Map<String, String> all = new TreeMap<>();
+    INHERITED.forEach(name -> all.compute(name, (_, _) -> System.getenv(name)));
+    all.putAll(Map.of("HOME", "/tmp", "USER", HELPERS, "LANG", "C.UTF-8", "TZ", "UTC"));
+    // A compiler thread runs to its end at once, so the optimising compiler never pays off.
+    all.put("JAVA_TOOL_OPTIONS", String.join(" ", JvmFlags.of("quick", "sandboxed")));
+    all.put("PYTHONDONTWRITEBYTECODE", "1");
+    // Hides the processor's own random numbers, RDRAND and RDSEED.
+    all.put("OPENSSL_ia32cap", "~0x4000000000000000:~0x40000");
+    return all;
+  }
+
+  static int ip(int host) {
+    return 10 << 24 | 77 << 16 | host;
+  }
+
+  /** Replaces the real path of the nodes' folders with the fixed one. */
+  String fixed(String text) {
+    return text.replace(nodes.toString(), RootFolder.NODES);
+  }
+
+  /**
+   * The command as a guest executes it. Each {@code execve} costs milliseconds, so this does the
+   * work of a leading {@code env}.
+   */
+  Command hosted(List<String> words, Map<String, String> variables) {
+    Map<String, String> all = new TreeMap<>(environment);
+    variables.forEach((name, value) -> all.put(name, fixed(value)));
+    List<String> rest = new ArrayList<>(words.stream().map(this::fixed).toList());
+    if (rest.getFirst().equals("env")) {
+      rest.removeFirst();
+      while (rest.size() > 1 && rest.getFirst().matches("(?s)\\w+=.*")) {
+        String[] variable = rest.removeFirst().split("=", 2);
+        all.put(variable[0], variable[1]);
+      }
+    }
+    if (rest.getFirst().equals("sh")) {
+      rest.set(0, "/bin/sh");
+    } else {
+      // It searches the PATH, and reports a missing program as a shell does.
+      rest.addFirst("/usr/bin/env");
+    }
+    return new Command(rest, all);
+  }
+
+  /** {@code named} are the texts whose paths below {@code /tmp} the guests need. */
+  RootFolder root(List<PlannedNode> planned, List<String> named) {
+    Set<String> shared = new TreeSet<>();
+    Stream.concat(named.stream(), environment.values().stream())
+        .flatMap(text -> TEMPORARY.matcher(fixed(text)).results())
+        .forEach(found -> shared.add(found.group(1)));
+    shared.removeAll(Set.of(".", ".."));
+    StringBuilder hosts =
+        new StringBuilder("127.0.0.1 localhost\n" + SUBNET + "1 " + HELPERS + "\n");
+    planned.forEach(node -> hosts.append(node.plan().listenHost() + " " + node.name() + "\n"));
+    Map<String, String> files = new TreeMap<>();
+    files.put("/etc/hosts", hosts.toString());
+    files.put("/etc/resolv.conf", "nameserver 127.0.0.1\n");
+    files.put("/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\n");
+    files.put("/etc/passwd", "%s:x:%s:%<s::/tmp:/bin/sh\n".formatted(HELPERS, Namespaces.USER));
+    files.put("/etc/group", "%s:x:%s:\n".formatted(HELPERS, Namespaces.USER));
+    files.put("/proc/cpuinfo", "processor\t: 0\n");
+    files.put(
+        "/proc/meminfo", "MemTotal: 4194304 kB\nMemFree: 3145728 kB\nMemAvailable: 3145728 kB\n");
+    files.put("/sys/devices/system/cpu/online", "0\n");
+    files.put("/sys/devices/system/cpu/possible", "0\n");
+    return new RootFolder(nodes, nodes.resolveSibling("tmp"), shared, files);
+  }
+}

@@ -1,0 +1,216 @@
+package dev.assay.virtual.cluster;
+
+import dev.assay.checker.history.Overrun;
+import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.bounds.WatchedNode;
+import dev.assay.cluster.clock.NodeClocks;
+import dev.assay.cluster.disk.DirectDisk;
+import dev.assay.cluster.disk.NodeDisks;
+import dev.assay.cluster.fault.FaultyNode.Life;
+import dev.assay.cluster.fault.NodeFaults;
+import dev.assay.cluster.fault.ProcessControl;
+import dev.assay.cluster.linux.Signal;
+import dev.assay.cluster.node.NodeDevices;
+import dev.assay.cluster.node.PlannedNode;
+import dev.assay.cluster.node.StartedCluster;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.run.RunFiles;
+import dev.assay.core.run.Seed;
+import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.system.Bounds;
+import dev.assay.core.system.Topology;
+import dev.assay.virtual.kernel.Fingerprint;
+import dev.assay.virtual.kernel.Guest;
+import dev.assay.virtual.kernel.Kernel;
+import dev.assay.virtual.linux.RootFolder;
+import dev.assay.virtual.net.Address;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A cluster whose nodes, clients and network run on virtual time, in an order that a seed fixes.
+ */
+public final class VirtualCluster extends StartedCluster<VirtualNode> {
+  private static final Logger LOG = LoggerFactory.getLogger(VirtualCluster.class);
+
+  /** The first of the loopback ports that lead to the nodes: for clients, and past all faults. */
+  private static final int CLIENT_PORTS = 20_000;
+
+  private static final int STATUS_PORTS = 21_000;
+
+  private final VirtualMachine machine;
+  private final RootFolder root;
+  private final Kernel kernel;
+  private final NodeDisks disks;
+  private final Map<String, DirectDisk> direct = new TreeMap<>();
+
+  /**
+   * What a run needs besides its topology.
+   *
+   * @param planned the kinds of action that it will request
+   * @param named the texts in which the user may have named files that the programs need
+   */
+  public record Setting(
+      Path runFolder,
+      Set<ActionKind> planned,
+      Seed seed,
+      Map<String, String> environment,
+      List<String> named,
+      Fingerprint fingerprint) {}
+
+  /** Must be created, used and closed on the machine's driver. Starts no node. */
+  public VirtualCluster(Topology topology, VirtualMachine machine, Setting setting)
+      throws IOException {
+    super(topology, null);
+    this.machine = machine;
+    Path parent = setting.runFolder.toAbsolutePath().normalize().resolve("nodes");
+    List<PlannedNode> planned =
+        PlannedNode.addressed(topology, parent, at -> Layout.SUBNET + (Layout.FIRST_HOST + at));
+    Layout layout = new Layout(parent, setting.environment);
+    this.root = layout.root(planned, setting.named);
+    this.kernel =
+        new Kernel(
+            machine.timeline,
+            machine.fibers,
+            root,
+            setting.fingerprint,
+            setting.seed.fork("kernel"),
+            machine.began());
+    this.disks =
+        NodeDisks.direct(setting.planned, planned.stream().map(PlannedNode::plan).toList(), direct);
+    try {
+      addGuests(planned, layout, setting.planned);
+    } catch (IOException e) {
+      close();
+      throw new EnvironmentException(Support.forbidden(e), e);
+    }
+    NodeFaults processes = new NodeFaults(nodes, new GuestControl());
+    dispatcher.add(
+        nodeFaults(
+            processes, new NodeDevices(disks, NodeClocks.none(), Map.of()), Optional.empty()));
+    dispatcher.add(List.of(new WireFaults(kernel.network), new GuestClockFaults(nodes, processes)));
+  }
+
+  private void addGuests(List<PlannedNode> planned, Layout layout, Set<ActionKind> actions)
+      throws IOException {
+    List<String> names = new ArrayList<>(List.of(Layout.HELPERS));
+    planned.forEach(node -> names.add(node.name()));
+    kernel.open(names);
+    kernel.onHalt(this::halted);
+    direct.forEach((name, disk) -> kernel.mount(RootFolder.NODES + "/" + name + "/data", disk));
+    Guest helpers =
+        kernel.add(Layout.HELPERS, Layout.ip(1), Bounds.of(planned.getFirst().server()));
+    machine.attach(helpers, layout);
+    var shared = new VirtualNode.Shared(machine, kernel, layout, actions, this::tell);
+    for (PlannedNode each : planned) {
+      int ip = Layout.ip(Layout.FIRST_HOST + nodes.size() + 1);
+      Guest guest = kernel.add(each.name(), ip, Bounds.of(each.server()));
+      VirtualNode node = new VirtualNode(each, guest, direct.get(each.name()), shared);
+      nodes.put(each.name(), node);
+      helpers.host.forward(clientPort(node.address()), node.address(), FaultAction.CLIENTS);
+      helpers.host.forward(statusPort(node.address()), node.address(), Layout.HELPERS);
+    }
+  }
+
+  private void halted(Kernel.Halt halt) {
+    String node = nodes.containsKey(halt.guest().name) ? halt.guest().name : nodes().getFirst();
+    tell(new NodeEvent(node, Overrun.EVENT, false, halt.reason()));
+  }
+
+  private static int clientPort(Address node) {
+    return CLIENT_PORTS + (node.ip() & 0xff);
+  }
+
+  static int statusPort(Address node) {
+    return STATUS_PORTS + (node.ip() & 0xff);
+  }
+
+  /** The actions that it supports, and the reasons for the others. */
+  public static Capabilities capabilities() {
+    Set<ActionKind> damage = Set.of(ActionKind.BIT_FLIP, ActionKind.TRUNCATE);
+    String noTime = "computation takes no virtual time; use --cluster namespace";
+    return ofNodes("", noTime)
+        .and(Capabilities.of(WireFaults.KINDS, ""))
+        .and(Capabilities.of(GuestClockFaults.KINDS, ""))
+        .without(
+            damage.stream()
+                .collect(
+                    Collectors.toMap(
+                        kind -> kind, _ -> "it needs a mounted disk; use --cluster namespace")));
+  }
+
+  /** Ends the run if the watchdog has found a reason. Call between the driver's tasks. */
+  public void check() {
+    kernel.check();
+  }
+
+  @Override
+  public String address(String node) {
+    return "127.0.0.1:" + clientPort(node(node).address());
+  }
+
+  /** The kernel enforces the bounds. */
+  @Override
+  protected List<WatchedNode> watched() {
+    return List.of();
+  }
+
+  @Override
+  protected Optional<WatchedNode.Local> local(VirtualNode node) {
+    return Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    try (disks;
+        kernel;
+        machine) {
+      dispatcher.close();
+    }
+    try {
+      if (Files.isDirectory(root.temporary())) {
+        RunFiles.delete(root.temporary());
+      }
+    } catch (IOException e) {
+      LOG.warn("cannot delete the nodes' temporary files: {}", e.toString());
+    }
+  }
+
+  /** A pause stops the scheduling of a guest's threads. */
+  private static final class GuestControl implements ProcessControl {
+    @Override
+    public void signal(Signal signal, Collection<? extends Life> lives) {
+      for (Life life : lives) {
+        VirtualNode.Hosted hosted = (VirtualNode.Hosted) life;
+        switch (signal) {
+          case STOP, CONT -> hosted.guest().pause(signal == Signal.STOP);
+          case TERM -> hosted.job.signal(15);
+          case KILL -> {
+            hosted.job.signal(9);
+            hosted.guest().pause(false);
+          }
+        }
+      }
+    }
+
+    @Override
+    public Held look(Life life) {
+      Guest guest = ((VirtualNode.Hosted) life).guest();
+      long held = guest.isPaused() ? guest.stoppedThreads() : 0;
+      return new Held(held, guest.threadCount(), "stopped, and not scheduled");
+    }
+  }
+}

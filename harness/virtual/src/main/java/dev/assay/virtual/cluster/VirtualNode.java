@@ -1,0 +1,235 @@
+package dev.assay.virtual.cluster;
+
+import dev.assay.checker.history.Events;
+import dev.assay.cluster.disk.DirectDisk;
+import dev.assay.cluster.fault.FaultyNode;
+import dev.assay.cluster.fault.FaultyNode.Life;
+import dev.assay.cluster.linux.ProcessState;
+import dev.assay.cluster.node.PlannedNode;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.OutputException;
+import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.spi.SystemUnderTest.Command;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Bounds;
+import dev.assay.core.system.ServerDefinition;
+import dev.assay.virtual.io.Pipe;
+import dev.assay.virtual.io.VirtualFile;
+import dev.assay.virtual.kernel.Guest;
+import dev.assay.virtual.kernel.Job;
+import dev.assay.virtual.kernel.Kernel;
+import dev.assay.virtual.linux.RootFolder;
+import dev.assay.virtual.net.Address;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A node that is a guest of the virtual kernel. */
+final class VirtualNode implements FaultyNode {
+  private static final int SIGKILL = 9;
+
+  final Guest guest;
+  private final PlannedNode node;
+  private final Shared shared;
+  private final @Nullable DirectDisk disk;
+  private final Set<Integer> excuses = new TreeSet<>();
+  private NodePlan version;
+  private @Nullable Hosted life;
+
+  private long logged;
+
+  /** What the nodes of a cluster have in common. */
+  record Shared(
+      VirtualMachine machine,
+      Kernel kernel,
+      Layout layout,
+      Set<ActionKind> planned,
+      Consumer<NodeEvent> events) {}
+
+  VirtualNode(PlannedNode node, Guest guest, @Nullable DirectDisk disk, Shared shared) {
+    this.node = node;
+    this.guest = guest;
+    this.disk = disk;
+    this.shared = shared;
+    this.version = node.first(shared.planned);
+  }
+
+  /** A server with all its processes. */
+  final class Hosted implements Life {
+    final Job job;
+    private final AtomicBoolean provoked = new AtomicBoolean();
+    private boolean reported;
+
+    private Hosted(Job job) {
+      this.job = job;
+      job.onExit(this::exited);
+    }
+
+    Guest guest() {
+      return guest;
+    }
+
+    private void exited() {
+      if (!running() && !reported) {
+        reported = true;
+        job.signal(SIGKILL);
+        String how = "exit status " + job.exit().orElseThrow() + ", pid " + pid();
+        shared.events.accept(
+            new NodeEvent(name(), Events.DIED, VirtualNode.this.provoked(this), how));
+      }
+    }
+
+    @Override
+    public long pid() {
+      return job.pid();
+    }
+
+    /** A first process that exits with 0 may have left a daemon. */
+    @Override
+    public boolean running() {
+      return job.hasProcesses() && job.exit().orElse(0) == 0;
+    }
+
+    @Override
+    public OptionalInt exit() {
+      return running() || leftItsProcess() ? OptionalInt.empty() : job.exit();
+    }
+
+    @Override
+    public boolean leftItsProcess() {
+      return job.outlivedItsFirst() && job.exit().orElse(-1) == 0;
+    }
+
+    /** Signals take effect at once, so there are none to wait for. */
+    @Override
+    public List<ProcessState> processes() {
+      return List.of();
+    }
+
+    @Override
+    public AtomicBoolean provoked() {
+      return provoked;
+    }
+  }
+
+  /** The standard output and error of a server. */
+  private final class Log extends VirtualFile {
+    private final OutputStream out = new FileOutputStream(log().toFile(), true);
+
+    Log() throws IOException {}
+
+    @Override
+    public int readiness() {
+      return OUT;
+    }
+
+    @Override
+    public int write(byte[] bytes) {
+      logged += bytes.length;
+      if (logged > guest.limit(Bounds.Resource.LOG)) {
+        shared.kernel.overrun(guest, Bounds.Resource.LOG);
+      }
+      OutputException.unlessWritten(log(), () -> out.write(bytes));
+      return bytes.length;
+    }
+
+    @Override
+    protected void onClose() {
+      OutputException.unlessWritten(log(), out::close);
+    }
+  }
+
+  Address address() {
+    return Address.of(new InetSocketAddress(node.plan().listenHost(), node.plan().clientPort()));
+  }
+
+  @Override
+  public ServerDefinition server() {
+    return node.server();
+  }
+
+  @Override
+  public NodePlan statusPlan() {
+    return node.plan().withClientPort(VirtualCluster.statusPort(address()));
+  }
+
+  @Override
+  public boolean listens() {
+    return guest.host.listens(address());
+  }
+
+  @Override
+  public Set<Integer> excuses() {
+    return excuses;
+  }
+
+  @Override
+  public Optional<Hosted> latest() {
+    return Optional.ofNullable(life);
+  }
+
+  @Override
+  public Hosted start() throws IOException {
+    if (life != null) {
+      life.job.signal(SIGKILL);
+    }
+    Command command = configure();
+    Pipe input = new Pipe();
+    input.writer.close();
+    Log log = new Log();
+    String folder = RootFolder.NODES + "/" + name();
+    Hosted started =
+        new Hosted(shared.machine.start(guest, command, folder, List.of(input.reader, log, log)));
+    life = started;
+    shared.events.accept(new NodeEvent(name(), "started", true, "pid " + started.pid()));
+    return started;
+  }
+
+  private Command configure() throws IOException {
+    WrittenFiles files = new WrittenFiles(version.folder());
+    Command command = server().launcher().command(version);
+    List<Path> written = files.fix(shared.layout);
+    if (disk != null) {
+      disk.adopt(written);
+    }
+
+    Map<String, String> variables = new TreeMap<>(command.environment());
+    variables.put("ASSAY_NODE", name());
+    return shared.layout.hosted(command.words(), variables);
+  }
+
+  @Override
+  public String program() {
+    return life == null || !life.running() ? "" : life.job.commandLine();
+  }
+
+  @Override
+  public void upgrade() {
+    version = node.plan();
+  }
+
+  /** Does nothing, since every start reads the plan afresh. */
+  @Override
+  public void renew() {}
+
+  @Override
+  public void eraseData() throws IOException {
+    if (disk == null) {
+      FaultyNode.super.eraseData();
+    } else {
+      disk.erase();
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package dev.assay.virtual.kernel;
+
+import dev.assay.virtual.linux.Errno;
+import dev.assay.virtual.linux.Sys;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Says how each system call is treated. One that is not listed here is a {@link Gap}. */
+final class CallTable {
+  /** These never wait, wake nobody, and have the same result in every run. They cost no stop. */
+  static final List<Integer> HARMLESS =
+      Sys.numbers(
+          """
+          rt_sigprocmask rt_sigaction rt_sigreturn sigaltstack rt_sigpending munmap mprotect
+          madvise brk mremap mincore mlock mlock2 munlock mlockall munlockall membarrier
+          memfd_create getpid gettid getppid getuid geteuid getgid getegid getresuid getresgid
+          setuid setgid setreuid setregid setresuid setresgid setgroups capget capset setsid getsid
+          setpgid getpgid getpgrp arch_prctl set_robust_list get_robust_list getrlimit setrlimit
+          prlimit64 getpriority setpriority ioprio_get ioprio_set sched_getparam sched_setparam
+          sched_getscheduler sched_get_priority_max sched_get_priority_min umask lseek pread64
+          preadv readahead fadvise64 access faccessat faccessat2 readlink readlinkat getcwd chdir
+          fchdir chown fchown lchown fchownat utime utimes utimensat futimesat getxattr lgetxattr
+          fgetxattr listxattr llistxattr flistxattr restart_syscall
+          """);
+
+  /**
+   * These fail with {@code ENOSYS}, as on an older kernel. Programs expect that, and do without.
+   */
+  private static final String ABSENT =
+      """
+      rseq clone3 statx openat2 fchmodat2 epoll_pwait2 preadv2 pwritev2 copy_file_range pidfd_open
+      pidfd_send_signal io_uring_setup futex_waitv cachestat map_shadow_stack mseal pkey_alloc
+      name_to_handle_at get_mempolicy set_mempolicy mbind perf_event_open userfaultfd bpf
+      landlock_create_ruleset sched_getattr sched_setattr io_pgetevents
+      """;
+
+  private final @Nullable Handler[] handlers = new @Nullable Handler[Sys.COUNT];
+
+  /** Returns the call's result or one of {@link Call}'s constants, or throws {@link Errno}. */
+  interface Handler {
+    long handle(Call call);
+  }
+
+  CallTable() {
+    on(ABSENT, _ -> -Errno.ENOSYS);
+    TimeCalls.addTo(this);
+    TimerCalls.addTo(this);
+    FutexCalls.addTo(this);
+    ProcessCalls.addTo(this);
+    SignalCalls.addTo(this);
+    MachineCalls.addTo(this);
+    DescriptorCalls.addTo(this);
+    TransferCalls.addTo(this);
+    SocketCalls.addTo(this);
+    PollCalls.addTo(this);
+    PathCalls.addTo(this);
+    MetadataCalls.addTo(this);
+    FileCalls.addTo(this);
+    AioCalls.addTo(this);
+  }
+
+  void on(String names, Handler handler) {
+    Sys.numbers(names).forEach(number -> handlers[number] = handler);
+  }
+
+  long handle(Call call) {
+    Handler handler = call.number >= 0 && call.number < Sys.COUNT ? handlers[call.number] : null;
+    if (handler == null) {
+      throw unsupported(call, "");
+    }
+    try {
+      return handler.handle(call);
+    } catch (Errno refused) {
+      return -refused.code;
+    }
+  }
+
+  /** {@code variant} is empty, or begins with a space. */
+  static Gap unsupported(Call call, String variant) {
+    return new Gap(
+        "made the system call %s%s, which is not emulated"
+            .formatted(Sys.name(call.number), variant));
+  }
+}

@@ -1,0 +1,136 @@
+package dev.assay.virtual.kernel;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.assay.core.run.Seed;
+import dev.assay.core.spi.SystemUnderTest.Command;
+import dev.assay.core.system.Bounds;
+import dev.assay.virtual.io.VirtualFile;
+import dev.assay.virtual.linux.Nursery;
+import dev.assay.virtual.linux.ProcStatus;
+import dev.assay.virtual.net.NetHost;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.random.RandomGenerator;
+
+/** One emulated computer. */
+public final class Guest {
+  private static final long MACHINE_BYTES =
+      ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+
+  private static final long CALL_NANOS = 1_000;
+  private static final long BUSY_CALL_NANOS = 100_000;
+  private static final long WINDOW_NANOS = 100_000_000;
+  private static final int QUICK_CALLS = 2_000;
+
+  public final String name;
+  public final NetHost host;
+  public final GuestClock clock;
+  final Kernel kernel;
+  final Nursery nursery;
+
+  /** The watchdog reads it too. */
+  final List<GuestProcess> processes = new CopyOnWriteArrayList<>();
+
+  final List<GuestThread> threads = new ArrayList<>();
+  final List<GuestThread> ready = new ArrayList<>();
+
+  /** The inode numbers that the guest sees, by real device and inode. */
+  final Map<List<Long>, Long> inodes = new HashMap<>();
+
+  private final Bounds bounds;
+  long lastInode;
+  boolean scheduled;
+  private final Seed seed;
+  private RandomGenerator choices;
+  private RandomGenerator entropy;
+  private long window;
+  private int callsInWindow;
+  private int jobs;
+  private boolean paused;
+
+  Guest(Kernel kernel, String name, Nursery nursery, NetHost host, Bounds bounds, Seed seed) {
+    this.kernel = kernel;
+    this.name = name;
+    this.nursery = nursery;
+    this.host = host;
+    this.bounds = bounds;
+    this.seed = seed;
+    this.clock = new GuestClock(kernel.timeline, () -> threads.forEach(GuestThread::wake));
+    this.choices = seed.random();
+    this.entropy = seed.random();
+  }
+
+  /** Which thread runs, and for how long. */
+  RandomGenerator choices() {
+    return choices;
+  }
+
+  /**
+   * The time that its next system call takes. Beyond a budget that is much longer, or a loop that
+   * retries without a pause would make a million calls in each virtual second.
+   */
+  long nextCallNanos() {
+    long current = kernel.timeline.now() / WINDOW_NANOS;
+    callsInWindow = current == window ? callsInWindow + 1 : 0;
+    window = current;
+    return callsInWindow < QUICK_CALLS ? CALL_NANOS : BUSY_CALL_NANOS;
+  }
+
+  byte[] randomBytes(int count) {
+    byte[] bytes = new byte[count];
+    entropy.nextBytes(bytes);
+    return bytes;
+  }
+
+  /**
+   * Starts a program in a folder of the guest, with these three standard streams. Must be called on
+   * the driver's thread.
+   */
+  public Job start(Command command, String folder, List<VirtualFile> streams) throws IOException {
+    if (processes.isEmpty()) {
+      // What a restarted node draws does not depend on how much it drew before.
+      Seed own = seed.fork(jobs++);
+      choices = own.fork("threads").random();
+      entropy = own.fork("entropy").random();
+      inodes.clear();
+    }
+    int pid = nursery.start(command.words(), command.environment(), folder);
+    nursery.prepare(pid, randomBytes(16));
+    Job job = new Job(this);
+    GuestProcess process = new GuestProcess(job, pid, null);
+    for (int descriptor = 0; descriptor < streams.size(); descriptor++) {
+      process.descriptors.put(descriptor, streams.get(descriptor));
+    }
+    return job;
+  }
+
+  /** A paused guest's threads do not run. Its sockets still accept connections and data. */
+  public void pause(boolean on) {
+    paused = on;
+    kernel.schedule(this);
+  }
+
+  public long limit(Bounds.Resource resource) {
+    return bounds.limit(resource, MACHINE_BYTES);
+  }
+
+  public boolean isPaused() {
+    return paused;
+  }
+
+  public int threadCount() {
+    return threads.size();
+  }
+
+  /** How many of its threads the real kernel shows as stopped by the tracer. */
+  public long stoppedThreads() {
+    return threads.stream()
+        .filter(thread -> ProcStatus.of(thread.tid).field("State").startsWith("t"))
+        .count();
+  }
+}

@@ -1,0 +1,111 @@
+package dev.assay.virtual.kernel;
+
+import dev.assay.virtual.io.ByteQueue;
+import dev.assay.virtual.linux.Native;
+import dev.assay.virtual.linux.Tracer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A traced process. */
+final class GuestProcess {
+  static final int SIGKILL = 9;
+
+  final Job job;
+  final Guest guest;
+  final int pid;
+  final int innerPid;
+  final @Nullable GuestProcess parent;
+  final Descriptors descriptors;
+  final List<GuestThread> threads = new ArrayList<>();
+
+  /** The timer of {@code alarm} under -1, and the POSIX timers under their ids. */
+  final Map<Integer, GuestTimer> timers = new TreeMap<>();
+
+  /** The completed requests of each context for asynchronous I/O. */
+  final Map<Long, ByteQueue> aioEvents = new TreeMap<>();
+
+  /** By address. */
+  final NavigableMap<Long, FileCalls.Mapping> mappings = new TreeMap<>();
+
+  boolean ended;
+  boolean hasSharedMemory;
+
+  /** Whether it has replaced its program or ended, which a {@code vfork} waits for. */
+  boolean independent;
+
+  long childExits;
+  int signalAtParentsExit;
+
+  /** Adds a process, whose main thread is stopped, to its job and guest. */
+  GuestProcess(Job job, int pid, @Nullable GuestProcess parent) {
+    this.job = job;
+    this.guest = job.guest;
+    this.pid = pid;
+    this.parent = parent;
+    this.descriptors = parent == null ? new Descriptors() : parent.descriptors.copy();
+    this.hasSharedMemory = parent != null && parent.hasSharedMemory;
+    this.innerPid = new GuestThread(this, pid).innerTid;
+    if (parent != null) {
+      mappings.putAll(parent.mappings);
+      mappings.values().forEach(mapping -> mapping.file().retain());
+    }
+    job.add(this);
+    guest.processes.add(this);
+  }
+
+  /** Sends a signal from outside, or from another process. */
+  void send(int signal) {
+    if (!ended) {
+      Native.kill(pid, signal);
+      if (signal == SIGKILL) {
+        reap();
+      } else {
+        signalled();
+      }
+    }
+  }
+
+  /** Makes its threads look for a pending signal. */
+  void signalled() {
+    threads.forEach(GuestThread::signalled);
+  }
+
+  /** Call when its memory is gone. */
+  void unmap() {
+    hasSharedMemory = false;
+    mappings.values().forEach(FileCalls.Mapping::release);
+    mappings.clear();
+  }
+
+  /** Waits until the dying process is gone, and closes its files. */
+  void reap() {
+    ended = true;
+    independent = true;
+    Tracer tracer = guest.kernel.tracer;
+    // The watchdog must not signal a pid that may be reused.
+    guest.processes.remove(this);
+    threads.forEach(thread -> tracer.release(thread.tid));
+    int status = 0;
+    for (GuestThread thread : List.copyOf(threads).reversed()) {
+      thread.remove();
+      status = tracer.reap(thread.tid).exitStatus();
+    }
+    unmap();
+    descriptors.closeAll();
+    timers.values().forEach(GuestTimer::cancel);
+    job.ended(this, status);
+    if (parent != null) {
+      parent.childExits++;
+      parent.signalled();
+    }
+    for (GuestProcess child : guest.processes) {
+      if (equals(child.parent) && child.signalAtParentsExit != 0) {
+        child.send(child.signalAtParentsExit);
+      }
+    }
+  }
+}

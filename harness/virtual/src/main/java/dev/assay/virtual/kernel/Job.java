@@ -1,0 +1,70 @@
+package dev.assay.virtual.kernel;
+
+import dev.assay.virtual.linux.ProcStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** A started program, with all processes that descend from it. */
+public final class Job {
+  final Guest guest;
+  final List<GuestProcess> processes = new ArrayList<>();
+  private final List<Runnable> listeners = new ArrayList<>();
+  private @Nullable GuestProcess first;
+  private boolean outlived;
+  private OptionalInt exit = OptionalInt.empty();
+
+  Job(Guest guest) {
+    this.guest = guest;
+  }
+
+  void add(GuestProcess process) {
+    first = first == null ? process : first;
+    processes.add(process);
+  }
+
+  void ended(GuestProcess process, int status) {
+    processes.remove(process);
+    if (process.equals(first)) {
+      exit = OptionalInt.of(status);
+      outlived = !processes.isEmpty();
+    }
+    listeners.forEach(guest.kernel.timeline::post);
+  }
+
+  /** Runs the listener in a task of its own after each exit of a process. */
+  public void onExit(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  /** The first process's id within its guest. */
+  public int pid() {
+    return Objects.requireNonNull(first).innerPid;
+  }
+
+  /** The first process's exit status, once it has exited. */
+  public OptionalInt exit() {
+    return exit;
+  }
+
+  /** Whether other processes went on after the first had exited. */
+  public boolean outlivedItsFirst() {
+    return outlived;
+  }
+
+  /** The command line of the oldest process, as the real kernel reports it. */
+  public String commandLine() {
+    return ProcStatus.read(processes.getFirst().pid, "cmdline").replace('\0', ' ').strip();
+  }
+
+  public boolean hasProcesses() {
+    return !processes.isEmpty();
+  }
+
+  /** Sends a signal to all processes. After SIGKILL, they are gone. Any fiber may call it. */
+  public void signal(int signal) {
+    guest.kernel.fibers.onDriver(() -> List.copyOf(processes).forEach(each -> each.send(signal)));
+  }
+}

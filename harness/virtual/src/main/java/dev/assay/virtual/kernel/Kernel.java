@@ -1,0 +1,259 @@
+package dev.assay.virtual.kernel;
+
+import dev.assay.cluster.disk.DirectDisk;
+import dev.assay.core.run.Seed;
+import dev.assay.core.system.Bounds;
+import dev.assay.virtual.linux.Bytes;
+import dev.assay.virtual.linux.ClockPage;
+import dev.assay.virtual.linux.Errno;
+import dev.assay.virtual.linux.Namespaces;
+import dev.assay.virtual.linux.Nursery;
+import dev.assay.virtual.linux.Registers;
+import dev.assay.virtual.linux.RootFolder;
+import dev.assay.virtual.linux.Stop;
+import dev.assay.virtual.linux.Tracer;
+import dev.assay.virtual.net.Network;
+import dev.assay.virtual.time.Fibers;
+import dev.assay.virtual.time.Timeline;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/**
+ * The scheduler. Each guest with a ready thread has one task on the driver, which picks such a
+ * thread by the seed and runs it until it blocks or is preempted.
+ */
+public final class Kernel implements AutoCloseable {
+  /** A thread is preempted at one in so many system calls. */
+  private static final int PREEMPTION = 16;
+
+  private static final int SIGTRAP = 5;
+  private static final int SIGSEGV = 11;
+
+  public final Timeline timeline;
+  public final Network network;
+  final Fibers fibers;
+  final Tracer tracer = new Tracer();
+  final Fingerprint fingerprint;
+  final RootFolder root;
+
+  /** Files that were changed after this real time get a fixed timestamp. */
+  final Instant began;
+
+  /** The disks with a crash model, by their folders as guests see them. */
+  final Map<String, DirectDisk> disks = new TreeMap<>();
+
+  final List<Guest> guests = new CopyOnWriteArrayList<>();
+  private final Namespaces namespaces = new Namespaces(tracer);
+  private final CallTable calls = new CallTable();
+  private final Watchdog watchdog = new Watchdog(this);
+  private final Seed seed;
+  private Consumer<Halt> listener = _ -> {};
+  private boolean halted;
+
+  /** Why no thread can run any longer, in whole sentences. */
+  public record Halt(Guest guest, String reason) {}
+
+  /** Must be created, used and closed on the driver's thread. */
+  public Kernel(
+      Timeline timeline,
+      Fibers fibers,
+      RootFolder root,
+      Fingerprint fingerprint,
+      Seed seed,
+      Instant began) {
+    this.timeline = timeline;
+    this.fibers = fibers;
+    this.root = root;
+    this.fingerprint = fingerprint;
+    this.seed = seed;
+    this.began = began;
+    this.network = new Network(timeline, seed.fork("network"));
+  }
+
+  /** Prepares the namespaces for the guests of these names. */
+  public void open(List<String> names) throws IOException {
+    watchdog.start();
+    try {
+      namespaces.open(root, names, CallTable.HARMLESS);
+    } catch (Tracer.LostException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /** The first guest is the one that runs client programs and hooks. */
+  public Guest add(String name, int ip, Bounds bounds) throws IOException {
+    Nursery nursery = namespaces.add(name, ip);
+    Guest guest = new Guest(this, name, nursery, network.add(name, ip), bounds, seed.fork(name));
+    guests.add(guest);
+    return guest;
+  }
+
+  /** Sends the changes in a folder through a disk's model. */
+  public void mount(String folder, DirectDisk disk) {
+    disks.put(folder, disk);
+  }
+
+  public void onHalt(Consumer<Halt> someone) {
+    listener = someone;
+  }
+
+  /** Ends the run for a guest that has exceeded a bound. */
+  public void overrun(Guest guest, Bounds.Resource resource) {
+    halt(new Halt(guest, Watchdog.overrun(guest, resource)));
+  }
+
+  private void halt(Halt halt) {
+    if (!halted) {
+      halted = true;
+      listener.accept(halt);
+    }
+  }
+
+  /** Takes up what the watchdog has found. Call between tasks. */
+  public void check() {
+    Halt found = watchdog.found();
+    if (found != null) {
+      halt(found);
+    }
+  }
+
+  void schedule(Guest guest) {
+    if (!guest.scheduled && !guest.ready.isEmpty() && !guest.isPaused() && !halted) {
+      guest.scheduled = true;
+      timeline.post(() -> turn(guest));
+    }
+  }
+
+  private void turn(Guest guest) {
+    if (!guest.ready.isEmpty() && !guest.isPaused() && !halted) {
+      try {
+        run(guest.ready.remove(guest.choices().nextInt(guest.ready.size())));
+        if (network.isOverfull()) {
+          throw new Gap("filled the network's " + (Network.MOST_BYTES >> 20) + " MiB of buffers");
+        }
+      } catch (Gap | Tracer.LostException e) {
+        check();
+        String lost = "was killed from outside the run (" + e.getMessage() + ")";
+        halt(new Halt(guest, Watchdog.gap(guest, e instanceof Gap ? "" + e.getMessage() : lost)));
+      }
+    }
+    guest.scheduled = false;
+    schedule(guest);
+  }
+
+  private void run(GuestThread thread) {
+    Guest guest = thread.process.guest;
+    while (!halted) {
+      Call call = thread.call;
+      if (call != null) {
+        call.unwatch();
+        long result = calls.handle(call);
+        call.first = false;
+        if (result == Call.BLOCKED) {
+          return;
+        }
+        call.unwatch();
+        fingerprint.call(timeline.now(), guest.name, thread.innerTid, call.number, result);
+        if (result == Call.GONE) {
+          return;
+        }
+        call.finish(result);
+        thread.call = null;
+      }
+      if (!runToCall(thread)) {
+        return;
+      }
+      if (guest.choices().nextInt(PREEMPTION) == 0) {
+        guest.ready.add(thread);
+        return;
+      }
+    }
+  }
+
+  /** Returns false if the process has died instead. */
+  private boolean runToCall(GuestThread thread) {
+    for (int signal = 0; ; ) {
+      Stop stop = resume(thread, signal);
+      if (stop.event() == Stop.SECCOMP) {
+        thread.call = new Call(thread, tracer.registers(thread.tid));
+        timeline.pass(thread.process.guest.nextCallNanos());
+        return true;
+      }
+      if (stop.ended() || stop.event() == Stop.EXIT) {
+        if (signal == 0) {
+          throw new Gap("was killed from outside the run, or used a 32-bit system call");
+        }
+        thread.process.reap();
+        return false;
+      }
+      // The only other event is a stop by a signal, or the notice of a SIGCONT.
+      if (stop.event() != 0 && stop.signal() != SIGTRAP) {
+        throw new Gap("was stopped by a signal, which is not emulated");
+      }
+      boolean handled = stop.event() != 0 || (stop.signal() == SIGSEGV && readsTimeStamp(thread));
+      signal = handled ? 0 : stop.signal();
+    }
+  }
+
+  private Stop resume(GuestThread thread, int signal) {
+    Guest guest = thread.process.guest;
+    ClockPage page = guest.nursery.clock();
+    long before = guest.clock.now(false);
+    page.set(before, guest.clock.now(true));
+    Stop stop = tracer.resume(thread.tid, signal);
+    long spent = page.monotonic() - before;
+    if (spent != 0) {
+      // The process can write to the page.
+      timeline.pass(Math.clamp(spent, 0, Call.SECOND));
+      if (page.reading(true) != 0) {
+        guest.clock.read(true, page.reading(true));
+      }
+      if (page.reading(false) != 0) {
+        guest.clock.read(false, page.reading(false));
+      }
+    }
+    return stop;
+  }
+
+  /** Emulates {@code rdtsc} and {@code rdtscp}, with one tick per nanosecond. */
+  private boolean readsTimeStamp(GuestThread thread) {
+    Registers at = tracer.registers(thread.tid);
+    int length;
+    try {
+      int code = Bytes.wrap(tracer.read(thread.tid, at.get(Registers.RIP), 4)).getInt();
+      length = (code & 0xffff) == 0x310f ? 2 : (code & 0xffffff) == 0xf9010f ? 3 : 0;
+    } catch (Errno _) {
+      length = 0;
+    }
+    if (length > 0) {
+      timeline.pass(thread.process.guest.nextCallNanos());
+      long ticks = thread.process.guest.clock.now(false);
+      Registers next = length == 3 ? at.with(Registers.RCX, 0) : at;
+      tracer.set(
+          thread.tid,
+          next.with(Registers.RAX, ticks & 0xffffffffL)
+              .with(Registers.RDX, ticks >>> 32)
+              .with(Registers.RIP, at.get(Registers.RIP) + length));
+    }
+    return length > 0;
+  }
+
+  /** Kills all processes. If one cannot be reaped, it still dies with the driver's thread. */
+  @Override
+  public void close() {
+    halted = true;
+    try (watchdog;
+        namespaces) {
+      for (Guest guest : guests) {
+        guest.processes.forEach(process -> process.send(GuestProcess.SIGKILL));
+      }
+    } catch (Tracer.LostException _) {
+      // It was killed from outside, which has ended the run already.
+    }
+  }
+}

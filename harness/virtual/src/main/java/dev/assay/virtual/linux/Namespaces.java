@@ -1,0 +1,124 @@
+package dev.assay.virtual.linux;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The user and mount namespaces of one run, which need no privileges. Every process in them is
+ * traced, has no address space randomisation, traps on {@code rdtsc}, and stops at all system calls
+ * but the harmless ones.
+ */
+public final class Namespaces implements AutoCloseable {
+  /** The user and the group of all hosted processes. */
+  public static final int USER = 1_000;
+
+  private static final int SIGKILL = 9;
+  private static final int NEW_USER_AND_MOUNTS = 0x1002_0000;
+  private static final int NEW_PIDS_MOUNTS_NETWORK_AND_IPC = 0x6802_0000;
+  private static final int NO_RANDOM_ADDRESSES = 0x4_0000;
+  private static final long MOST_FILES = 4_096;
+  private static final long STACK_BYTES = 8 << 20;
+
+  private final Tracer tracer;
+  private final List<Integer> pids = new ArrayList<>();
+  private final List<ClockPage> pages = new ArrayList<>();
+  private @Nullable Puppet root;
+
+  public Namespaces(Tracer tracer) {
+    this.tracer = tracer;
+  }
+
+  /** Creates them for these guests. Processes do not stop at the {@code harmless} calls. */
+  public void open(RootFolder folder, List<String> guests, List<Integer> harmless)
+      throws IOException {
+    pids.add(Native.spawn("sleep", "60"));
+    Puppet first = Puppet.seize(tracer, pids.getFirst());
+    root = first;
+    first.call("unshare", NEW_USER_AND_MOUNTS);
+    Path own = Path.of("/proc/" + first.pid);
+    Files.writeString(own.resolve("setgroups"), "deny");
+    Files.writeString(own.resolve("uid_map"), USER + " " + ownId("geteuid") + " 1");
+    Files.writeString(own.resolve("gid_map"), USER + " " + ownId("getegid") + " 1");
+    folder.enter(first, guests);
+    forgetTheHarness(first);
+    first.call("personality", NO_RANDOM_ADDRESSES);
+    // PR_SET_NO_NEW_PRIVS, and PR_SET_TSC with PR_TSC_SIGSEGV.
+    first.call("prctl", 38, 1);
+    first.call("prctl", 26, 2);
+    byte[] filter = filter(harmless);
+    // SECCOMP_SET_MODE_FILTER, without the slow mitigations that it would switch on.
+    first.call("seccomp", 1, 4, Bytes.ofLongs(filter.length / 8, first.put(filter)));
+  }
+
+  private static long ownId(String call) {
+    return Native.call(Sys.number(call), 0, 0, 0, 0);
+  }
+
+  private static void forgetTheHarness(Puppet process) throws IOException {
+    process.call("close_range", 0, Integer.MAX_VALUE);
+    for (int signal = 1; signal <= 64; signal++) {
+      var _ = process.attempt("rt_sigaction", signal, new byte[32], 0, 8);
+    }
+    process.call("rt_sigprocmask", 2, new byte[8], 0, 8);
+    process.call("umask", 022);
+    // RLIMIT_STACK, RLIMIT_NOFILE, and the RLIMIT_CORE that also stops piped core dumps.
+    var _ = process.attempt("setrlimit", 3, Bytes.ofLongs(STACK_BYTES, STACK_BYTES));
+    var _ = process.attempt("setrlimit", 7, Bytes.ofLongs(MOST_FILES, MOST_FILES));
+    var _ = process.attempt("setrlimit", 4, Bytes.ofLongs(1, 1));
+  }
+
+  /** Also lets private mappings pass, and kills a process that uses the 32-bit calls. */
+  private static byte[] filter(List<Integer> harmless) {
+    int count = harmless.size();
+    ByteBuffer code = Bytes.buffer(8 * (count + 9));
+    instruction(code, 0x20, 0, 0, 4);
+    instruction(code, 0x15, 1, 0, 0xc000003e);
+    instruction(code, 0x06, 0, 0, 0x80000000);
+    instruction(code, 0x20, 0, 0, 0);
+    for (int i = 0; i < count; i++) {
+      instruction(code, 0x15, count - i + 3, 0, harmless.get(i));
+    }
+    instruction(code, 0x15, 0, 2, Sys.number("mmap"));
+    instruction(code, 0x20, 0, 0, 40);
+    instruction(code, 0x45, 0, 1, 1);
+    instruction(code, 0x06, 0, 0, 0x7ff00000);
+    instruction(code, 0x06, 0, 0, 0x7fff0000);
+    return Bytes.of(code);
+  }
+
+  private static void instruction(ByteBuffer code, int operation, int yes, int no, int value) {
+    code.putShort((short) operation).put((byte) yes).put((byte) no).putInt(value);
+  }
+
+  /** Creates the namespaces of one guest, whose interface has this IPv4 address. */
+  public Nursery add(String guest, int address) throws IOException {
+    Puppet init = Objects.requireNonNull(root).fork(NEW_PIDS_MOUNTS_NETWORK_AND_IPC);
+    pids.add(init.pid);
+    Nursery nursery = new Nursery(tracer, init, guest, address);
+    pages.add(nursery.clock());
+    return nursery;
+  }
+
+  /** All hosted processes must have been reaped. */
+  @Override
+  public void close() {
+    pids.forEach(pid -> Native.kill(pid, SIGKILL));
+    pids.forEach(tracer::release);
+    for (int pid : pids.reversed()) {
+      try {
+        var _ = tracer.reap(pid);
+      } catch (Tracer.LostException _) {
+        // It was reaped when it died.
+      }
+    }
+    pids.clear();
+    pages.forEach(ClockPage::close);
+    pages.clear();
+  }
+}

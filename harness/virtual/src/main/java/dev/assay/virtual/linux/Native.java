@@ -1,0 +1,83 @@
+package dev.assay.virtual.linux;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+
+/** The harness's own system calls. */
+@SuppressWarnings("restricted")
+public final class Native {
+  private static final Linker LINKER = Linker.nativeLinker();
+  private static final MethodHandle SYSCALL =
+      LINKER.downcallHandle(
+          LINKER.defaultLookup().findOrThrow("syscall"),
+          FunctionDescriptor.of(
+              JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG,
+              JAVA_LONG),
+          Linker.Option.firstVariadicArg(1),
+          Linker.Option.captureCallState("errno"));
+  private static final MethodHandle SPAWN =
+      LINKER.downcallHandle(
+          LINKER.defaultLookup().findOrThrow("posix_spawnp"),
+          FunctionDescriptor.of(
+              JAVA_INT, ADDRESS, ADDRESS, JAVA_LONG, JAVA_LONG, ADDRESS, ADDRESS));
+  private static final ThreadLocal<MemorySegment> STATE =
+      ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(Linker.Option.captureStateLayout()));
+  private static final int KILL = Sys.number("kill");
+  private static final int TGKILL = Sys.number("tgkill");
+
+  private Native() {}
+
+  /** Returns the result, or the negated error number. */
+  public static long call(long number, long a, long b, long c, long d, long e, long f) {
+    MemorySegment state = STATE.get();
+    try {
+      long result = (long) SYSCALL.invokeExact(state, number, a, b, c, d, e, f);
+      return result == -1 ? -state.get(JAVA_INT, 0) : result;
+    } catch (Throwable t) {
+      throw new IllegalStateException(t);
+    }
+  }
+
+  public static long call(long number, long a, long b, long c, long d) {
+    return call(number, a, b, c, d, 0, 0);
+  }
+
+  /** The process must be an unreaped child or tracee, or its number may be another's by now. */
+  public static void kill(int pid, int signal) {
+    var _ = call(KILL, pid, signal, 0, 0);
+  }
+
+  public static void killThread(int pid, int tid, int signal) {
+    var _ = call(TGKILL, pid, tid, signal, 0);
+  }
+
+  /**
+   * Starts a program without an environment, and returns its pid. {@link ProcessBuilder} cannot be
+   * used, since its reaper thread would consume the child's ptrace stops.
+   */
+  static int spawn(String... words) throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment pid = arena.allocate(JAVA_INT);
+      MemorySegment list = arena.allocate(ADDRESS, words.length + 1L);
+      for (int i = 0; i < words.length; i++) {
+        list.setAtIndex(ADDRESS, i, arena.allocateFrom(words[i]));
+      }
+      MemorySegment program = arena.allocateFrom(words[0]);
+      int error = (int) SPAWN.invokeExact(pid, program, 0L, 0L, list, arena.allocate(ADDRESS));
+      if (error == 0) {
+        return pid.get(JAVA_INT, 0);
+      }
+    } catch (Throwable t) {
+      throw new IllegalStateException(t);
+    }
+    throw new IOException("cannot start the program " + words[0]);
+  }
+}

@@ -1,0 +1,112 @@
+package dev.assay.virtual.linux;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The file system that hosted processes see. It has the machine's folders read-only, the nodes'
+ * folders in {@link #NODES}, and a {@code /tmp} for each guest. {@code /sys} is empty.
+ *
+ * @param nodes the real folder of the nodes' folders
+ * @param temporary the real folder of the guests' temporary folders
+ * @param shared the entries of the machine's {@code /tmp} that guests see, read-only
+ * @param fixed the content of the files that replace the machine's, by their paths
+ */
+public record RootFolder(
+    Path nodes, Path temporary, Set<String> shared, Map<String, String> fixed) {
+  public static final String NODES = "/assay";
+
+  /** The prefix of the paths of the fixed files. */
+  public static final String FIXED = "/.assay/fixed";
+
+  static final String OWN = "/.assay";
+  private static final String OLD = "/.old";
+  private static final Set<String> REPLACED =
+      Set.of("assay", ".assay", "tmp", "dev", "sys", ".old");
+  private static final List<String> DEVICES = List.of("null", "zero", "full", "random", "urandom");
+  private static final int BIND_TREE = 0x5000;
+  private static final int SLAVE_TREE = 0x84000;
+  private static final int AT_CWD = -100;
+  private static final int RECURSIVE = 0x8000;
+
+  /** Makes it the root of a process that has its own mount namespace. */
+  void enter(Puppet process, List<String> guests) throws IOException {
+    process.call("mount", 0, "/", 0, SLAVE_TREE, 0);
+    process.call("mount", "tmpfs", "/tmp", "tmpfs", 0, "size=16m,mode=755");
+    process.call("mkdir", "/tmp" + OLD, 0700);
+    process.call("pivot_root", "/tmp", "/tmp" + OLD);
+    process.call("chdir", "/");
+    try (Stream<Path> top = Files.list(Path.of("/"))) {
+      for (Path each : top.sorted().toList()) {
+        if (!REPLACED.contains(each.toString().substring(1))) {
+          share(process, each, each.toString());
+        }
+      }
+    }
+    addDevices(process);
+    bind(process, nodes.toRealPath(), NODES);
+    for (Map.Entry<String, String> file : fixed.entrySet()) {
+      Path path = process.path(FIXED + file.getKey());
+      Files.createDirectories(path.resolveSibling(""));
+      Files.writeString(path, file.getValue());
+    }
+    for (String guest : guests) {
+      String own = OWN + "/" + guest;
+      for (String name : List.of("tmp", "shm")) {
+        Path real = Files.createDirectories(temporary.resolve(guest).resolve(name));
+        bind(process, real.toRealPath(), own + "/" + name);
+      }
+      for (String entry : shared) {
+        share(process, Path.of("/tmp", entry), own + "/tmp/" + entry);
+      }
+    }
+    process.call("umount2", OLD, 2);
+  }
+
+  private static void addDevices(Puppet process) throws IOException {
+    for (String folder : List.of("/tmp", "/sys", "/dev/shm")) {
+      Files.createDirectories(process.path(folder));
+    }
+    for (String device : DEVICES) {
+      bind(process, Path.of("/dev", device), "/dev/" + device);
+    }
+    Files.createSymbolicLink(process.path("/dev/fd"), Path.of("/proc/self/fd"));
+    List<String> streams = List.of("stdin", "stdout", "stderr");
+    for (String stream : streams) {
+      Path target = Path.of("/proc/self/fd/" + streams.indexOf(stream));
+      Files.createSymbolicLink(process.path("/dev/" + stream), target);
+    }
+  }
+
+  private static void share(Puppet process, Path real, String inside) throws IOException {
+    if (Files.isSymbolicLink(real)) {
+      Files.createSymbolicLink(process.path(inside), Files.readSymbolicLink(real));
+    } else if (Files.isDirectory(real) || Files.isRegularFile(real)) {
+      bind(process, real, inside);
+      if (!inside.equals("/proc")) {
+        process.call("mount_setattr", AT_CWD, inside, RECURSIVE, Bytes.ofLongs(1, 0, 0, 0), 32);
+      }
+    }
+  }
+
+  private static void bind(Puppet process, Path real, String inside) throws IOException {
+    if (Files.isDirectory(real)) {
+      Files.createDirectories(process.path(inside));
+    } else {
+      Files.createFile(process.path(inside));
+    }
+    process.call("mount", OLD + real, inside, 0, BIND_TREE, 0);
+  }
+
+  /** Gives a process with new mount and PID namespaces the folders of one guest. */
+  static void specialize(Puppet init, String guest) throws IOException {
+    init.call("mount", "proc", "/proc", "proc", 0xe, 0);
+    init.call("mount", OWN + "/" + guest + "/tmp", "/tmp", 0, BIND_TREE, 0);
+    init.call("mount", OWN + "/" + guest + "/shm", "/dev/shm", 0, BIND_TREE, 0);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.assay.virtual.net;
+
+import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.run.Seed;
+import dev.assay.core.spi.Driver;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The hosts of a run, and the links between them. */
+public final class Network {
+  /** The bytes that all sockets and links together may hold. */
+  public static final long MOST_BYTES = 512L << 20;
+
+  final Driver driver;
+  private final Seed seed;
+  private final Map<Integer, NetHost> hosts = new TreeMap<>();
+  private final Map<Link, Wire> wires = new LinkedHashMap<>();
+  private ToLongFunction<Link> lags = _ -> 0;
+  private long bytes;
+
+  public Network(Driver driver, Seed seed) {
+    this.driver = driver;
+    this.seed = seed;
+  }
+
+  public NetHost add(String name, int ip) {
+    NetHost host = new NetHost(this, name, ip);
+    hosts.put(ip, host);
+    return host;
+  }
+
+  @Nullable NetHost host(int ip) {
+    return hosts.get(ip);
+  }
+
+  /** Each link has its own random numbers, so that traffic on one does not change another's. */
+  public Wire wire(Link link) {
+    return wires.computeIfAbsent(
+        link, _ -> new Wire(this, link, seed.fork(link.from()).fork(link.to())));
+  }
+
+  /** Adds latency to the links that pass a test, in place of what was added before. */
+  public void lag(Predicate<Link> links, long nanos) {
+    lags = link -> links.test(link) ? nanos : 0;
+  }
+
+  long lag(Link link) {
+    return lags.applyAsLong(link);
+  }
+
+  /** The links that have been used or named so far. */
+  public Set<Link> links() {
+    return Collections.unmodifiableSet(wires.keySet());
+  }
+
+  /** Counts bytes that are kept, or with a negative number, freed. */
+  void account(long more) {
+    bytes += more;
+  }
+
+  public boolean isOverfull() {
+    return bytes > MOST_BYTES;
+  }
+}

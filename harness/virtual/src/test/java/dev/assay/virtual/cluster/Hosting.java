@@ -1,0 +1,135 @@
+package dev.assay.virtual.cluster;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.assay.cluster.disk.DirectDisk;
+import dev.assay.cluster.disk.NodeDisks;
+import dev.assay.cluster.linux.Program;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.Seed;
+import dev.assay.core.spi.SystemUnderTest.Command;
+import dev.assay.core.spi.SystemUnderTest.NodePlan;
+import dev.assay.core.system.Bounds;
+import dev.assay.virtual.io.Pipe;
+import dev.assay.virtual.io.VirtualFile;
+import dev.assay.virtual.kernel.Fingerprint;
+import dev.assay.virtual.kernel.Guest;
+import dev.assay.virtual.kernel.Job;
+import dev.assay.virtual.kernel.Kernel;
+import dev.assay.virtual.linux.RootFolder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+
+/** Runs one shell script on a guest, in its data folder. */
+final class Hosting {
+  private static final long LIMIT_NANOS = Duration.ofDays(2).toNanos();
+
+  private final Path folder;
+  long seed = 1;
+  boolean disk;
+  String bounds = "";
+  byte[] expected = {};
+
+  /** {@code halt} is empty unless the kernel has ended the run. */
+  record Result(String output, int status, String halt, Fingerprint fingerprint, long nanos) {}
+
+  Hosting(Path folder) {
+    this.folder = folder;
+  }
+
+  static void assumeItWorks() {
+    if (System.getenv("ASSAY_REQUIRE_NAMESPACES") == null || !Support.platform().isEmpty()) {
+      assumeTrue(Support.lack().isEmpty(), Support.lack());
+    }
+    assumeTrue(Program.isThere("python3"), "python3 is not installed");
+  }
+
+  /** Each call has a new run folder. */
+  Result run(String script) throws IOException {
+    Path nodes = Files.createTempDirectory(folder, "run").resolve("nodes");
+    Files.createDirectories(nodes.resolve("n1/data"));
+    AtomicReference<Result> result = new AtomicReference<>();
+    VirtualMachine machine = new VirtualMachine(Instant.now(), 0);
+    machine.enter(() -> {
+      try {
+        result.set(run(machine, nodes, script));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
+    return Objects.requireNonNull(result.get());
+  }
+
+  private Result run(VirtualMachine machine, Path nodes, String script) throws IOException {
+    Layout layout = new Layout(nodes, Layout.environment());
+    Fingerprint fingerprint = new Fingerprint(expected);
+    RootFolder root = layout.root(List.of(), List.of(script));
+    Map<String, DirectDisk> direct = new TreeMap<>();
+    StringBuilder halt = new StringBuilder();
+    Output output = new Output();
+    try (var _ =
+            NodeDisks.direct(
+                disk ? Set.of(ActionKind.POWER_LOSS) : Set.of(), List.of(plan(nodes)), direct);
+        Kernel kernel =
+            new Kernel(
+                machine.timeline,
+                machine.fibers,
+                root,
+                fingerprint,
+                new Seed(seed),
+                machine.began());
+        machine) {
+      kernel.open(List.of(Layout.HELPERS, "n1"));
+      kernel.onHalt(why -> halt.append(why.reason()));
+      direct.values().forEach(each -> kernel.mount("/assay/n1/data", each));
+      var _ = kernel.add(Layout.HELPERS, Layout.ip(1), Bounds.parse(""));
+      Guest guest = kernel.add("n1", Layout.ip(11), Bounds.parse(bounds));
+      Command command = layout.hosted(List.of("sh", "-c", script), Map.of());
+      Job job =
+          machine.start(
+              guest, command, "/assay/n1/data", List.of(new Pipe().reader, output, output));
+      BooleanSupplier over =
+          () -> {
+            kernel.check();
+            return job.exit().isPresent() || !halt.isEmpty();
+          };
+      var _ = machine.timeline.runUntil(over, LIMIT_NANOS);
+      String text = output.bytes.toString(StandardCharsets.UTF_8);
+      return new Result(
+          text, job.exit().orElse(-1), halt.toString(), fingerprint, machine.timeline.now());
+    }
+  }
+
+  private static NodePlan plan(Path nodes) {
+    return new NodePlan(
+        "n1", 1, nodes.resolve("n1"), 1, Map.of(), Map.of(), Map.of(), Map.of(), 0, Map.of());
+  }
+
+  private static final class Output extends VirtualFile {
+    final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+    @Override
+    public int readiness() {
+      return OUT;
+    }
+
+    @Override
+    public int write(byte[] more) {
+      bytes.writeBytes(more);
+      return more.length;
+    }
+  }
+}
