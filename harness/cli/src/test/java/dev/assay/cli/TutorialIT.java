@@ -71,7 +71,7 @@ final class TutorialIT {
   void etcdPassesFromItsDescription() throws Exception {
     assumeNamespaces();
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");
-    assertThat(follow("5-etcd.md")).containsExactly("valid");
+    assertThat(follow("5-etcd.md")).containsExactly("valid", "valid", "valid");
   }
 
   private static void assumeNamespaces() {
