@@ -119,6 +119,14 @@ final class VirtualTimeIT {
   }
 
   @Test
+  void aResetCatchesConnectionsThatServeOneRequest() throws IOException, InterruptedException {
+    describeStore("exec python3 store.py {{name}} {{data}}");
+    Files.writeString(folder.resolve("faults"), "reset 500 50 roles=n2\nreset 900 50 roles=n3\n");
+    AssayProcess run = assay("run --file assay.yaml --cluster virtual --seed 1 --schedule faults");
+    assertThat(run.out()).as(run.err()).contains("2 asked, 2 proven (reset)");
+  }
+
+  @Test
   void aClientWithRealSocketsIsRefused() throws IOException, InterruptedException {
     Files.writeString(
         folder.resolve("assay.yaml"),

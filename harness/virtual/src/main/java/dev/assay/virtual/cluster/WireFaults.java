@@ -42,6 +42,8 @@ final class WireFaults implements FaultFamily, Traffic {
 
   private static final long MILLISECOND = 1_000_000;
   private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration RESET_WAIT = Duration.ofSeconds(1);
+  private static final Duration RESET_STEP = Duration.ofNanos(200_000);
 
   /** With this many test messages on each link, a loss of 5 % is missed once in 30,000 times. */
   private static final int LOSS_TESTS = 200;
@@ -96,12 +98,7 @@ final class WireFaults implements FaultFamily, Traffic {
       return Evidence.skipped("the fault names no link");
     }
     if (action.kind() == ActionKind.RESET) {
-      long count = wires.stream().mapToLong(Wire::reset).sum();
-      return new Evidence(
-          count > 0,
-          "%s ends of connections on the links (%s) were reset"
-              .formatted(count, EvidenceText.links(action.links())),
-          Map.of(LinkFaults.RESET_CONNECTIONS, count));
+      return reset(action, wires);
     }
     LinkTrouble trouble = trouble(action);
     wires.forEach(wire -> wire.begin(action.id(), trouble));
@@ -112,6 +109,20 @@ final class WireFaults implements FaultFamily, Traffic {
             .toList();
     return LinkUse.requireUsed(
         prove(action, trouble), action.links(), all, link -> network.wire(link).sent() > 0);
+  }
+
+  /** Waits for a connection, since one that serves a single request lives under a millisecond. */
+  private static Evidence reset(FaultAction action, List<Wire> wires) throws InterruptedException {
+    Deadline deadline = Deadline.in(RESET_WAIT);
+    long count;
+    while ((count = wires.stream().mapToLong(Wire::reset).sum()) == 0 && !deadline.passed()) {
+      Deadline.in(RESET_STEP).sleep();
+    }
+    return new Evidence(
+        count > 0,
+        "%s ends of connections on the links (%s) were reset"
+            .formatted(count, EvidenceText.links(action.links())),
+        Map.of(LinkFaults.RESET_CONNECTIONS, count));
   }
 
   private Evidence prove(FaultAction action, LinkTrouble trouble)
