@@ -168,6 +168,33 @@ final class ComputedStatesIT {
   }
 
   @Test
+  void anOpenFileOutlivesItsFolder() throws Exception {
+    String script =
+        """
+        import os
+        os.mkdir('d')
+        file, closed = (os.open(name, os.O_RDWR | os.O_CREAT) for name in ('d/a', 'd/b'))
+        listed = os.open('d', os.O_RDONLY)
+        os.unlink('d/a'); os.unlink('d/b'); os.rmdir('d')
+        os.close(closed)
+        assert os.write(file, b'late') == 4
+        os.fsync(file)
+        for call in (os.fstat, lambda it: os.pread(it, 4, 0), lambda it: os.ftruncate(it, 1),
+                     lambda it: os.fchmod(it, 0o600), os.utime, lambda _: os.listdir(listed)):
+            try: call(file)
+            except OSError as error: assert error.errno != 5, error
+        os.close(file)
+        open('after', 'w').close()
+        os.kill(os.getpid(), 9)
+        """;
+    Path node = fresh();
+    try (NodeDisk _ = mount(node, DiskImage.EMPTY)) {
+      runAndKill(node.resolve(NodeDisk.DATA), script, 0, 0);
+      assertThat(contents(node.resolve(NodeDisk.DATA))).containsOnlyKeys("", "after");
+    }
+  }
+
+  @Test
   void aStoreToASharedMappingIsNoticed() throws Exception {
     String script =
         """
