@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Says how each system call is treated. One that is not listed here is a {@link Gap}. */
 final class CallTable {
-  /** These never wait, wake nobody, and have the same result in every run. They cost no stop. */
+  /** System calls that run untraced: they never block or wake a thread, and are deterministic. */
   static final List<Integer> HARMLESS =
       Sys.numbers(
           """

@@ -202,7 +202,7 @@ public final class Fibers implements AutoCloseable {
   }
 
   /**
-   * Waits until the condition holds, and returns whether it did in time. Whoever changes it must
+   * Waits until the condition holds, and returns false on a timeout. Code that makes it true must
    * {@link Fiber#wake} the fiber.
    */
   public boolean await(BooleanSupplier condition, Duration limit) throws InterruptedException {
