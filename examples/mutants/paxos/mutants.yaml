@@ -1,0 +1,108 @@
+# A server written for this benchmark. To repeat a witness, run ./fetch, apply the edits to ./source, and run
+# ./witness SEED.
+library: Multi-Paxos in C (src)
+held-out: false
+files:
+  journal.c: 02961b5561c72b1bced428f65583f37cce2bdf5670d3ca795e8d1d7e87216e07
+  paxos.c: b9816f400795103e70581eca6677174695d83f90db0fe8a2f45e2dd2f0537bdd
+  replica.c: 5f932120b9efbe0773f71f4b18c8922307a98b5383248c6a6717ddfbcf97fcee
+mutants:
+  - name: own-vote-wins
+    kind: election
+    rule: "Paxos Made Simple, P2c: the proposer adopts the highest-numbered vote, even over its own."
+    breaks: >-
+      A deposed leader has votes that no other node received. Its successor gets other commands chosen in those slots,
+      and is cut off before the third node learns that. The first node is elected again, and proposes its own
+      commands, so the replicas diverge.
+      Witness: seed 346.
+    edits:
+      - file: paxos.c
+        line: 193
+        lines: 1
+        with: |-
+          for (size_t i = open_votes(p, own); i-- > 0;) p->proposals[own[i].slot % RING].entry = own[i];
+  - name: counts-old-promise
+    kind: election
+    rule: "Paxos Made Simple 2.2: a proposer needs a majority of answers to the prepare request of this ballot."
+    breaks: >-
+      A promise is delayed while its candidate is cut off, and the other nodes choose writes. It arrives during a
+      later campaign of that candidate, which leads without those writes, and fills their slots with other commands.
+      Witness: seed 101.
+    edits:
+      - {file: paxos.c, line: 213, lines: 1, with: "if (p->role != CANDIDATE) return;"}
+  - name: commit-ignores-ballot
+    kind: commit
+    rule: "A commit notification without commands decides only the votes that were cast in the leader's ballot."
+    breaks: >-
+      A node holds a vote of a deposed leader, and misses the next leader's proposal for that slot. It applies the old
+      command in place of the chosen one, and its clients read wrong values.
+      Witness: seed 6.
+    edits:
+      - {file: paxos.c, line: 80, lines: 1, with: "if (entry) choose(p, *entry);"}
+  - name: gap-not-filled
+    kind: log
+    rule: "Paxos Made Simple 3: a new leader fills the gaps between the reported votes with no-ops."
+    breaks: >-
+      A follower misses one proposal and votes for a later one, and the leader fails before it repeats the first. The
+      next leader never proposes in the empty slot, so no node applies anything until the leader changes again.
+      Witness: seed 53.
+    deadline: true
+    edits:
+      - {file: paxos.c, line: 206, lines: 1, with: "if (found) propose(p, slot, found->entry.command);"}
+  - name: read-before-recovery
+    kind: read
+    rule: "A new leader's reads wait for the slots that phase 1 reported, because they may already be chosen."
+    breaks: >-
+      A leader acknowledges a write, and fails before the others learn that it is chosen. The next leader confirms a
+      read before it has that slot chosen again, and the read misses the write.
+      Witness: seed 9.
+    edits:
+      - {file: paxos.c, line: 146, lines: 1, with: "uint64_t slot = p->applied;"}
+  - name: late-heartbeat-answer
+    kind: message
+    rule: "Only answers to a heartbeat that was sent after a read arrived confirm the leadership for that read."
+    breaks: >-
+      The answer to a heartbeat is delayed, or waits at a paused leader, while another leader acknowledges writes. The
+      old leader takes a read and then that answer, and returns a stale value.
+      Witness: seed 10.
+    edits:
+      - {file: paxos.c, line: 153, lines: 1, with: "p->answered[m->from] = p->round;"}
+  - name: snapshot-skips-sessions
+    kind: snapshot
+    rule: "The table that detects repeated commands is replicated state, so it is installed with a snapshot."
+    breaks: >-
+      A node misses the slot of a write, and catches up by a snapshot. A retry of that write is chosen in a later
+      slot. Only this node executes it again, so it undoes newer writes, or reports a wrong outcome.
+      Witness: seed 126.
+    edits:
+      - file: replica.c
+        line: 134
+        lines: 1
+        with: |-
+          p->store.cells.size = 0;
+          buffer_add(&p->store.cells, p->download.bytes + sizeof p->store.sessions,
+                     p->download.size - sizeof p->store.sessions);
+  - name: compaction-drops-votes
+    kind: snapshot
+    rule: "Compaction may discard only the slots that the snapshot covers; an acceptor's later votes must survive."
+    breaks: >-
+      A node compacts its journal, which it also does at each start, while it holds a vote for an acknowledged write.
+      It restarts before it records the decision, and forms a majority with the node that never voted. The write is
+      lost.
+      Witness: seed 6.
+    edits:
+      - file: journal.c
+        line: 58
+        lines: 1
+        with: |-
+          if (entry && entry->ballot == CHOSEN) encode(&out, ENTRY_RECORD, 0, entry, sizeof *entry);
+  - name: promise-not-synced
+    kind: sync
+    rule: "Paxos Made Simple 2.5: an acceptor records its promise in stable storage before it answers."
+    breaks: >-
+      The leader is cut off, and another node is elected. The third node loses power between its promise and its first
+      vote, and hears from the old leader first when it restarts. Both leaders get different writes chosen in one
+      slot.
+      Witness: the scripted scenario restart-after-promise (-s), seed 3.
+    edits:
+      - {file: paxos.c, line: 33, lines: 2, with: "journal_promise(p);"}
