@@ -8,6 +8,8 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
+import dev.assay.engine.backend.Backends;
+import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.PartFile;
 import dev.assay.lab.ResultFiles;
@@ -15,6 +17,7 @@ import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.explore.ExploreFiles;
 import dev.assay.lab.explore.Explorer;
+import dev.assay.lab.explore.HostingChoice;
 import dev.assay.lab.explore.Lanes;
 import dev.assay.lab.explore.Target;
 import dev.assay.lab.suite.Waivers;
@@ -30,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,18 +94,44 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
             ? Waivers.NONE
             : Waivers.read(waiverFile, WorkloadCatalog.of(place.own().plugin()).names());
     boolean movable =
-        target.cluster == null && (resume == null || ExploreFiles.usedNamespaces(resume));
-    Target explored =
-        movable
-            ? Target.preferringStates(place, workloads, faults)
-            : Target.of(place, workloads, faults);
+        target.cluster == null
+            && (resume == null
+                || ExploreFiles.usedNamespaces(resume)
+                || ExploreFiles.choseVirtualTime(resume));
+    Target asked =
+        sized(
+            movable
+                ? Target.preferringStates(place, workloads, faults)
+                : Target.of(place, workloads, faults));
+    HostingChoice choice = hosting(asked);
     // On virtual time, each trial keeps exactly one core busy.
-    Lanes usual = explored.isDeterministic() ? Lanes.exactly(Trials.CORES) : Lanes.ofMachine();
+    Lanes usual =
+        choice.target().isDeterministic() ? Lanes.exactly(Trials.CORES) : Lanes.ofMachine();
     return explore(
-        target.nodes == null ? explored.withFreeSize() : explored,
-        from,
+        asked,
+        choice,
         waivers,
         parallel != null || target.sharesMachines() ? Lanes.exactly(atOnce) : usual);
+  }
+
+  private Target sized(Target explored) {
+    return target.nodes == null ? explored.withFreeSize() : explored;
+  }
+
+  private HostingChoice hosting(Target asked) throws IOException, InterruptedException {
+    if (target.cluster != null || target.sharesMachines() || asked.isDeterministic()) {
+      return new HostingChoice(asked, "");
+    }
+    HostingChoice.Move move =
+        () -> {
+          RunRequest request = target.request(system);
+          request.cluster = Backends.VIRTUAL.name();
+          RunSpec place = request.place().withSeed(asked.place().seed());
+          return sized(Target.of(place, asked.workloads(), faults));
+        };
+    return resume == null
+        ? HostingChoice.of(asked, move, budget, out)
+        : HostingChoice.resumed(asked, move, resume);
   }
 
   private PastedCommand command(Target explored) {
@@ -112,16 +142,21 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         .option("--faults", String.join(",", faults), "all");
   }
 
-  private int explore(Target explored, long from, Waivers waivers, Lanes lanes)
+  /**
+   * Shards may choose different hostings, so their parts name the target that was {@code asked}.
+   */
+  private int explore(Target asked, HostingChoice choice, Waivers waivers, Lanes lanes)
       throws IOException, InterruptedException {
+    Target explored = choice.target();
+    long from = asked.place().seed();
     String command = command(explored).toString();
     String again = command(explored).option("--waivers", waiverFile).toString();
     PartFile part =
         new PartFile(
             out,
             shard,
-            again + " --seed " + from,
-            explored.kinds().toString(),
+            command(asked).option("--waivers", waiverFile) + " --seed " + from,
+            asked.kinds().toString(),
             shard == null ? 1 : shard.parts(),
             "shard");
     Path folder =
@@ -129,10 +164,14 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
             ? ResultFiles.folder(part.folder(), "explore", new Stopwatch().began(), from)
             : resume;
     String share = shard == null ? "" : " --shard " + shard.index() + "/" + shard.parts();
-    List<String> expired = waivers.expiredNotes(waiverFile);
-    ExploreFiles files = new ExploreFiles(folder, from, command + share, again + share, expired);
+    List<String> why =
+        choice.why().isEmpty() ? List.of() : List.of(TerminalText.line(choice.why()));
+    List<String> notes =
+        Stream.concat(why.stream(), waivers.expiredNotes(waiverFile).stream()).toList();
+    ExploreFiles files = new ExploreFiles(folder, from, command + share, again + share, notes);
     Explorer explorer = new Explorer(explored, part.shard(), files, waivers);
     notice("explore " + folder + ", seed " + from);
+    why.forEach(line -> notice(line));
     Duration startup = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
     Trials trials = new Trials(lanes.most(), budget);
     try (Interruption _ = trials.cancelOnInterrupt()) {

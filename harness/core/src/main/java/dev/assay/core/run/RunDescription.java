@@ -27,6 +27,11 @@ public record RunDescription(
 
   public static final String DRAWN = "drawn";
 
+  /** The entries of {@code hosted} with the hash of the system calls, and their number. */
+  public static final String HASH = "hash";
+
+  public static final String SYSTEM_CALLS = "systemCalls";
+
   public RunDescription {
     hosted = new TreeMap<>(hosted);
     faultWords = List.copyOf(faultWords);

@@ -38,8 +38,6 @@ final class VirtualBackend extends RealBackend {
   /** Operations per second without {@code --rate}. Each costs real time, but waiting does not. */
   static final double USUAL_RATE = 50;
 
-  private static final String HASH = "hash";
-
   private static final String VARIABLE = "env.";
 
   private final @Nullable Earlier earlier;
@@ -122,7 +120,7 @@ final class VirtualBackend extends RealBackend {
   @Override
   public Backend replaying(RunDescription run, RunFiles files) throws IOException {
     byte[] trail = Files.exists(files.trail()) ? Files.readAllBytes(files.trail()) : new byte[0];
-    return run.hosted().containsKey(HASH)
+    return run.hosted().containsKey(RunDescription.HASH)
         ? new VirtualBackend(new Earlier(run.hosted(), trail))
         : this;
   }
@@ -163,8 +161,8 @@ final class VirtualBackend extends RealBackend {
     VirtualStage.record(recording, setting);
     Map<String, String> hosted = new TreeMap<>();
     setting.environment().forEach((name, value) -> hosted.put(VARIABLE + name, value));
-    hosted.put(HASH, fingerprint.hash());
-    hosted.put("systemCalls", Long.toString(fingerprint.calls()));
+    hosted.put(RunDescription.HASH, fingerprint.hash());
+    hosted.put(RunDescription.SYSTEM_CALLS, Long.toString(fingerprint.calls()));
     hosted.put(RunDescription.PLAN, test.faults().fixed() ? "fixed" : RunDescription.DRAWN);
     RunFiles files = recording.files();
     RunSpecJson.write(files.run(), RunSpecJson.read(files.run()).withHosted(hosted));
@@ -178,7 +176,7 @@ final class VirtualBackend extends RealBackend {
     if (earlier == null) {
       return own;
     }
-    if (now.hash().equals(earlier.hosted.get(HASH))) {
+    if (now.hash().equals(earlier.hosted.get(RunDescription.HASH))) {
       return own + ", equal to the replayed run's";
     }
     return "%s; THE REPLAY DIFFERS%s; a replay needs the same programs (docs/virtual-time.md)"

@@ -38,6 +38,8 @@ import org.slf4j.LoggerFactory;
 final class VirtualStage implements Stage {
   private static final Logger LOG = LoggerFactory.getLogger(VirtualStage.class);
 
+  private static final Duration CLEANUP_LIMIT = Duration.ofSeconds(30);
+
   private final Recording recording;
   private final VirtualMachine machine;
   private final VirtualCluster cluster;
@@ -76,6 +78,8 @@ final class VirtualStage implements Stage {
         driver.join();
       } finally {
         abandoned.set(true);
+        // After an interrupt, the driver still has to kill its processes.
+        var _ = driver.join(CLEANUP_LIMIT);
       }
     }
     switch (done.isCompletedExceptionally() ? done.exceptionNow() : null) {

@@ -45,7 +45,10 @@ final class Coverage {
     boolean learned = job.purpose() == Purpose.LEARN;
     List<StateCut> newStates =
         points.size() < MOST_POINTS ? states.add(seen.states(), learned) : List.of();
-    List<CrashPoint> newPoints = addPoints(job.script(), seen.points(), learned);
+    // Real time may lack the faults that the search would aim at these points.
+    boolean aimable = learned || !job.script().realTime();
+    List<CrashPoint> newPoints =
+        addPoints(job.script(), aimable ? seen.points() : List.of(), learned);
     if (job.state() != null) {
       return Seen.NOTHING.with(newPoints, newStates);
     }

@@ -1,5 +1,6 @@
 package dev.assay.lab.explore;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunFiles;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -48,11 +50,20 @@ public final class ExploreFiles {
   private int unknown;
   private long recordedBytes;
 
-  /** The first line of the journal: only the same command can resume a search. */
-  private record Head(int format, long seed, String command) {
+  /**
+   * The first line of the journal: only the same command can resume a search.
+   *
+   * @param virtualTime true if the search has moved to virtual time by itself; else null
+   */
+  private record Head(
+      int format,
+      long seed,
+      String command,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean virtualTime) {
     /** Older journals never name this hosting, and differ in whether they name this size. */
     private Head plain() {
-      return new Head(format, seed, command.replaceAll(" --cluster process| --nodes 3(?!\\d)", ""));
+      String plain = command.replaceAll(" --cluster process| --nodes 3(?!\\d)", "");
+      return new Head(format, seed, plain, null);
     }
   }
 
@@ -69,7 +80,8 @@ public final class ExploreFiles {
     this.again = again;
     this.remarks = remarks;
     this.folder = folder;
-    this.head = new Head(FORMAT, seed, command.substring(PastedCommand.assay().length()).strip());
+    this.head =
+        new Head(FORMAT, seed, command.substring(PastedCommand.assay().length()).strip(), null);
   }
 
   /** The seed of the search in a folder. */
@@ -80,6 +92,11 @@ public final class ExploreFiles {
   /** Whether the search in a folder ran in namespaces. */
   public static boolean usedNamespaces(Path folder) {
     return head(folder).command().contains("--cluster " + StateSupport.CLUSTER);
+  }
+
+  /** Whether the search in a folder has moved to virtual time by itself. */
+  public static boolean choseVirtualTime(Path folder) {
+    return Boolean.TRUE.equals(head(folder).virtualTime());
   }
 
   private static Head head(Path folder) {
@@ -102,10 +119,11 @@ public final class ExploreFiles {
   }
 
   /** Replays the journal's trials, or creates the journal. Removes a truncated last line. */
-  void readJournal(Consumer<Outcome> each) {
+  void readJournal(boolean virtualTime, Consumer<Outcome> each) {
     Path file = folder.resolve(JOURNAL);
     if (!Files.exists(file)) {
-      ResultFiles.write(file, JSON.writeValueAsString(head) + "\n");
+      Head first = new Head(FORMAT, head.seed, head.command, virtualTime ? true : null);
+      ResultFiles.write(file, JSON.writeValueAsString(first) + "\n");
       return;
     }
     byte[] bytes = NoInputException.unlessRead(file, () -> Files.readAllBytes(file));

@@ -91,10 +91,12 @@ public final class Explorer {
     this.findings = new Findings(this.waivers);
     this.sources = new Sources(target, shard, findings);
     this.scheduler = new TrialScheduler(target, sources, findings);
-    files.readJournal(outcome -> {
-      start(outcome.job());
-      var _ = record(outcome);
-    });
+    files.readJournal(
+        target.hasTwoHostings(),
+        outcome -> {
+          start(outcome.job());
+          var _ = record(outcome);
+        });
   }
 
   /**
@@ -170,10 +172,14 @@ public final class Explorer {
 
   /** On virtual time, a finding is replayed and shrunk with the seed that showed it. */
   private Optional<Long> exactSeed(Finding finding) {
-    Path file = new RunFiles(files.resolve(finding.first.folder())).run();
-    return target.isDeterministic() && Files.exists(file)
+    Path file = new RunFiles(files.resolve(finding.smallest.folder())).run();
+    return hosting(finding).isDeterministic() && Files.exists(file)
         ? Optional.of(NoInputException.unlessRead(file, () -> RunSpecJson.read(file)).spec().seed())
         : Optional.empty();
+  }
+
+  private Target hosting(Finding finding) {
+    return target.hosting(finding.smallest.job().script());
   }
 
   private void start(Job job) {
@@ -299,10 +305,10 @@ public final class Explorer {
         finding.hits,
         progress(finding),
         state == null
-            ? target.schedule(smallest.job().script())
+            ? hosting(finding).schedule(smallest.job().script())
             : "state=" + state.folder().getFileName() + "\n",
         state == null
-            ? files.again(target, finding.number)
+            ? files.again(hosting(finding), finding.number)
                 + exactSeed(finding).map(it -> " --seed " + it).orElse("")
             : PastedCommand.of("run", "--replay", state.folder().toString()),
         // Older versions deleted the runs of a finding that duplicated another.

@@ -29,7 +29,9 @@ final class LearningTrials implements TrialSource {
   LearningTrials(Target target, StateTrials states) {
     this.target = target;
     this.states = states;
-    this.unlearned = new ArrayList<>(Scenarios.basic(target));
+    this.unlearned =
+        new ArrayList<>(
+            Scenarios.basic(target).stream().map(it -> target.placed(it, false)).toList());
   }
 
   /** Whether every scenario has been started. */

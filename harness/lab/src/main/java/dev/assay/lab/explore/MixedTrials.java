@@ -53,7 +53,12 @@ final class MixedTrials implements TrialSource {
     if (cut != null) {
       return new Job(Purpose.MIX, cut);
     }
-    return learning.isDone() ? new Job(Purpose.MIX, mutations(turn).mixed(workload(turn))) : null;
+    if (!learning.isDone()) {
+      return null;
+    }
+    // Mixes have the most concurrency, and gain the least from exact moments.
+    Script empty = target.placed(Script.of(""), true);
+    return new Job(Purpose.MIX, target.placed(mutations(turn, empty).mixed(workload(turn)), true));
   }
 
   /**
@@ -69,15 +74,17 @@ final class MixedTrials implements TrialSource {
   /** A variation of a trial that reached something new. */
   @Nullable Job vary(Turn turn) {
     List<Script> bases = coverage.kept.stream().filter(turn.omission()::allows).toList();
-    Mutations mutations = mutations(turn);
-    return learning.isDone() && !bases.isEmpty()
-        ? new Job(Purpose.VARY, mutations.vary(mutations.any(bases)))
-        : null;
+    if (!learning.isDone() || bases.isEmpty()) {
+      return null;
+    }
+    Script base = bases.get(turn.random().nextInt(bases.size()));
+    return new Job(Purpose.VARY, target.placed(mutations(turn, base).vary(base), base.realTime()));
   }
 
-  private Mutations mutations(Turn turn) {
+  /** Draws the faults that the hosting of {@code script} has. */
+  private Mutations mutations(Turn turn, Script script) {
     long outage = Math.clamp(electionMillis * 5 / 4, LEAST_OUTAGE_MILLIS, MOST_OUTAGE_MILLIS);
-    Target allowed = turn.omission().from(target);
+    Target allowed = turn.omission().from(target.hosting(script));
     return new Mutations(allowed, outage, this::isIgnored, this::uses, turn.random());
   }
 

@@ -91,6 +91,10 @@ record Outcome(
       this(purpose, script, 0, false, null, null);
     }
 
+    Job with(Script other) {
+      return new Job(purpose, other, finding, alone, state, aim);
+    }
+
     static Job on(StateCut state, boolean alone) {
       return new Job(Purpose.STATE, Script.of(""), 0, alone, state, null);
     }
@@ -113,6 +117,10 @@ record Outcome(
     }
 
     String title() {
+      return what() + (script.realTime() ? ", on real time" : "");
+    }
+
+    private String what() {
       return switch (purpose) {
         case LEARN ->
             "learn "

@@ -2,6 +2,8 @@ package dev.assay.lab.explore;
 
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a search may try beyond the usual.
@@ -9,9 +11,30 @@ import dev.assay.core.system.SystemDefinition;
  * @param syncsFolders whether the system claims to survive POSIX's model of a power loss
  * @param partialMillis the time within which it claims to serve under a partial partition; else 0
  * @param moreNodes whether the user has left the number of nodes to the search
+ * @param realTime null unless the search has moved to virtual time by itself
  */
-public record Reach(boolean syncsFolders, long partialMillis, boolean moreNodes) {
+public record Reach(
+    boolean syncsFolders, long partialMillis, boolean moreNodes, @Nullable RealTime realTime) {
   static final Reach USUAL = new Reach(false, 0, false);
+
+  /**
+   * The system in the hosting that keeps a share of the trials.
+   *
+   * @param only the kinds of fault that virtual time lacks
+   */
+  public record RealTime(Target target, List<String> only) {}
+
+  Reach(boolean syncsFolders, long partialMillis, boolean moreNodes) {
+    this(syncsFolders, partialMillis, moreNodes, null);
+  }
+
+  Reach withMoreNodes(boolean more) {
+    return new Reach(syncsFolders, partialMillis, more, realTime);
+  }
+
+  Reach with(@Nullable RealTime share) {
+    return new Reach(syncsFolders, partialMillis, moreNodes, share);
+  }
 
   static Reach of(SystemDefinition system) {
     boolean partial = system.server().ability(Abilities.PartialPartitions.class).isPresent();

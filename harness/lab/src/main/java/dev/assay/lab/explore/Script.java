@@ -1,6 +1,8 @@
 package dev.assay.lab.explore;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
@@ -25,19 +27,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param busy whether clients work at several times the usual rate
  * @param duringStart whether the steps are taken while the cluster starts for the first time
+ * @param realTime whether it runs on real time, in a search that otherwise uses virtual time
  */
 record Script(
     String workload,
     boolean busy,
     boolean duringStart,
     List<Step> steps,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer nodes) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer nodes,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean realTime) {
   /** The time between two consecutive steps. */
   private static final long STEP_MILLIS = 10;
 
   /** For the search's usual number of nodes. */
   Script(String workload, boolean busy, boolean duringStart, List<Step> steps) {
-    this(workload, busy, duringStart, steps, null);
+    this(workload, busy, duringStart, steps, null, false);
   }
 
   /**
@@ -74,11 +79,15 @@ record Script(
   }
 
   Script withSteps(List<Step> others) {
-    return new Script(workload, busy, duringStart, List.copyOf(others), nodes);
+    return new Script(workload, busy, duringStart, List.copyOf(others), nodes, realTime);
   }
 
   Script onNodes(int count) {
-    return new Script(workload, busy, duringStart, steps, count);
+    return new Script(workload, busy, duringStart, steps, count, realTime);
+  }
+
+  Script onRealTime() {
+    return new Script(workload, busy, duringStart, steps, nodes, true);
   }
 
   Script workingAtLeast(long millis) {
@@ -97,7 +106,7 @@ record Script(
   }
 
   Script withWorkload(String other) {
-    return new Script(other, busy, duringStart, steps, nodes);
+    return new Script(other, busy, duringStart, steps, nodes, realTime);
   }
 
   Script plus(Step step) {

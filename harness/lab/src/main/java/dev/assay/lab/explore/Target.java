@@ -109,8 +109,45 @@ public record Target(
         place.nodes() < MORE_NODES
             && place.own().hosts().isEmpty()
             && Descriptions.of(place.own()).flatMap(file -> file.defaults().nodes()).isEmpty();
-    Reach wider = new Reach(reach.syncsFolders(), reach.partialMillis(), free);
-    return new Target(place, workloads, kinds, namesLeader, states, catalog, wider);
+    return with(kinds, reach.withMoreNodes(free));
+  }
+
+  private Target with(List<String> otherKinds, Reach other) {
+    return new Target(place, workloads, otherKinds, namesLeader, states, catalog, other);
+  }
+
+  /** This target on virtual time, with a share of its trials on the {@code real} one. */
+  Target sharing(Target real) {
+    List<String> only = real.kinds.stream().filter(kind -> !kinds.contains(kind)).toList();
+    // Those faults are aimed at disk calls, which real time must then observe too.
+    List<String> more = real.watchesDisks() == watchesDisks() ? only : List.of();
+    return with(
+        Stream.concat(kinds.stream(), more.stream()).toList(),
+        reach.with(new Reach.RealTime(real, only)));
+  }
+
+  /** Whether some trials run on virtual time and some on real time. */
+  public boolean hasTwoHostings() {
+    return reach.realTime() != null;
+  }
+
+  /**
+   * The script, marked for real time if it is {@code wanted} there or has a fault that needs it.
+   */
+  Script placed(Script script, boolean wanted) {
+    Reach.RealTime real = reach.realTime();
+    return real != null && (wanted || !Collections.disjoint(script.kinds(), real.only()))
+        ? script.onRealTime()
+        : script;
+  }
+
+  /** The target with the hosting of a script, and only the faults that this has. */
+  Target hosting(Script script) {
+    Reach.RealTime real = reach.realTime();
+    if (real == null || script.realTime()) {
+      return real == null ? this : real.target();
+    }
+    return with(kinds.stream().filter(it -> !real.only().contains(it)).toList(), reach.with(null));
   }
 
   /** Like {@link #of}, but moves a built-in system into namespaces if that allows crash states. */
@@ -139,6 +176,7 @@ public record Target(
   /** Whether a run of this script leaves disks on which the nodes can simply be started again. */
   boolean records(Script script) {
     return computesStates()
+        && !script.realTime()
         && suitsStates(script.workload())
         && script.stretches().isEmpty()
         && script.clockKinds().isEmpty()
@@ -198,7 +236,8 @@ public record Target(
   /** The command that explores this system. */
   public PastedCommand command() {
     String usual = reach.moreNodes() ? "" + place.nodes() : "";
-    return RepeatCommand.system("explore", place)
+    RunSpec named = hasTwoHostings() ? place.withCluster(Backends.PROCESS.name()) : place;
+    return RepeatCommand.system("explore", named)
         .option("--nodes", place.nodes(), usual)
         .option("--bug", place.bug())
         .settings(place.settings());

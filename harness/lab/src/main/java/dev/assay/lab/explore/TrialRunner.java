@@ -42,13 +42,15 @@ record TrialRunner(
           state != null
               ? recover(state)
               : Run.trial(
-                  TestSetup.define(target.run(job.script(), seed)),
+                  TestSetup.define(target.hosting(job.script()).run(job.script(), seed)),
                   files.runs(),
                   listener,
                   records);
       watcher.checked(checked.result());
       String folder = files.link(checked.result().files().folder());
-      Observer observer = new Observer(target, job.script(), checked.result(), checked.history());
+      Observer observer =
+          new Observer(
+              target.hosting(job.script()), job.script(), checked.result(), checked.history());
       Outcome outcome = observer.outcome(job, folder, waivers);
       Seen seen =
           outcome.seen().with(outcome.seen().points(), observer.states(folder, states::covers));

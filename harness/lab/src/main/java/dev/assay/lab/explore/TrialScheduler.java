@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,7 @@ final class TrialScheduler {
   private static final long LEAST_TRIAL_MILLIS = 1_000;
 
   final TrialDurations durations = new TrialDurations();
+  private final Target target;
   private final Sources sources;
   private final Findings findings;
   private final Avoidance avoidance;
@@ -36,6 +38,7 @@ final class TrialScheduler {
   private record Running(Job job, Account account, long expectedMillis) {}
 
   TrialScheduler(Target target, Sources sources, Findings findings) {
+    this.target = target;
     this.sources = sources;
     this.findings = findings;
     this.avoidance = new Avoidance(target, findings);
@@ -63,7 +66,9 @@ final class TrialScheduler {
             avoidance.next(jobs, random), budget.leftMillis(), closing, budget::admits, random);
     long live =
         jobs.stream().filter(job -> job.state() == null && job.purpose() != Purpose.LEARN).count();
-    boolean crowded = !slow && sources.states.isOn() && haveHalf(live, open);
+    // On virtual time, no trial needs an idle processor.
+    boolean crowded =
+        !slow && !target.isDeterministic() && sources.states.isOn() && haveHalf(live, open);
     boolean full = crowded && live >= lanes.live;
     Job job =
         sources.table.stream()
@@ -73,7 +78,9 @@ final class TrialScheduler {
                 Comparator.comparing((Row row) -> crowded && row.purpose().needsLiveLane())
                     .thenComparingDouble(row -> usage(row, turn)))
             .map(row -> row.source().next(turn))
-            .filter(each -> each != null && budget.admits(each))
+            .filter(Objects::nonNull)
+            .map(each -> each.with(target.placed(each.script(), false)))
+            .filter(budget::admits)
             .findFirst()
             .orElse(null);
     return job != null && job.alone() && !jobs.isEmpty() ? whileDraining(jobs, turn) : job;

@@ -34,7 +34,7 @@ class ExploreFilesTest {
 
   private List<Job> jobs() {
     List<Job> jobs = new ArrayList<>();
-    files.readJournal(outcome -> jobs.add(outcome.job()));
+    files.readJournal(false, outcome -> jobs.add(outcome.job()));
     return jobs;
   }
 

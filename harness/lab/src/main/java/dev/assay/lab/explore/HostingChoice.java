@@ -1,0 +1,63 @@
+package dev.assay.lab.explore;
+
+import dev.assay.cluster.EnvironmentException;
+import dev.assay.core.run.ErrorText;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.backend.Backends;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Whether a search without {@code --cluster} moves to virtual time.
+ *
+ * @param why one sentence for the user
+ */
+public record HostingChoice(Target target, String why) {
+  /** The control runs would take too much of a shorter search. */
+  private static final Duration LEAST_BUDGET = Duration.ofMinutes(1);
+
+  /** Defines the target on virtual time. Throws if that cannot host it. */
+  public interface Move {
+    Target toVirtualTime() throws IOException;
+  }
+
+  /** Makes two {@link ControlRuns} below {@code out}, unless there is another obstacle. */
+  public static HostingChoice of(Target real, Move move, Duration budget, Path out)
+      throws IOException, InterruptedException {
+    String cluster = real.place().cluster();
+    if (!List.of(Backends.PROCESS.name(), Backends.NAMESPACE.name()).contains(cluster)) {
+      return stay(real, "virtual time hosts only local processes");
+    }
+    if (budget.compareTo(LEAST_BUDGET) < 0) {
+      return stay(real, "a search of less than a minute has no time to try virtual time");
+    }
+    Target virtual;
+    try {
+      String lack = Backends.VIRTUAL.unavailable();
+      EnvironmentException.refuse(!lack.isEmpty(), lack);
+      virtual = move.toVirtualTime();
+    } catch (UsageException | EnvironmentException refused) {
+      return stay(real, ErrorText.message(refused));
+    }
+    ControlRuns.Result controls = new ControlRuns(virtual).run(out);
+    return controls.passed()
+        ? new HostingChoice(
+            virtual.sharing(real), "Most trials use virtual time: " + controls.text() + ".")
+        : stay(real, controls.text());
+  }
+
+  /** The choice of a search that is resumed. */
+  public static HostingChoice resumed(Target real, Move move, Path folder) throws IOException {
+    return ExploreFiles.choseVirtualTime(folder)
+        ? new HostingChoice(
+            move.toVirtualTime().sharing(real), "Most trials use virtual time, as before.")
+        : stay(real, "the search began there");
+  }
+
+  private static HostingChoice stay(Target real, String reason) {
+    return new HostingChoice(
+        real, "All trials use real time: " + reason.replaceFirst("\\.$", "") + ".");
+  }
+}
