@@ -34,7 +34,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The chains of faults that put a leader-based quorum protocol into its difficult situations. Each
@@ -556,12 +555,8 @@ final class FaultChains {
     return prefer(ways.get(random.nextInt(ways.size())));
   }
 
-  /** The first of these ways that is allowed, or else any. */
   private Way prefer(Way... wanted) {
-    return Stream.concat(Stream.of(wanted), Stream.of(Way.values()))
-        .filter(steps::can)
-        .findFirst()
-        .orElseThrow();
+    return steps.prefer(wanted);
   }
 
   /** At least one of the choices. */

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Writes the steps of one stretch. A step is left out if the run allows no kind of fault for it;
@@ -66,6 +67,14 @@ final class StretchBuilder {
     return way.kinds.stream().anyMatch(this::can);
   }
 
+  /** The first of these ways that is allowed, or else any. */
+  Way prefer(Way... wanted) {
+    return Stream.concat(Stream.of(wanted), Stream.of(Way.values()))
+        .filter(this::can)
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** The next step waits for these, in this order. */
   void await(Cue... more) {
     await(List.of(more));
@@ -108,6 +117,30 @@ final class StretchBuilder {
     return hold(link, toLeader, Map.of(Traffic.OVERTAKE, true));
   }
 
+  /** Holds only the next active connection from a peer to a node. */
+  List<Integer> holdConnection(Role to, Role from) {
+    return hold(
+        new FaultTarget.Current(List.of(to), List.of(from)), true, Map.of(Traffic.OVERTAKE, true));
+  }
+
+  /** Drops the datagrams from a peer to a node. */
+  List<Integer> dropIncoming(Role to, Role from) {
+    return hold(
+        new FaultTarget.Current(List.of(to), List.of(from)), true, Map.of(Traffic.HOLD, false));
+  }
+
+  /** Cuts a node off, and drops its datagrams. */
+  List<Integer> dropAll(Role role) {
+    return can(FaultKind.PARTITION_ONE)
+        ? inject(FaultKind.PARTITION_ONE, List.of(role), Map.of(Traffic.HOLD, false))
+        : remove(Way.CUT, role);
+  }
+
+  /** Breaks the connections between a node and these peers, which loses the data that they hold. */
+  List<Integer> reset(Role role, List<Role> peers) {
+    return inject(FaultKind.RESET, new FaultTarget.Current(List.of(role), peers), Map.of());
+  }
+
   private List<Integer> hold(FaultTarget target, boolean inbound, Map<String, Object> more) {
     Map<String, Object> parameters = new TreeMap<>(more);
     parameters.put(Parameters.INBOUND, inbound);
@@ -131,7 +164,8 @@ final class StretchBuilder {
     }
     Map<String, Object> parameters = new TreeMap<>(more);
     if (kind.cutsPeers()) {
-      parameters.put(Traffic.HOLD, true);
+      parameters.putIfAbsent(Traffic.HOLD, true);
+      parameters.remove(Traffic.HOLD, false);
     }
     var origin = new Fault.InStretch(number, PlanCodec.STEP_NANOS);
     steps.add(

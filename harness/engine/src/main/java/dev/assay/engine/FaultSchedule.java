@@ -16,6 +16,7 @@ import dev.assay.core.plan.Condition;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.NodeSignal;
 import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.plan.Role;
 import dev.assay.core.plan.Serving;
 import dev.assay.core.plan.WithNext;
 import dev.assay.core.run.FaultPolicy;
@@ -43,7 +44,8 @@ public final class FaultSchedule {
 
   private static final long TAIL_MILLIS = 500;
   private static final String CALL = "(create|write|sync|rename|truncate|delete):[\\w.*?-]+";
-  private static final String ROLE = PlanCodec.ROLE_FORM;
+  private static final String OF_EVENT = "|actor|peer|other";
+  private static final String ROLE = PlanCodec.ROLE_FORM + OF_EVENT;
 
   /** The pattern for each key's value. */
   private static final Map<String, String> KEYS =
@@ -75,7 +77,7 @@ public final class FaultSchedule {
           Map.entry(FaultAction.SUDDEN, "true|false"),
           Map.entry(FaultAction.LOSE_ALL, "true|false"),
           Map.entry(Parameters.STRETCH, "[1-9]\\d{0,8}"),
-          Map.entry(PlanCodec.PEERS, "leader|[fn][1-9]"),
+          Map.entry(PlanCodec.PEERS, "leader|[fn][1-9]" + OF_EVENT),
           Map.entry(Traffic.HOLD, "true|false"),
           Map.entry(Traffic.OVERTAKE, "true|false"),
           Map.entry("restart", "true|false"),
@@ -202,15 +204,20 @@ public final class FaultSchedule {
           !step.parameters().containsKey(name),
           name + (stretch ? "= cannot be combined with stretch=" : "= needs stretch="));
     }
+    require(kind.cutsPeers() || !step.has(Traffic.HOLD), "hold= works only with partitions");
     require(
         kind.cutsPeers()
-            || !(step.has(Traffic.HOLD) || step.parameters().containsKey(PlanCodec.PEERS)),
-        "hold= and peers= work only with partitions");
+            || kind == FaultKind.RESET
+            || !step.parameters().containsKey(PlanCodec.PEERS),
+        "peers= works only with partitions and reset");
     require(step.has(Traffic.HOLD) || !step.has(Traffic.OVERTAKE), "overtake= needs hold=true");
     List<String> roles = step.texts(PlanCodec.ROLES);
     require(
         !stretch || (!roles.isEmpty() && roles.stream().allMatch(QualifiedName::isUnqualified)),
         "stretch= needs roles= of the main group");
+    require(
+        stretch || roles.stream().map(Role::new).noneMatch(Role::isOfEvent),
+        "the roles actor, peer and other need stretch=");
   }
 
   /** Draws the kind-specific parameters of a fault, such as the length of a delay. */
@@ -223,7 +230,10 @@ public final class FaultSchedule {
   private static void requireForm(
       String what, Map<String, String> forms, String name, List<String> values) {
     require(forms.containsKey(name), KnownNames.unknown(what, name, new TreeSet<>(forms.keySet())));
-    String hint = ROLE.equals(forms.get(name)) ? "use leader, f1, n1, ..." : "see docs/explore.md";
+    String hint =
+        forms.getOrDefault(name, "").startsWith(PlanCodec.ROLE_FORM)
+            ? "use leader, f1, n1, ..."
+            : "see docs/explore.md";
     require(!values.isEmpty(), name + " has no value");
     for (String value : values) {
       require(
@@ -308,6 +318,9 @@ public final class FaultSchedule {
   private Stream<String> resolved(String text, NodeGroups groups) {
     QualifiedName role = QualifiedName.parse(text);
     List<String> nodes = groups.nodes(role.group());
+    if (new Role(text).isOfEvent()) {
+      return Stream.of(text);
+    }
     if (role.word().equals("all")) {
       return nodes.stream();
     }

@@ -16,6 +16,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.Workload;
+import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.Recording;
 import dev.assay.engine.backend.StretchDecision;
 import dev.assay.engine.backend.StretchDecision.Origin;
@@ -135,6 +136,10 @@ public final class Run {
           StretchDecision.of(Origin.WRITTEN, hosting, asked.workload(), spec, spec.faults())
               .reason();
       UsageException.refuse(!why.isEmpty(), "the plan has stretches, but " + why);
+      UsageException.refuse(
+          Plan.of(asked.faults().plan()).needsEvents()
+              && !hosting.name().equals(Backends.VIRTUAL.name()),
+          "the plan waits for events of the nodes, which needs --cluster virtual");
     }
   }
 

@@ -36,6 +36,13 @@ public interface RunListener {
     notice(line);
   }
 
+  /**
+   * Whether a run on virtual time should leave the processor to the runs on real time beside it.
+   */
+  default boolean yields() {
+    return false;
+  }
+
   /** Whether the cluster stays up after a run, until the program is interrupted. */
   default boolean keep() {
     return false;

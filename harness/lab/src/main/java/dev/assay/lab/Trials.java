@@ -59,15 +59,24 @@ public final class Trials {
   }
 
   public Trials(int threads, Duration budget) {
-    this(threads, budget, new Stopwatch()::nanos);
+    this(threads, budget, new Stopwatch());
+  }
+
+  /** Measures the budget on a stopwatch that may have run for a while. */
+  public Trials(int threads, Duration budget, Stopwatch begun) {
+    this(threads, budget, begun::nanos, 0);
   }
 
   /** Measures the budget on the clock {@code nanos}, which is read on any thread. */
   public Trials(int threads, Duration budget, LongSupplier nanos) {
+    this(threads, budget, nanos, nanos.getAsLong());
+  }
+
+  private Trials(int threads, Duration budget, LongSupplier nanos, long began) {
     this.threads = threads;
     this.budget = budget;
     this.nanos = nanos;
-    this.began = nanos.getAsLong();
+    this.began = began;
   }
 
   /** Until the result is closed, Ctrl-C cancels and the process waits for the caller to finish. */

@@ -61,6 +61,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
   @Option(names = "--max-findings")
   private int mostFindings = MOST_FINDINGS;
 
+  @Option(names = "--no-chains")
+  private boolean noChains;
+
   @Option(names = "--parallel")
   private @Nullable Integer parallel;
 
@@ -99,23 +102,26 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
                 || ExploreFiles.usedNamespaces(resume)
                 || ExploreFiles.choseVirtualTime(resume));
     Target asked =
-        sized(
+        adjusted(
             movable
                 ? Target.preferringStates(place, workloads, faults)
                 : Target.of(place, workloads, faults));
+    // The control runs count as a part of the search.
+    Stopwatch begun = new Stopwatch();
     HostingChoice choice = hosting(asked);
-    // On virtual time, each trial keeps exactly one core busy.
-    Lanes usual =
-        choice.target().isDeterministic() ? Lanes.exactly(Trials.CORES) : Lanes.ofMachine();
+
+    Lanes usual = choice.target().isDeterministic() ? Lanes.ofCores() : Lanes.ofMachine();
     return explore(
         asked,
         choice,
+        begun,
         waivers,
         parallel != null || target.sharesMachines() ? Lanes.exactly(atOnce) : usual);
   }
 
-  private Target sized(Target explored) {
-    return target.nodes == null ? explored.withFreeSize() : explored;
+  private Target adjusted(Target explored) {
+    Target chosen = noChains ? explored.withoutChains() : explored;
+    return target.nodes == null ? chosen.withFreeSize() : chosen;
   }
 
   private HostingChoice hosting(Target asked) throws IOException, InterruptedException {
@@ -127,7 +133,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
           RunRequest request = target.request(system);
           request.cluster = Backends.VIRTUAL.name();
           RunSpec place = request.place().withSeed(asked.place().seed());
-          return sized(Target.of(place, asked.workloads(), faults));
+          return adjusted(Target.of(place, asked.workloads(), faults));
         };
     return resume == null
         ? HostingChoice.of(asked, move, budget, out)
@@ -139,13 +145,15 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         .command()
         .option("--cluster", "process".equals(target.cluster) ? "process" : "")
         .option("--workload", String.join(",", workloads))
-        .option("--faults", String.join(",", faults), "all");
+        .option("--faults", String.join(",", faults), "all")
+        .words(noChains ? List.of("--no-chains") : List.of());
   }
 
   /**
    * Shards may choose different hostings, so their parts name the target that was {@code asked}.
    */
-  private int explore(Target asked, HostingChoice choice, Waivers waivers, Lanes lanes)
+  private int explore(
+      Target asked, HostingChoice choice, Stopwatch begun, Waivers waivers, Lanes lanes)
       throws IOException, InterruptedException {
     Target explored = choice.target();
     long from = asked.place().seed();
@@ -172,8 +180,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     Explorer explorer = new Explorer(explored, part.shard(), files, waivers);
     notice("explore " + folder + ", seed " + from);
     why.forEach(line -> notice(line));
-    Duration startup = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
-    Trials trials = new Trials(lanes.most(), budget);
+    Duration startup =
+        Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime() - begun.millis());
+    Trials trials = new Trials(lanes.most(), budget, begun);
     try (Interruption _ = trials.cancelOnInterrupt()) {
       var progress = new ExploreProgress(dataLimit());
       ExploreTable table = explorer.run(trials, startup, lanes, mostFindings, progress, _ -> {});

@@ -1,6 +1,7 @@
 package dev.assay.core.fault;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Observes and slows the messages between the nodes, without knowing their protocol. A
@@ -34,4 +35,13 @@ public interface Traffic {
 
   /** The number of messages that have left the link for its receiver since {@link #start}. */
   long delivered(FaultAction.Link link);
+
+  /**
+   * Shows each activity of a node to the observer, on the driver, until {@link #stop}. If the
+   * observer returns true, a fault that it then asks for takes effect before the nodes do anything
+   * else. Only virtual time can do this.
+   */
+  default void observe(Predicate<Activity> observer) {
+    throw new UnsupportedOperationException("only virtual time shows each activity");
+  }
 }

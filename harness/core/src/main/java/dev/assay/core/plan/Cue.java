@@ -30,6 +30,11 @@ public record Cue(Kind kind, int number) implements Condition {
   public static final Cue USUAL_MIX = new Cue(Kind.USUAL, 0);
   public static final Cue WRITE_BURST = new Cue(Kind.BURST, 0);
   public static final Cue SLOW_LINKS = new Cue(Kind.LAG, 0);
+  public static final Cue SWEEP = new Cue(Kind.SWEEP, 0);
+  public static final Cue EVENT = new Cue(Kind.EVENT, 0);
+
+  /** The number of an event that does not come within a step. */
+  public static final int NEVER = 9_999;
 
   /** The list of cues, from which the schedules' syntax, the help and the manual derive. */
   @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
@@ -49,7 +54,13 @@ public record Cue(Kind kind, int number) implements Condition {
     USUAL(CueWaits.mix(Mix.USUAL), "Clients send the workload's mix"),
     BURST(CueWaits::burst, "Clients only write, as fast as the unused rate allows; ends the lag"),
     KEYS(CueWaits::keys, "Use N new keys after each election, or with 0 a single hot key"),
-    LAG(CueWaits::lag, "Delay all messages, so that a cut can catch them");
+    LAG(CueWaits::lag, "Delay all messages, so that a cut can catch them"),
+    SWEEP(CueWaits::sweep, "Read the last 200 written keys from the leader; ends the lag"),
+    WATCH(CueWaits::watch, "The following waits end at the Nth event from now; needs virtual time"),
+    EVENT(CueWaits::event, "Wait briefly for that event, and end the watch; needs virtual time"),
+    COMPACTION(
+        CueWaits::compaction,
+        "Write up to N times, until a node renames or deletes a file; needs virtual time");
 
     private final CueWaits.Counted wait;
     private final boolean counted;
@@ -99,6 +110,22 @@ public record Cue(Kind kind, int number) implements Condition {
     return new Cue(Kind.KEYS, count);
   }
 
+  public static Cue watch(int event) {
+    return new Cue(Kind.WATCH, event);
+  }
+
+  public static Cue compaction(int mostWrites) {
+    return new Cue(Kind.COMPACTION, mostWrites);
+  }
+
+  boolean needsEvents() {
+    return kind == Kind.WATCH || kind == Kind.EVENT || kind == Kind.COMPACTION;
+  }
+
+  public String text() {
+    return kind.text(Integer.toString(number));
+  }
+
   private static Spelling spelling(Place place, String name) {
     String form =
         Stream.of(Kind.values())
@@ -131,7 +158,7 @@ public record Cue(Kind kind, int number) implements Condition {
   public void write(Place place, Map<String, Object> stored) {
     stored.merge(
         place == Place.BEFORE_INJECTION ? AWAIT : UNTIL,
-        List.of(kind.text(Integer.toString(number))),
+        List.of(text()),
         (earlier, own) ->
             Stream.concat(((List<?>) earlier).stream(), ((List<?>) own).stream()).toList());
   }

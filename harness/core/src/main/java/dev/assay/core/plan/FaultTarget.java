@@ -74,7 +74,8 @@ public sealed interface FaultTarget {
 
   /**
    * Roles that change at each election: {@code leader} was elected last, {@code f1} led before it,
-   * and so on. A process fault leaves out the nodes that are already stopped.
+   * and so on; or the roles of the latest event. A process fault leaves out the nodes that are
+   * already stopped.
    *
    * @param peers the other side of a cut; empty for all other nodes
    */
@@ -84,19 +85,24 @@ public sealed interface FaultTarget {
       ClusterView view = scene.view();
       boolean ofProcess = fault.definition().track() == FaultKind.Track.PROCESS;
       List<String> hit =
-          nodes(roles, view).filter(node -> !ofProcess || view.reach().runs(node)).toList();
+          nodes(roles, scene).filter(node -> !ofProcess || view.reach().runs(node)).toList();
       if (scene.steering().mustEnd() || hit.isEmpty()) {
         scene.skip();
         return;
       }
       List<String> order =
           Stream.concat(hit.stream(), view.groups().main().stream()).distinct().toList();
-      found.accept(new Aim(order, hit.size(), hit.getFirst(), nodes(peers, view).toList(), true));
+      found.accept(new Aim(order, hit.size(), hit.getFirst(), nodes(peers, scene).toList(), true));
     }
 
-    private static Stream<String> nodes(List<Role> roles, ClusterView view) {
+    private static Stream<String> nodes(List<Role> roles, Scene scene) {
       return roles.stream()
-          .map(role -> role.rank() < 0 ? role.name() : view.formerLeader(role.rank()))
+          .map(role -> {
+            if (role.isOfEvent()) {
+              return scene.steering().events().cast().get(Role.OF_EVENT.indexOf(role));
+            }
+            return role.rank() < 0 ? role.name() : scene.view().formerLeader(role.rank());
+          })
           .distinct();
     }
   }

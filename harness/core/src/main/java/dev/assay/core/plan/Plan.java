@@ -95,6 +95,13 @@ public record Plan(List<Step> steps, @Nullable Options schedule) {
         && faults().stream().allMatch(fault -> fault.origin() instanceof Fault.InStretch);
   }
 
+  /** Whether a step waits for an event of the nodes, which only virtual time shows. */
+  public boolean needsEvents() {
+    return steps.stream()
+        .flatMap(step -> step.conditions().stream())
+        .anyMatch(each -> each instanceof Cue cue && cue.needsEvents());
+  }
+
   /** The sum of the pauses between its steps. */
   public long pausesNanos() {
     return steps.stream()

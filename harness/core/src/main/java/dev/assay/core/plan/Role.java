@@ -14,6 +14,17 @@ public record Role(String name) {
   public static final Role F1 = follower(1);
   public static final Role F2 = follower(2);
 
+  /** The node that caused an event, the receiver of its message, and a third one. */
+  public static final Role ACTOR = new Role("actor");
+
+  public static final Role PEER = new Role("peer");
+  public static final Role OTHER = new Role("other");
+  static final List<Role> OF_EVENT = List.of(ACTOR, PEER, OTHER);
+
+  public boolean isOfEvent() {
+    return OF_EVENT.contains(this);
+  }
+
   public static Role follower(int rank) {
     return new Role("f" + rank);
   }

@@ -249,6 +249,9 @@ final class MainPhase {
     }
     long since = turns.now();
     ClientStage stage = Objects.requireNonNull(clients);
+    if (plan.needsEvents()) {
+      cues.observe();
+    }
     cues.start(new Steering.Stage(stage::giveUp, () -> stage.steer(true), stage::isOpening));
     faults.run(
         first,
@@ -267,8 +270,13 @@ final class MainPhase {
   }
 
   private void endStretches() {
-    journal.event(Events.PACE, Objects.requireNonNull(stretches).summary());
-    Objects.requireNonNull(steering).stop();
+    Steering cues = Objects.requireNonNull(steering);
+    Map<String, Object> pace = Objects.requireNonNull(stretches).summary();
+    if (plan.needsEvents()) {
+      cues.events().reached().addTo(pace);
+    }
+    journal.event(Events.PACE, pace);
+    cues.stop();
     steering = null;
   }
 

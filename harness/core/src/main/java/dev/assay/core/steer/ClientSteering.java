@@ -44,6 +44,8 @@ public final class ClientSteering implements Generator {
   /** The rate holds on average: its unused share of this period may be spent at once. */
   private static final long SAVED_NANOS = 5_000 * MILLI;
 
+  private static final int BURST_FACTOR = 20;
+
   /** Reads are dropped from the workload's mix at most this often in a row. */
   private static final int MOST_SKIPPED = 20;
 
@@ -56,7 +58,7 @@ public final class ClientSteering implements Generator {
   private final ClusterView view;
   private final Elections elections;
   private final Reachability reach;
-  private final UnreadKeys unread;
+  final UnreadKeys unread;
   private final List<Slot> slots = new ArrayList<>();
   private final RandomGenerator random;
   private final List<String> reads;
@@ -69,6 +71,10 @@ public final class ClientSteering implements Generator {
 
   private final boolean following;
   private final long gapNanos;
+
+  /** What each operation costs of the rate. */
+  private long priceNanos;
+
   private Generator work;
   private Mix mix = Mix.USUAL;
   private boolean released;
@@ -88,10 +94,17 @@ public final class ClientSteering implements Generator {
   /** Whether followers were seen to redirect reads, so that only leaders are worth reading. */
   private boolean redirects;
 
+  /**
+   * Whether it serves a search at exact events, and whether followers may take the present quota.
+   */
+  private boolean searching;
+
+  private boolean forwarded;
   private boolean rollCall;
   private int keys = 1;
   private boolean newKeys;
   private int tail;
+  private long operations;
   private long writes;
   private long wantedWrites;
   private long newWrites;
@@ -147,6 +160,7 @@ public final class ClientSteering implements Generator {
     this.keyed = !keyRead.isEmpty();
     this.following = view.cluster().clientsFollowLeader();
     this.gapNanos = spec.rate() > 0 ? Math.round(1e9 / spec.rate()) : 0;
+    this.priceNanos = gapNanos;
     for (int slot = 0; slot < spec.concurrency(); slot++) {
       boolean reader = keyed && slot < nodes.size() && slot + nodes.size() < spec.concurrency();
       slots.add(new Slot(nodes.get(slot % nodes.size()), reader, slot < nodes.size()));
@@ -161,6 +175,15 @@ public final class ClientSteering implements Generator {
     newKeys = true;
   }
 
+  /**
+   * Lets the operations that cues ask for go through followers too, and far exceed the rate, which
+   * then paces only the mix.
+   */
+  void search() {
+    searching = true;
+    priceNanos = gapNanos / BURST_FACTOR;
+  }
+
   Mix mix() {
     return mix;
   }
@@ -171,6 +194,7 @@ public final class ClientSteering implements Generator {
 
   /** Sends writes to the leader until this many more are acknowledged, whatever the mix. */
   void quota(int count, long nowNanos) {
+    forwarded = searching && !following && count > 0 && random.nextBoolean();
     quotaNanos = nowNanos;
     wantedWrites = count;
     newWrites = 0;
@@ -250,6 +274,10 @@ public final class ClientSteering implements Generator {
   /** The number of writes that were sent and acknowledged since the last {@link #quota}. */
   long writes() {
     return newWrites;
+  }
+
+  long operations() {
+    return operations;
   }
 
   private boolean canRead() {
@@ -337,7 +365,8 @@ public final class ClientSteering implements Generator {
       Context own = new Context(now, List.of(process), context.slots(), context.nodes());
       Operation operation = choose(slots.get(process % slots.size()), own);
       if (operation != null) {
-        paidNanos = Math.max(paidNanos, now - SAVED_NANOS) + gapNanos;
+        operations++;
+        paidNanos = Math.max(paidNanos, now - SAVED_NANOS) + priceNanos;
         return new Next.Emit(operation, process, now, this);
       }
     }
@@ -370,7 +399,7 @@ public final class ClientSteering implements Generator {
 
   private @Nullable Operation mixed(Slot slot, Context context) {
     boolean quiet = mix == Mix.IDLE || mix == Mix.READONLY;
-    if (quiet && newWrites < wantedWrites && !slot.reader && slot.node.equals(view.leader())) {
+    if (quiet && newWrites < wantedWrites && !slot.reader && takesQuota(slot, context)) {
       long open =
           slots.stream()
               .filter(each ->
@@ -399,6 +428,12 @@ public final class ClientSteering implements Generator {
     return (slot.reader && mix != Mix.BURST) || mix == Mix.READONLY
         ? read(slot, context)
         : usual(slot, context);
+  }
+
+  /** A follower gets a quarter of an election to learn who leads. */
+  private boolean takesQuota(Slot slot, Context context) {
+    return slot.node.equals(view.leader())
+        || (forwarded && context.nowNanos() - slot.absentNanos > elections.pace().nanos() / 4);
   }
 
   private @Nullable Operation read(Slot slot, Context context) {

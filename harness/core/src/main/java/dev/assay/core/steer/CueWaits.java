@@ -163,6 +163,7 @@ public final class CueWaits {
    */
   public static BooleanSupplier recover(Steering run, boolean rollCall) {
     long since = run.driver.now();
+    run.events.unwatch();
     run.lag(0);
     run.clients.check(rollCall);
     run.elections.askSoon(run.view.cluster().voters());
@@ -196,6 +197,47 @@ public final class CueWaits {
     return () -> true;
   }
 
+  public static BooleanSupplier watch(Steering run, int number) {
+    run.events.watch(number);
+    return () -> true;
+  }
+
+  /** The cues since the watch have caused whatever was to come, so this one waits only briefly. */
+  public static BooleanSupplier event(Steering run) {
+    return run.inTurn(
+        List.of(
+            () -> run.within(run.electionNanos() / 10, () -> false),
+            () -> {
+              run.events.unwatch();
+              return () -> true;
+            }));
+  }
+
+  public static BooleanSupplier compaction(Steering run, int mostWrites) {
+
+    long before = run.events.replacements();
+    var _ = burst(run);
+    run.clients.quota(mostWrites, run.driver.now());
+    BooleanSupplier written = counted(run, run.clients::writes, mostWrites, 2);
+    return () -> {
+      boolean came = run.events.replacements() > before;
+      if (came || run.clients.writes() >= mostWrites) {
+        run.events.awaitedCompaction(came);
+      }
+      return came || written.getAsBoolean();
+    };
+  }
+
+  public static BooleanSupplier sweep(Steering run) {
+    run.lag(0);
+    run.clients.mix(Mix.READONLY);
+    String leader = run.view.leader();
+    run.clients.unread.all(leader);
+    BooleanSupplier reading =
+        counted(run, () -> -run.clients.unread.count(leader), Integer.MAX_VALUE, 1);
+    return () -> run.clients.checked(leader) || reading.getAsBoolean();
+  }
+
   /** Over when a counter has grown by {@code count}, or has stood still for too long. */
   private static BooleanSupplier counted(
       Steering run, LongSupplier counter, int count, int patience) {
@@ -209,7 +251,7 @@ public final class CueWaits {
         long now = counter.getAsLong();
         sinceNanos = now == last ? sinceNanos : run.driver.now();
         last = now;
-        return run.mustEnd()
+        return run.isHurried()
             || now - first >= count
             || run.driver.now() - sinceNanos >= patience * run.patienceNanos();
       }

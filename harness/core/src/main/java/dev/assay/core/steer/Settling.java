@@ -18,7 +18,7 @@ final class Settling {
     long failover = run.limits.failoverNanos();
     boolean claimed =
         !faulty || (failover > 0 && run.view.reach().sparesQuorum() && run.clients.allAnswered());
-    if (!claimed || run.mustEnd() || run.elections.count() == 0) {
+    if (!claimed || run.isHurried() || run.elections.count() == 0) {
       return () -> true;
     }
     Mix mix = run.clients.mix();

@@ -25,6 +25,7 @@ public final class Steering {
   final Traffic traffic;
   final Elections elections;
   final ClientSteering clients;
+  final NodeEvents events;
   final Limits limits;
   final Consumer<Boolean> stalled;
 
@@ -36,6 +37,7 @@ public final class Steering {
   private Stage stage = new Stage(_ -> {}, () -> {}, _ -> false);
   private BooleanSupplier awaited = () -> false;
   private Runnable then = () -> {};
+  private long lookNanos = LOOK_NANOS;
   private long changedNanos;
   private long endNanos = Long.MAX_VALUE;
   private long cutShortNanos = Long.MAX_VALUE;
@@ -69,6 +71,8 @@ public final class Steering {
     this.traffic = view.cluster().traffic().orElseThrow();
     this.elections = new Elections(view, traffic, this::newLeader);
     this.clients = clients.apply(elections);
+    this.events =
+        new NodeEvents(view, elections, this.clients::operations, () -> driver.post(this::advance));
     this.limits = limits;
     this.stalled = stalled;
   }
@@ -85,6 +89,19 @@ public final class Steering {
     return elections;
   }
 
+  public NodeEvents events() {
+    return events;
+  }
+
+  /**
+   * Must precede any cue that needs events. Those give the exact moments, so it looks less often.
+   */
+  public void observe() {
+    lookNanos = 3 * LOOK_NANOS;
+    clients.search();
+    traffic.observe(activity -> !over && events.accept(activity));
+  }
+
   public void start(Stage running) {
     stage = running;
     elections.start();
@@ -92,6 +109,7 @@ public final class Steering {
         new ClusterView.Listener() {
           @Override
           public void faultsChanged() {
+            events.stepCompleted();
             changed();
           }
         });
@@ -120,7 +138,7 @@ public final class Steering {
       clients.noteOpening(stage.opening, driver.now());
       clients.blocked(driver.now(), changedNanos, patienceNanos()).forEach(stage.giveUp);
       advance();
-      driver.after(LOOK_NANOS, this::tick);
+      driver.after(lookNanos, this::tick);
     }
   }
 
@@ -162,10 +180,15 @@ public final class Steering {
     };
   }
 
-  /** Over when the condition holds, the time has passed, or the stretch must end. */
+  /** Whether waits end at once: the stretch must end, or the event of a watch has occurred. */
+  boolean isHurried() {
+    return mustEnd() || events.hasOccurred();
+  }
+
+  /** Over when the condition holds, the time has passed, or waits end at once. */
   BooleanSupplier within(long nanos, BooleanSupplier condition) {
     long deadline = driver.now() + nanos;
-    return () -> mustEnd() || condition.getAsBoolean() || driver.now() >= deadline;
+    return () -> isHurried() || condition.getAsBoolean() || driver.now() >= deadline;
   }
 
   long electionNanos() {

@@ -15,6 +15,11 @@ final class UnreadKeys {
   private static final int MOST = 40;
 
   private final SequencedSet<String> recent = new LinkedHashSet<>();
+
+  /** The most keys that are all read again. */
+  private static final int MOST_WRITTEN = 200;
+
+  private final SequencedSet<String> written = new LinkedHashSet<>();
   private final Map<String, SequencedSet<String>> unread = new TreeMap<>();
 
   UnreadKeys(List<String> nodes) {
@@ -23,6 +28,16 @@ final class UnreadKeys {
 
   void written(String key) {
     add(recent, key, RECENT);
+    add(written, key, MOST_WRITTEN);
+  }
+
+  /** Marks all written keys as unread on a node. */
+  void all(String node) {
+    of(node).addAll(written);
+  }
+
+  int count(String node) {
+    return of(node).size();
   }
 
   /** The keys that were written last, newest first. */

@@ -27,6 +27,14 @@ public final class Elections implements ClusterView.Listener {
   private static final long KEEN_NANOS = 40 * MILLI;
   private static final long ACTIVE_NANOS = 6 * MILLI;
 
+  /**
+   * The same times where {@link #stirred} reports each node's events: after one, and without any.
+   */
+  private static final long STIRRED_CALM_NANOS = 200 * MILLI;
+
+  private static final long QUIET_KEEN_NANOS = 200 * MILLI;
+  private static final long QUIET_CALM_NANOS = 1_000 * MILLI;
+
   private final Pace pace = new Pace(300 * MILLI);
   private final ClusterView view;
   private final Driver driver;
@@ -50,6 +58,8 @@ public final class Elections implements ClusterView.Listener {
   /** Whether a fault removed it. After a leader steps down, no node waits for a timeout. */
   private boolean removed;
 
+  private boolean seesEvents;
+
   private static final class Voter {
     /** Since when it can reach a quorum; -1 if it cannot. */
     private long connectedNanos = -1;
@@ -59,6 +69,7 @@ public final class Elections implements ClusterView.Listener {
     private long activeNanos;
     private long messages;
     private long sentBefore;
+    private long stirredNanos;
   }
 
   /** Runs {@code newLeader} whenever the view takes a node for the leader. */
@@ -89,7 +100,31 @@ public final class Elections implements ClusterView.Listener {
 
   /** Asks these nodes for their status at the next {@link #poll}. */
   public void askSoon(List<String> names) {
-    names.forEach(name -> voter(name).askedNanos = driver.now() - CALM_NANOS);
+    names.forEach(name -> voter(name).askedNanos = driver.now() - QUIET_CALM_NANOS);
+  }
+
+  /**
+   * Notes that a node has done something other than its routine. From then on, nodes are mostly
+   * asked after that, since a query costs more on virtual time than the messages of an election.
+   */
+  public void stirred(String name) {
+    seesEvents = true;
+    voter(name).stirredNanos = driver.now();
+  }
+
+  private boolean isDue(String name, Voter node, long now) {
+    boolean candidate = !led && reach.reachesQuorum(name);
+    long age = now - node.askedNanos;
+    if (seesEvents) {
+      return node.stirredNanos >= node.askedNanos
+          ? candidate || age >= STIRRED_CALM_NANOS
+          : age >= (candidate ? QUIET_KEEN_NANOS : QUIET_CALM_NANOS);
+    }
+    long messages = candidate ? sent(name) + received(name) : node.messages;
+    node.activeNanos = messages == node.messages ? node.activeNanos : now;
+    node.messages = messages;
+    return age >= (candidate ? KEEN_NANOS : CALM_NANOS)
+        || (candidate && node.askedNanos < node.activeNanos + ACTIVE_NANOS);
   }
 
   /** Sends the queries that are due. */
@@ -97,13 +132,7 @@ public final class Elections implements ClusterView.Listener {
     long now = driver.now();
     boolean reportsRoles = view.reportsRoles();
     voters.forEach((name, node) -> {
-      boolean candidate = !led && reach.reachesQuorum(name);
-      long messages = candidate ? sent(name) + received(name) : node.messages;
-      node.activeNanos = messages == node.messages ? node.activeNanos : now;
-      node.messages = messages;
-      boolean due =
-          now - node.askedNanos >= (candidate ? KEEN_NANOS : CALM_NANOS)
-              || (candidate && node.askedNanos < node.activeNanos + ACTIVE_NANOS);
+      boolean due = isDue(name, node, now);
       if (due && reportsRoles && !node.asking && reach.runs(name)) {
         node.asking = true;
         node.askedNanos = now;

@@ -85,6 +85,11 @@ public final class Reachability {
     return runs(one) && runs(other) && !isCut(one, other) && !isCut(other, one);
   }
 
+  /** Whether a message reaches its receiver, which may be paused. */
+  public boolean delivers(String from, String to) {
+    return !isCut(from, to) && !isDead(to);
+  }
+
   public boolean reachesQuorum(String node) {
     return withQuorum.contains(node) || (!voters.contains(node) && connectsToMajority(node));
   }

@@ -189,7 +189,7 @@ abstract class RealBackend implements Backend {
   }
 
   /** The actions for which the cluster must be prepared. */
-  final Set<ActionKind> planned(TestDefinition test) {
+  Set<ActionKind> planned(TestDefinition test) {
     Set<ActionKind> planned = new TreeSet<>(FaultKinds.actions(test.spec().faults()));
     planned.addAll(
         FaultKinds.actions(test.spec().faultPolicy().swarm()).stream()

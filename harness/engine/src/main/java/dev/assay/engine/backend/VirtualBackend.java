@@ -3,6 +3,7 @@ package dev.assay.engine.backend;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.plan.Plan;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -115,6 +117,18 @@ final class VirtualBackend extends RealBackend {
   @Override
   boolean hasDisks(RunSpec spec) {
     return true;
+  }
+
+  /**
+   * A run that repeats another's first steps must have the same disks, whatever its later faults.
+   */
+  @Override
+  Set<ActionKind> planned(TestDefinition test) {
+    Set<ActionKind> planned = super.planned(test);
+    if (Plan.of(test.faults().plan()).needsEvents()) {
+      planned.add(ActionKind.POWER_LOSS);
+    }
+    return planned;
   }
 
   @Override

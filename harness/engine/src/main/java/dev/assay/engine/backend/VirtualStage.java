@@ -97,6 +97,9 @@ final class VirtualStage implements Stage {
       CompletableFuture<Boolean> done) {
     Stopwatch clock = recording.clock();
     try (Affinity _ = new Affinity()) {
+      if (recording.listener().yields()) {
+        Affinity.lowerPriority();
+      }
       VirtualMachine machine = new VirtualMachine(clock.began(), clock.beganNanos());
       machine.enter(() -> {
         try {

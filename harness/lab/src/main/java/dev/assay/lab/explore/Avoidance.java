@@ -71,9 +71,9 @@ final class Avoidance {
     trials.merge(FaultFamilies.withImplied(FaultFamilies.of(job)), 1, Integer::sum);
     List<Trigger> triggers = triggers();
     if (provokes(job, triggers)) {
-      provokingMillis += outcome.millis();
+      provokingMillis += outcome.costMillis(target);
     } else if (!triggers.isEmpty()) {
-      avoidingMillis += outcome.millis();
+      avoidingMillis += outcome.costMillis(target);
     }
   }
 

@@ -38,9 +38,17 @@ final class Coverage {
   Seen add(Outcome outcome) {
     Job job = outcome.job();
     Seen seen = outcome.seen();
-    if (job.finding() > 0 || job.purpose() == Purpose.STRETCH) {
+    if (job.finding() > 0 || job.purpose() == Purpose.STRETCH || job.purpose() == Purpose.DEVIATE) {
       return new Seen(
-          List.of(), List.of(), "", 0, seen.ignoresClocks(), seen.suspects(), List.of(), null);
+          List.of(),
+          List.of(),
+          "",
+          0,
+          seen.ignoresClocks(),
+          seen.suspects(),
+          List.of(),
+          null,
+          null);
     }
     boolean learned = job.purpose() == Purpose.LEARN;
     List<StateCut> newStates =
@@ -69,7 +77,8 @@ final class Coverage {
         seen.ignoresClocks(),
         List.of(),
         newStates,
-        seen.writing());
+        seen.writing(),
+        null);
   }
 
   /** Beside computed states, live trials have no time for further points that only they reach. */

@@ -215,6 +215,7 @@ public final class ExploreFiles {
   private List<String> notes(Target target, Sources sources) {
     List<String> notes = new ArrayList<>(sources.states.notes());
     sources.learning.note().ifPresent(notes::add);
+    sources.deviations.note().ifPresent(notes::add);
     if (!hasRoom()) {
       notes.add(
           "The recordings have reached %d GiB, so no further ones were kept."

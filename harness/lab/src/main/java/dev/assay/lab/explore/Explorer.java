@@ -37,10 +37,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The search loop: chooses trials, runs them, and keeps the output folder up to date. */
@@ -164,7 +166,9 @@ public final class Explorer {
     }
     start(job);
     budget.started(job);
-    long drawn = own.fork("run").random().nextInt(Integer.MAX_VALUE);
+    long drawn =
+        Objects.requireNonNullElse(
+            job.script().seed(), own.fork("run").random().nextInt(Integer.MAX_VALUE));
     Optional<Finding> repeated =
         findings.all().stream().filter(it -> it.number == job.finding()).findFirst();
     return new Numbered(job, repeated.flatMap(this::exactSeed).orElse(drawn), between);
@@ -272,6 +276,12 @@ public final class Explorer {
     return files.write(target, found, sources, List.copyOf(trials));
   }
 
+  /** The run's first event, which names its hosting, and then its crashes. */
+  private static List<Entry> outline(List<Entry> history) {
+    return Stream.concat(Events.of(history, Events.RUN).limit(1), Events.crashes(history).stream())
+        .toList();
+  }
+
   private static String progress(Finding finding) {
     if (finding.replays == 0) {
       return finding.waivers.isEmpty() ? "not replayed yet" : "not replayed";
@@ -294,7 +304,7 @@ public final class Explorer {
     List<Entry> events =
         state == null
             ? List.of()
-            : crashes.computeIfAbsent(finding.number, _ -> Events.crashes(state.history()));
+            : crashes.computeIfAbsent(finding.number, _ -> outline(state.history()));
     return new ExploreTable.Finding(
         finding.number,
         finding.name(),

@@ -137,11 +137,16 @@ final class Findings implements TrialSource {
               || FaultFamilies.of(other.job()).containsAll(suspectedFaults()));
     }
 
-    /** Of many stretches, the suspects are replayed first; the last replay has all. */
+    /** Whether its script and seed repeat it exactly. */
+    private boolean isExact() {
+      return smallest.seen().trace() != null;
+    }
+
+    /** On real time, the suspects among many stretches are replayed first, and at last all. */
     private Script replay() {
       Script script = smallest.job().script();
       List<Long> suspects = smallest.seen().suspects();
-      return suspects.isEmpty() || replays == MOST_REPLAYS - 1
+      return suspects.isEmpty() || isExact() || replays == MOST_REPLAYS - 1
           ? script
           : script.repeating(suspects);
     }
@@ -160,17 +165,39 @@ final class Findings implements TrialSource {
       return new Job(Purpose.REPLAY, replay(), number, alone, first.job().state(), null);
     }
 
-    /** Each suspect alone, and then each half. */
+    /** On real time, each suspect alone, and then each half. */
     private Stream<Script> fewerStretches() {
       Script script = smallest.job().script();
       List<Long> all = script.stretches();
+      List<Long> suspects = smallest.seen().suspects();
       int half = all.size() / 2;
-      return half == 0
-          ? Stream.empty()
-          : Stream.concat(
-                  smallest.seen().suspects().stream().map(List::of),
-                  Stream.of(all.subList(half, all.size()), all.subList(0, half)))
-              .map(script::repeating);
+      if (half == 0) {
+        return Stream.empty();
+      }
+      if (isExact()) {
+        return exactParts(all, suspects).map(script::keeping);
+      }
+      return Stream.concat(
+              suspects.stream().map(List::of),
+              Stream.of(all.subList(half, all.size()), all.subList(0, half)))
+          .map(script::repeating);
+    }
+
+    /**
+     * The suspects, alone or between the first and the last stretch, which measure an election and
+     * expose damage. Then the prefixes, which repeat exactly, and all but one stretch.
+     */
+    private static Stream<List<Long>> exactParts(List<Long> all, List<Long> suspects) {
+      List<List<Long>> parts = new ArrayList<>();
+      for (long each : suspects) {
+        parts.add(List.of(each));
+        parts.add(List.of(all.getFirst(), each));
+        parts.add(List.of(all.getFirst(), each, all.getLast()));
+      }
+      suspects.forEach(each -> parts.add(all.subList(0, all.indexOf(each) + 1)));
+      all.reversed()
+          .forEach(each -> parts.add(all.stream().filter(it -> !it.equals(each)).toList()));
+      return parts.stream();
     }
 
     /** The next script to try: first without any fault, then without each fault, last to first. */

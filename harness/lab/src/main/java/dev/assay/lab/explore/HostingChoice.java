@@ -44,7 +44,8 @@ public record HostingChoice(Target target, String why) {
     ControlRuns.Result controls = new ControlRuns(virtual).run(out);
     return controls.passed()
         ? new HostingChoice(
-            virtual.sharing(real), "Most trials use virtual time: " + controls.text() + ".")
+            virtual.sharing(real),
+            "Trials use virtual time, and some real time: " + controls.text() + ".")
         : stay(real, controls.text());
   }
 
@@ -52,7 +53,8 @@ public record HostingChoice(Target target, String why) {
   public static HostingChoice resumed(Target real, Move move, Path folder) throws IOException {
     return ExploreFiles.choseVirtualTime(folder)
         ? new HostingChoice(
-            move.toVirtualTime().sharing(real), "Most trials use virtual time, as before.")
+            move.toVirtualTime().sharing(real),
+            "Trials use virtual time, and some real time, as before.")
         : stay(real, "the search began there");
   }
 

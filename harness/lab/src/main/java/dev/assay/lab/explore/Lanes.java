@@ -43,6 +43,20 @@ public final class Lanes {
     return new Lanes(count, count, count, () -> 1);
   }
 
+  /**
+   * On virtual time, each trial keeps exactly one core busy. A trial on real time mostly waits, and
+   * so gets one of the further lanes.
+   */
+  public static Lanes ofCores() {
+    return new Lanes(
+        Trials.CORES, Trials.CORES, Trials.CORES + Math.max(1, Trials.CORES / 2), () -> 1);
+  }
+
+  /** The number of trials that may run on virtual time and beside it, if these are on real time. */
+  int besides(long realTime) {
+    return (int) Math.min(most, live + realTime);
+  }
+
   /** As many as this machine holds. */
   public static Lanes ofMachine() {
     OperatingSystemMXBean machine =

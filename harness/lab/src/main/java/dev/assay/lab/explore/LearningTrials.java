@@ -29,9 +29,15 @@ final class LearningTrials implements TrialSource {
   LearningTrials(Target target, StateTrials states) {
     this.target = target;
     this.states = states;
-    this.unlearned =
-        new ArrayList<>(
-            Scenarios.basic(target).stream().map(it -> target.placed(it, false)).toList());
+    this.unlearned = new ArrayList<>(Scenarios.basic(target).stream().map(this::placed).toList());
+  }
+
+  /**
+   * Sustained writes wait for nothing, so virtual time would only make them several times slower.
+   */
+  private Script placed(Script script) {
+    return target.placed(
+        script, Scenarios.isSustained(script) && target.records(script.onRealTime()));
   }
 
   /** Whether every scenario has been started. */
@@ -66,7 +72,7 @@ final class LearningTrials implements TrialSource {
   private void extend(Script script, Writing writing) {
     longest = longest == null || writing.writes() > longest.writes() ? writing : longest;
     if (writing.nextMillis() > 0 && extensions++ < MOST_EXTENSIONS) {
-      unlearned.addFirst(Scenarios.sustained(target, script, writing.nextMillis()));
+      unlearned.addFirst(placed(Scenarios.sustained(target, script, writing.nextMillis())));
     }
   }
 

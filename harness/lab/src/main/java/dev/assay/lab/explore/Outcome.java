@@ -1,6 +1,7 @@
 package dev.assay.lab.explore;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Wording;
@@ -57,6 +58,7 @@ record Outcome(
     MIX,
     @JsonProperty("SWARM")
     STRETCH,
+    DEVIATE,
     VARY,
     REPLAY,
     SHRINK;
@@ -132,14 +134,14 @@ record Outcome(
         case STATE -> Objects.requireNonNull(state).title();
         case CRASH -> Objects.requireNonNull(aim).title();
         case MIX, VARY -> Mutations.pair(script.workload(), String.join(", ", script.kinds()));
-        case STRETCH -> {
+        case STRETCH, DEVIATE -> {
           int count = script.stretches().size();
           String size = script.nodes() == null ? "" : " on " + script.nodes() + " nodes";
           yield script.workload()
               + " in "
               + count
               + (count == 1 ? " stretch" : " stretches")
-              + size;
+              + (purpose == Purpose.DEVIATE ? " with deviations" : size);
         }
         case REPLAY -> "replay finding " + finding;
         case SHRINK ->
@@ -159,6 +161,7 @@ record Outcome(
    * @param suspects the stretches that probably caused its violation
    * @param states the crash states at its new points, if it was recorded
    * @param writing null unless it has learned from sustained writes
+   * @param trace null unless it ran on virtual time
    */
   record Seen(
       List<CrashPoint> points,
@@ -168,7 +171,8 @@ record Outcome(
       boolean ignoresClocks,
       List<Long> suspects,
       List<StateCut> states,
-      @Nullable Writing writing) {
+      @Nullable Writing writing,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Trace trace) {
     static final Seen NOTHING = new Seen(List.of(), List.of(), "", 0, false);
 
     Seen { // Older journals lack these.
@@ -182,11 +186,20 @@ record Outcome(
         String roles,
         long electionMillis,
         boolean ignoresClocks) {
-      this(points, templates, roles, electionMillis, ignoresClocks, List.of(), List.of(), null);
+      this(
+          points,
+          templates,
+          roles,
+          electionMillis,
+          ignoresClocks,
+          List.of(),
+          List.of(),
+          null,
+          null);
     }
 
     static Seen suspecting(List<Long> stretches) {
-      return new Seen(List.of(), List.of(), "", 0, false, stretches, List.of(), null);
+      return new Seen(List.of(), List.of(), "", 0, false, stretches, List.of(), null, null);
     }
 
     Seen with(List<CrashPoint> otherPoints, List<StateCut> otherStates) {
@@ -198,12 +211,26 @@ record Outcome(
           ignoresClocks,
           suspects,
           otherStates,
-          writing);
+          writing,
+          trace);
     }
 
     Seen with(@Nullable Writing other) {
       return new Seen(
-          points, templates, roles, electionMillis, ignoresClocks, suspects, states, other);
+          points, templates, roles, electionMillis, ignoresClocks, suspects, states, other, trace);
+    }
+
+    Seen traced(@Nullable Trace other) {
+      return new Seen(
+          points,
+          templates,
+          roles,
+          electionMillis,
+          ignoresClocks,
+          suspects,
+          states,
+          writing,
+          other);
     }
   }
 
@@ -221,6 +248,11 @@ record Outcome(
         end,
         ownMillis,
         violations);
+  }
+
+  /** The time that it counts with. A search that a seed repeats must not depend on the real one. */
+  long costMillis(Target target) {
+    return seen.trace() == null || target.hasTwoHostings() ? millis : seen.trace().workMillis();
   }
 
   /** Whether its violation is one that a slow machine can cause. */

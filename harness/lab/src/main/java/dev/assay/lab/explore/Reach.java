@@ -11,10 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param syncsFolders whether the system claims to survive POSIX's model of a power loss
  * @param partialMillis the time within which it claims to serve under a partial partition; else 0
  * @param moreNodes whether the user has left the number of nodes to the search
+ * @param chains whether it may use the chains of faults
  * @param realTime null unless the search has moved to virtual time by itself
  */
 public record Reach(
-    boolean syncsFolders, long partialMillis, boolean moreNodes, @Nullable RealTime realTime) {
+    boolean syncsFolders,
+    long partialMillis,
+    boolean moreNodes,
+    boolean chains,
+    @Nullable RealTime realTime) {
   static final Reach USUAL = new Reach(false, 0, false);
 
   /**
@@ -25,15 +30,19 @@ public record Reach(
   public record RealTime(Target target, List<String> only) {}
 
   Reach(boolean syncsFolders, long partialMillis, boolean moreNodes) {
-    this(syncsFolders, partialMillis, moreNodes, null);
+    this(syncsFolders, partialMillis, moreNodes, true, null);
   }
 
   Reach withMoreNodes(boolean more) {
-    return new Reach(syncsFolders, partialMillis, more, realTime);
+    return new Reach(syncsFolders, partialMillis, more, chains, realTime);
+  }
+
+  Reach withoutChains() {
+    return new Reach(syncsFolders, partialMillis, moreNodes, false, realTime);
   }
 
   Reach with(@Nullable RealTime share) {
-    return new Reach(syncsFolders, partialMillis, moreNodes, share);
+    return new Reach(syncsFolders, partialMillis, moreNodes, chains, share);
   }
 
   static Reach of(SystemDefinition system) {

@@ -12,6 +12,7 @@ import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.plan.Step.Inject;
 import dev.assay.core.plan.Stretch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,9 +26,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A trial's schedule while it is written, in the form that a search's journal stores. Immutable.
  *
- * @param busy whether clients work at several times the usual rate
+ * @param busy whether clients work at several times the usual rate, or with deviations, whether all
+ *     work
  * @param duringStart whether the steps are taken while the cluster starts for the first time
  * @param realTime whether it runs on real time, in a search that otherwise uses virtual time
+ * @param seed that of its run; null if any will do
  */
 record Script(
     String workload,
@@ -36,13 +39,14 @@ record Script(
     List<Step> steps,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer nodes,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        boolean realTime) {
+        boolean realTime,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer seed) {
   /** The time between two consecutive steps. */
   private static final long STEP_MILLIS = 10;
 
   /** For the search's usual number of nodes. */
   Script(String workload, boolean busy, boolean duringStart, List<Step> steps) {
-    this(workload, busy, duringStart, steps, null, false);
+    this(workload, busy, duringStart, steps, null, false, null);
   }
 
   /**
@@ -69,6 +73,12 @@ record Script(
       return Long.parseLong(parameters.getOrDefault(Parameters.STRETCH, "0"));
     }
 
+    private Step with(String name, String value) {
+      Map<String, String> others = new TreeMap<>(parameters);
+      others.put(name, value);
+      return with(others, phase);
+    }
+
     Step with(Map<String, String> others, String otherPhase) {
       return new Step(fault, kind, others, millis, otherPhase);
     }
@@ -79,15 +89,19 @@ record Script(
   }
 
   Script withSteps(List<Step> others) {
-    return new Script(workload, busy, duringStart, List.copyOf(others), nodes, realTime);
+    return new Script(workload, busy, duringStart, List.copyOf(others), nodes, realTime, seed);
   }
 
   Script onNodes(int count) {
-    return new Script(workload, busy, duringStart, steps, count, realTime);
+    return new Script(workload, busy, duringStart, steps, count, realTime, seed);
   }
 
   Script onRealTime() {
-    return new Script(workload, busy, duringStart, steps, nodes, true);
+    return new Script(workload, busy, duringStart, steps, nodes, true, seed);
+  }
+
+  Script withSeed(int fixed, boolean moreClients) {
+    return new Script(workload, moreClients, duringStart, steps, nodes, realTime, fixed);
   }
 
   Script workingAtLeast(long millis) {
@@ -106,7 +120,7 @@ record Script(
   }
 
   Script withWorkload(String other) {
-    return new Script(other, busy, duringStart, steps, nodes, realTime);
+    return new Script(other, busy, duringStart, steps, nodes, realTime, seed);
   }
 
   Script plus(Step step) {
@@ -130,6 +144,64 @@ record Script(
               : script.end(number);
     }
     return script;
+  }
+
+  /** Appends the steps of another script, whose faults get the next numbers. */
+  Script plus(Script more) {
+    return withSteps(Stream.concat(steps.stream(), more.numberedFrom(next())).toList());
+  }
+
+  private Stream<Step> numberedFrom(int first) {
+    return steps.stream()
+        .map(it -> new Step(first - 1 + it.fault, it.kind, it.parameters, it.millis, it.phase));
+  }
+
+  /** The same faults, all in the stretch with this number. */
+  Script inStretch(long number) {
+    return withSteps(
+        steps.stream()
+            .map(it -> it.begins() ? it.with(Parameters.STRETCH, "" + number) : it)
+            .toList());
+  }
+
+  private Step begin(Step step) {
+    return faults().stream().filter(each -> each.fault == step.fault).findFirst().orElse(step);
+  }
+
+  /** The stretch of the step with this index; 0 if it is in none. */
+  long stretchAt(int index) {
+    return begin(steps.get(index)).stretch();
+  }
+
+  /**
+   * Inserts a deviation before a step. It waits for that step's cues, but only until the event with
+   * this number, so a run repeats that of this script up to there.
+   */
+  Script deviating(int index, int event, Script deviation) {
+    List<Step> inserted = new ArrayList<>(deviation.numberedFrom(next()).toList());
+    if (inserted.isEmpty()) {
+      return this;
+    }
+    Step waiting = steps.get(index);
+    String cues =
+        begin(waiting).parameters.getOrDefault(waiting.begins() ? Cue.AWAIT : Cue.UNTIL, "");
+    Stream<String> unwatched =
+        Stream.of(cues.split("\\+")).filter(cue -> !cue.matches("|event|watch:.*"));
+    String watched =
+        Stream.of(Stream.of(Cue.watch(event).text()), unwatched, Stream.of(Cue.EVENT.text()))
+            .flatMap(it -> it)
+            .collect(Collectors.joining("+"));
+    inserted.set(0, inserted.getFirst().with(Cue.AWAIT, watched));
+    List<Step> all = new ArrayList<>(steps);
+    all.addAll(index, inserted);
+    return withSteps(all);
+  }
+
+  /** Whether it waits for events, which needs virtual time. */
+  boolean watches() {
+    return faults().stream()
+        .flatMap(step -> step.parameters.values().stream())
+        .anyMatch(it -> it.contains("watch:"));
   }
 
   /** The numbers of its stretches. */

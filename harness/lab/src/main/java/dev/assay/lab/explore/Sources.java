@@ -7,6 +7,9 @@ import java.util.List;
 
 /** The sources of a search's trials, and the table of their shares of its time. */
 final class Sources {
+  /** Beside virtual time, the mixes are most of what runs on real time, and get this much more. */
+  private static final int REAL_TIME_SHARE = 15;
+
   /** The first stage whose work is not done selects the table's column. */
   enum Stage {
     /** The first pass over the chains of faults, which finds most protocol bugs. */
@@ -32,6 +35,7 @@ final class Sources {
 
   final StateTrials states;
   final StretchTrials stretches;
+  final DeviationTrials deviations;
   final Coverage coverage;
   final LearningTrials learning;
   final CrashTrials crashes;
@@ -42,19 +46,22 @@ final class Sources {
   Sources(Target target, Shard shard, Findings findings) {
     states = new StateTrials(target, shard);
     stretches = new StretchTrials(target, shard);
+    deviations = new DeviationTrials(target, shard);
     coverage = new Coverage(target, states);
     learning = new LearningTrials(target, states);
     crashes = new CrashTrials(target, shard, coverage, states, learning);
     MixedTrials mixes = new MixedTrials(target, coverage, learning, stretches);
+    int real = target.hasTwoHostings() ? REAL_TIME_SHARE : 0;
     // Learning soon ends. Until then, it gets three times the share of the states that it records.
     table =
         List.of(
             new Row(Purpose.REPLAY, findings, 10, 10, 10, 10),
             new Row(Purpose.STRETCH, stretches, 80, 10, 11, 11),
+            new Row(Purpose.DEVIATE, deviations, 60, 130, 130, 130),
             new Row(Purpose.LEARN, learning, 9, 210, 150, 150),
             new Row(Purpose.STATE, states, 3, 70, 50, 50),
             new Row(Purpose.CRASH, crashes, 0, 10, 29, 13),
-            new Row(Purpose.MIX, mixes, 0, 2, 4, 13),
+            new Row(Purpose.MIX, mixes, 0, 2 + real, 4 + real, 13 + real),
             new Row(Purpose.VARY, mixes::vary, 0, 0, 0, 7));
   }
 
@@ -72,6 +79,6 @@ final class Sources {
   Seen ended(Outcome outcome) {
     Seen news = learning.discards(outcome) ? Seen.NOTHING : coverage.add(outcome);
     table.forEach(row -> row.source().ended(outcome));
-    return news;
+    return news.traced(deviations.add(outcome));
   }
 }

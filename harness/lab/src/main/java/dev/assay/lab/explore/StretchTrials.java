@@ -17,6 +17,12 @@ final class StretchTrials implements TrialSource {
 
   private static final int FIRST_STRETCHES = 3;
 
+  /**
+   * In a search with two hostings, one trial in this many runs on virtual time. Chains need no
+   * exact moments, and on real time they leave most of a core to the other trials.
+   */
+  private static final int VIRTUAL_TIME = 3;
+
   /** While time remains, a slow cluster's start is shared by this many. */
   private static final int LEAST_STRETCHES = 4;
 
@@ -57,7 +63,7 @@ final class StretchTrials implements TrialSource {
   StretchTrials(Target target, Shard shard) {
     this.target = target;
     this.seed = new Seed(target.place().seed()).fork(shard.index());
-    this.possible = !target.stretchKinds().isEmpty();
+    this.possible = target.reach().chains() && !target.stretchKinds().isEmpty();
   }
 
   boolean inFirstPass() {
@@ -68,25 +74,24 @@ final class StretchTrials implements TrialSource {
 
   /** Whether these trials leave the processors mostly idle. */
   boolean isSlow() {
-    return failures == 0 && meanMillis > SLOW_MILLIS;
+    return !target.isDeterministic() && failures == 0 && meanMillis > SLOW_MILLIS;
   }
 
   /** Each trial begins with its own variant of the stretch that measures an election. */
   @Override
   public @Nullable Job next(Turn turn) {
-    Target allowed = turn.omission().from(target);
+    boolean real = trials % VIRTUAL_TIME != VIRTUAL_TIME - 1;
+    Target allowed = turn.omission().from(target.hosting(target.placed(Script.of(""), real)));
     List<String> kinds =
         allowed.stretchKinds().stream()
             .filter(kind ->
                 clockMisses < MixedTrials.MOST_CLOCK_MISSES
                     || FaultKind.named(kind).track() != FaultKind.Track.CLOCK)
             .toList();
-    if (kinds.isEmpty() || failures >= MOST_FAILURES) {
+    if (!possible || kinds.isEmpty() || failures >= MOST_FAILURES) {
       return null;
     }
-    List<String> suited = allowed.stretchWorkloads();
-    String usual = suited.contains("register") ? "register" : suited.getFirst();
-    Script script = Script.of(trials % 4 < 3 ? usual : suited.get(trials / 4 % suited.size()));
+    Script script = target.placed(Script.of(allowed.stretchWorkload(trials)), real);
     boolean larger =
         target.reach().moreNodes() && !largerFails && !inFirstPass() && trials % 2 == 0;
     int nodes = larger ? Target.MORE_NODES : target.place().nodes();
@@ -111,7 +116,9 @@ final class StretchTrials implements TrialSource {
       return FIRST_STRETCHES;
     }
     int least = Math.clamp(leftMillis / meanMillis - 1, 1, LEAST_STRETCHES);
-    return Math.clamp(Math.min(TRIAL_MILLIS, leftMillis) / meanMillis, least, MOST_STRETCHES);
+    // Beside virtual trials, a cluster's start takes twice as long.
+    long millis = target.hasTwoHostings() ? 2 * TRIAL_MILLIS : TRIAL_MILLIS;
+    return Math.clamp(Math.min(millis, leftMillis) / meanMillis, least, MOST_STRETCHES);
   }
 
   @Override
@@ -135,7 +142,7 @@ final class StretchTrials implements TrialSource {
     } else if (outcome.job().purpose() == Purpose.STRETCH) {
       firstFails |= outcome.seen().suspects().contains(1L);
       finished += outcome.job().script().stretches().size();
-      spentMillis += outcome.millis();
+      spentMillis += outcome.costMillis(target);
       meanMillis = Math.max(1, spentMillis / Math.max(1, finished));
       failures = outcome.proven() || outcome.status() == Status.INVALID ? 0 : failures + 1;
     } else if (finished == 0) {

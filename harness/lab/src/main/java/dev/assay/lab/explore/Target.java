@@ -18,6 +18,7 @@ import dev.assay.engine.define.TestSetup;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultKinds;
+import dev.assay.nemesis.Walks;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,6 +48,9 @@ public record Target(
   private static final long USUAL_RATE = 100;
 
   private static final long BUSY_FACTOR = 4;
+
+  /** Between deviations, cues ask for the operations that matter, and others only cost time. */
+  private static final long WATCHING_RATE = 10;
 
   /** Some bugs need two minorities, or a majority that is not a bare one. */
   static final int MORE_NODES = 5;
@@ -112,6 +116,11 @@ public record Target(
     return with(kinds, reach.withMoreNodes(free));
   }
 
+  /** Leaves out the chains of faults that were written for leader-based quorum protocols. */
+  public Target withoutChains() {
+    return with(kinds, reach.withoutChains());
+  }
+
   private Target with(List<String> otherKinds, Reach other) {
     return new Target(place, workloads, otherKinds, namesLeader, states, catalog, other);
   }
@@ -175,8 +184,7 @@ public record Target(
 
   /** Whether a run of this script leaves disks on which the nodes can simply be started again. */
   boolean records(Script script) {
-    return computesStates()
-        && !script.realTime()
+    return hosting(script).computesStates()
         && suitsStates(script.workload())
         && script.stretches().isEmpty()
         && script.clockKinds().isEmpty()
@@ -217,6 +225,22 @@ public record Target(
   List<String> stretchKinds() {
     List<String> suited = stretchWorkloads();
     return suited.isEmpty() ? List.of() : stretches(suited.getFirst()).kinds();
+  }
+
+  /** Those, and the kinds that only deviations use. */
+  List<String> walkKinds() {
+    List<String> usual = stretchKinds();
+    return Walks.usable(
+        kinds.stream()
+            .filter(it -> usual.contains(it) || it.equals(FaultKind.RESET.word()))
+            .toList());
+  }
+
+  /** Three of four trials of stretches use registers, if they can. */
+  String stretchWorkload(int trial) {
+    List<String> suited = stretchWorkloads();
+    String usual = suited.contains("register") ? "register" : suited.getFirst();
+    return trial % 4 < 3 ? usual : suited.get(trial / 4 % suited.size());
   }
 
   private StretchDecision stretches(String workload) {
@@ -303,8 +327,14 @@ public record Target(
             script.lines());
   }
 
-  /** A larger cluster has as many clients per node. */
+  /**
+   * A larger cluster has as many clients per node. Most trials of deviations have only a reader and
+   * a writer per node, since the clients' starts are much of their cost.
+   */
   private RunSpec sized(Script script) {
+    if (script.watches() && !script.busy()) {
+      return place.withConcurrency(Math.min(place.concurrency(), 2 * place.nodes()));
+    }
     Integer nodes = script.nodes();
     return nodes == null
         ? place
@@ -314,6 +344,9 @@ public record Target(
   }
 
   private long rate(Script script) {
+    if (script.watches()) {
+      return WATCHING_RATE;
+    }
     long usual = place.rate() > 0 ? (long) Math.ceil(place.rate()) : USUAL_RATE;
     if (!script.stretches().isEmpty()
         && place.rate() == 0) { // Stretches leave clients idle for most of the time.

@@ -44,7 +44,7 @@ record TrialRunner(
               : Run.trial(
                   TestSetup.define(target.hosting(job.script()).run(job.script(), seed)),
                   files.runs(),
-                  listener,
+                  new OfTrial(listener, target.hasTwoHostings(), false),
                   records);
       watcher.checked(checked.result());
       String folder = files.link(checked.result().files().folder());
@@ -53,7 +53,10 @@ record TrialRunner(
               target.hosting(job.script()), job.script(), checked.result(), checked.history());
       Outcome outcome = observer.outcome(job, folder, waivers);
       Seen seen =
-          outcome.seen().with(outcome.seen().points(), observer.states(folder, states::covers));
+          outcome
+              .seen()
+              .with(outcome.seen().points(), observer.states(folder, states::covers))
+              .traced(Trace.of(job.script(), checked));
       return new Result(
           outcome.with(seen, 0).withOwnMillis(OwnCost.millis(wall.millis(), checked.history())),
           checked);
@@ -76,7 +79,8 @@ record TrialRunner(
     try {
       CrashState state = compute(cut, recording, folder);
       TestDefinition test = TestSetup.define(new ScriptedRun(state.spec(), List.of())).on(state);
-      return Run.trial(test, files.runs(), new Quiet(listener), true);
+      return Run.trial(
+          test, files.runs(), new OfTrial(listener, target.hasTwoHostings(), true), true);
     } finally {
       RunFiles.delete(folder);
     }
@@ -88,10 +92,30 @@ record TrialRunner(
     }
   }
 
-  /** Does not report dropped data, since the state itself is always kept. */
-  private record Quiet(RunListener outer) implements RunListener {
+  /**
+   * A {@code quiet} one does not report dropped data, since a crash state itself is always kept.
+   */
+  private record OfTrial(RunListener outer, boolean yields, boolean quiet) implements RunListener {
     @Override
-    public void notice(String line) {}
+    public void notice(String line) {
+      if (!quiet) {
+        outer.notice(line);
+      }
+    }
+
+    @Override
+    public void status(String line) {
+      if (!quiet) {
+        outer.status(line);
+      }
+    }
+
+    @Override
+    public void dataDropped(String line) {
+      if (!quiet) {
+        outer.dataDropped(line);
+      }
+    }
 
     @Override
     public DataLimit dataLimit() {

@@ -49,13 +49,8 @@ final class TrialScheduler {
   @Nullable Job next(TimeBudget budget, Lanes lanes, int mostFindings, RandomGenerator random) {
     stage = sources.stage();
     List<Job> jobs = running.stream().map(Running::job).toList();
-    boolean chains = stage == Stage.CHAINS;
-    boolean slow = chains && sources.stretches.isSlow();
-    int usual =
-        sources.states.isOn()
-            ? lanes.open(budget.elapsedMillis(), jobs.size(), chains)
-            : lanes.live;
-    int open = slow ? Math.max(usual, lanes.waiting()) : usual;
+    boolean slow = stage == Stage.CHAINS && sources.stretches.isSlow();
+    int open = open(lanes, budget, jobs, slow);
     if (jobs.size() >= open || jobs.stream().anyMatch(Job::alone)) {
       return null;
     }
@@ -84,6 +79,18 @@ final class TrialScheduler {
             .findFirst()
             .orElse(null);
     return job != null && job.alone() && !jobs.isEmpty() ? whileDraining(jobs, turn) : job;
+  }
+
+  /** The number of trials that may run now. */
+  private int open(Lanes lanes, TimeBudget budget, List<Job> jobs, boolean slow) {
+    if (target.isDeterministic()) {
+      return lanes.besides(jobs.stream().filter(job -> job.script().realTime()).count());
+    }
+    int usual =
+        sources.states.isOn()
+            ? lanes.open(budget.elapsedMillis(), jobs.size(), stage == Stage.CHAINS)
+            : lanes.live;
+    return slow ? Math.max(usual, lanes.waiting()) : usual;
   }
 
   /** The source with the lowest value is next. */
@@ -129,7 +136,8 @@ final class TrialScheduler {
     Running trial =
         running.stream().filter(each -> each.job().equals(outcome.job())).findFirst().orElseThrow();
     running.remove(trial);
-    spentMillis.merge(trial.account(), outcome.millis() - trial.expectedMillis(), Long::sum);
+    spentMillis.merge(
+        trial.account(), outcome.costMillis(target) - trial.expectedMillis(), Long::sum);
     Seen news = sources.ended(outcome);
     sources.states.dropRepeats(findings::knows);
     avoidance.ended(outcome);

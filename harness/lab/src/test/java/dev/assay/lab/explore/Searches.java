@@ -38,6 +38,20 @@ final class Searches {
         new WorkloadCatalog(List.of()));
   }
 
+  /** Three nodes on virtual time, which lacks some faults. */
+  static Target virtual() {
+    Target real = target(3, true);
+    List<String> kinds = new ArrayList<>(real.kinds());
+    kinds.removeAll(List.of("bit-flip", "truncate", "cpu", "memory"));
+    return new Target(
+        real.place().withCluster("virtual"),
+        real.workloads(),
+        kinds,
+        true,
+        real.states(),
+        real.catalog());
+  }
+
   /** A valid trial in which the first node replaces a file in each phase. */
   static Outcome valid(Job job, Target target) {
     List<CrashPoint> points = new ArrayList<>();

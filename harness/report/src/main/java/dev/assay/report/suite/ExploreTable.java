@@ -179,7 +179,7 @@ public record ExploreTable(
     if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
       return "No trial passed, except learning trials, which only list crash points" + MORE_TIME;
     }
-    if (passed.stream().allMatch(each -> each.purpose().equals("swarm"))) {
+    if (passed.stream().allMatch(each -> List.of("swarm", "deviate").contains(each.purpose()))) {
       return "Only trials of stretches passed, so no crash point was tested" + MORE_TIME;
     }
     if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {

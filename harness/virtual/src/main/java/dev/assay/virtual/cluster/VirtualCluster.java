@@ -101,7 +101,7 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
     dispatcher.add(
         nodeFaults(
             processes, new NodeDevices(disks, NodeClocks.none(), Map.of()), Optional.empty()));
-    dispatcher.add(List.of(new WireFaults(kernel.network), new GuestClockFaults(nodes, processes)));
+    dispatcher.add(List.of(new WireFaults(kernel), new GuestClockFaults(nodes, processes)));
   }
 
   private void addGuests(List<PlannedNode> planned, Layout layout, Set<ActionKind> actions)

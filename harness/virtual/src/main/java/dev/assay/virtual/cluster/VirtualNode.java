@@ -137,6 +137,7 @@ final class VirtualNode implements FaultyNode {
 
     @Override
     public int write(byte[] bytes) {
+      shared.kernel.observation.logged(guest, bytes);
       logged += bytes.length;
       if (logged > guest.limit(Bounds.Resource.LOG)) {
         shared.kernel.overrun(guest, Bounds.Resource.LOG);

@@ -8,10 +8,13 @@ import dev.assay.cluster.fault.LinkFaults;
 import dev.assay.cluster.fault.LinkHolds;
 import dev.assay.cluster.fault.LinkUse;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.Activity;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.fault.Traffic;
+import dev.assay.virtual.kernel.Kernel;
+import dev.assay.virtual.kernel.Observation;
 import dev.assay.virtual.net.LinkTrouble;
 import dev.assay.virtual.net.Network;
 import dev.assay.virtual.net.Wire;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +56,7 @@ final class WireFaults implements FaultFamily, Traffic {
   private static final int BANDWIDTH_SHARE = 20;
 
   private final Network network;
+  private final Observation observation;
 
   /** A test message, with its latest fate and the time that it took to meet it. */
   private static final class Test {
@@ -59,8 +64,9 @@ final class WireFaults implements FaultFamily, Traffic {
     long nanos;
   }
 
-  WireFaults(Network network) {
-    this.network = network;
+  WireFaults(Kernel kernel) {
+    this.network = kernel.network;
+    this.observation = kernel.observation;
   }
 
   @Override
@@ -233,7 +239,14 @@ final class WireFaults implements FaultFamily, Traffic {
   @Override
   public void stop(Runnable done) {
     lag(0);
+    observation.stop();
     done.run();
+  }
+
+  @Override
+  public void observe(Predicate<Activity> observer) {
+    Set<String> noNodes = Set.of(Layout.HELPERS, FaultAction.CLIENTS);
+    observation.start(activity -> !noNodes.contains(activity.peer()) && observer.test(activity));
   }
 
   @Override

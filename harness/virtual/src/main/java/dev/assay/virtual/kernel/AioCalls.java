@@ -1,6 +1,7 @@
 package dev.assay.virtual.kernel;
 
 import dev.assay.cluster.disk.DirectDisk;
+import dev.assay.core.fault.Activity;
 import dev.assay.virtual.io.ByteQueue;
 import dev.assay.virtual.io.Counter;
 import dev.assay.virtual.linux.BorrowedFile;
@@ -88,6 +89,8 @@ final class AioCalls {
   }
 
   private static long write(Call call, ByteBuffer request, Buffers from) {
+    call.kernel.observation.called(
+        call, Activity.Kind.SYNC, () -> GuestPaths.of(call, request.getInt(20)));
     if (!FileCalls.hasWaited(call)) {
       return call.sleep();
     }

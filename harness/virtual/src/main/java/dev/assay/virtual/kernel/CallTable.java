@@ -16,7 +16,7 @@ final class CallTable {
           memfd_create getpid gettid getppid getuid geteuid getgid getegid getresuid getresgid
           setuid setgid setreuid setregid setresuid setresgid setgroups capget capset setsid getsid
           setpgid getpgid getpgrp arch_prctl set_robust_list get_robust_list getrlimit setrlimit
-          prlimit64 getpriority setpriority ioprio_get ioprio_set sched_getparam sched_setparam
+          prlimit64 ioprio_get ioprio_set sched_getparam sched_setparam
           sched_getscheduler sched_get_priority_max sched_get_priority_min umask lseek pread64
           preadv readahead fadvise64 access faccessat faccessat2 readlink readlinkat getcwd chdir
           fchdir chown fchown lchown fchownat utime utimes utimensat futimesat getxattr lgetxattr

@@ -1,6 +1,7 @@
 package dev.assay.virtual.kernel;
 
 import dev.assay.cluster.disk.DirectDisk;
+import dev.assay.core.fault.Activity;
 import dev.assay.virtual.linux.BorrowedFile;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.RootFolder;
@@ -99,6 +100,7 @@ final class FileCalls {
 
   static long sync(Call call, int descriptor, boolean dataOnly) {
     Errno.require(call.process.descriptors.emulated(descriptor) == null, Errno.EINVAL);
+    call.kernel.observation.called(call, Activity.Kind.SYNC, () -> GuestPaths.of(call, descriptor));
     if (!hasWaited(call)) {
       return call.sleep();
     }

@@ -36,6 +36,7 @@ public final class Kernel implements AutoCloseable {
 
   public final Timeline timeline;
   public final Network network;
+  public final Observation observation = new Observation(this);
   final Fibers fibers;
   final Tracer tracer = new Tracer();
   final Fingerprint fingerprint;
@@ -123,14 +124,18 @@ public final class Kernel implements AutoCloseable {
   }
 
   void schedule(Guest guest) {
-    if (!guest.scheduled && !guest.ready.isEmpty() && !guest.isPaused() && !halted) {
+    if (!guest.scheduled && mayRun(guest)) {
       guest.scheduled = true;
       timeline.post(() -> turn(guest));
     }
   }
 
+  private boolean mayRun(Guest guest) {
+    return !guest.ready.isEmpty() && !guest.isPaused() && !halted && !observation.isStalled();
+  }
+
   private void turn(Guest guest) {
-    if (!guest.ready.isEmpty() && !guest.isPaused() && !halted) {
+    if (mayRun(guest)) {
       try {
         run(guest.ready.remove(guest.choices().nextInt(guest.ready.size())));
         if (network.isOverfull()) {
@@ -168,7 +173,7 @@ public final class Kernel implements AutoCloseable {
       if (!runToCall(thread)) {
         return;
       }
-      if (guest.choices().nextInt(PREEMPTION) == 0) {
+      if (guest.choices().nextInt(PREEMPTION) == 0 || observation.isStalled()) {
         guest.ready.add(thread);
         return;
       }

@@ -13,6 +13,9 @@ final class MachineCalls {
   private MachineCalls() {}
 
   static void addTo(CallTable table) {
+    // The real priority depends on the command. The kernel's result for a niceness of 0 is 20.
+    table.on("getpriority", _ -> 20);
+    table.on("setpriority", _ -> 0);
     table.on("getrandom", MachineCalls::random);
     table.on("sched_getaffinity", call -> put(call, 2, Bytes.ofLongs(1), Long.BYTES));
     table.on("sched_setaffinity sched_setscheduler getgroups", _ -> 0);

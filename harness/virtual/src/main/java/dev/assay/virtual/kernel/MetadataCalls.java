@@ -1,6 +1,5 @@
 package dev.assay.virtual.kernel;
 
-import dev.assay.cluster.disk.DirectDisk;
 import dev.assay.virtual.linux.BorrowedFile;
 import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
@@ -8,14 +7,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Hides what depends on the real file system: inode numbers, timestamps, free space, and the order
@@ -90,17 +85,17 @@ final class MetadataCalls {
     try (BorrowedFile folder = new BorrowedFile(call.process.pid, call.intArg(0))) {
       long from = folder.offset();
       ByteBuffer entries = Bytes.buffer(Math.clamp(call.arg(2), 0, 1 << 16));
-      for (Map.Entry<Long, List<String>> same : names(folder.path()).tailMap(from).entrySet()) {
+      for (var same : Listings.of(folder.path(), call.kernel.began).tailMap(from).entrySet()) {
         int bytes = same.getValue().stream().mapToInt(MetadataCalls::entryBytes).sum();
         if (bytes > entries.remaining()) {
           Errno.require(entries.position() > 0, Errno.EINVAL);
           break;
         }
         from = same.getKey() + 1;
-        for (String name : same.getValue()) {
+        for (Listings.Name name : same.getValue()) {
           int end = entries.position() + entryBytes(name);
           entries.putLong(from).putLong(from).putShort((short) entryBytes(name));
-          entries.put(kind(folder.path().resolve(name))).put(Bytes.ofText(name)).position(end);
+          entries.put(name.kind()).put(Bytes.ofText(name.text())).position(end);
         }
       }
       folder.seek(from);
@@ -109,31 +104,7 @@ final class MetadataCalls {
     }
   }
 
-  private static SortedMap<Long, List<String>> names(Path folder) {
-    String[] listed = folder.toFile().list();
-    if (listed == null) {
-      throw new Errno(Files.isDirectory(folder) ? Errno.ENOENT : Errno.ENOTDIR);
-    }
-    SortedMap<Long, List<String>> names = new TreeMap<>(Map.of(0L, List.of(".", "..")));
-    Arrays.sort(listed);
-    for (String name : listed) {
-      if (!name.equals(DirectDisk.PROBE)) {
-        long hash = 1L + ((name.hashCode() * 0x9e3779b1) >>> 2);
-        names.computeIfAbsent(hash, _ -> new ArrayList<>()).add(name);
-      }
-    }
-    return names;
-  }
-
-  private static int entryBytes(String name) {
-    return (ENTRY_HEAD_BYTES + Bytes.ofText(name).length + 7) & -8;
-  }
-
-  private static byte kind(Path file) {
-    try {
-      return (byte) ((int) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS) >> 12);
-    } catch (IOException _) {
-      return 0;
-    }
+  private static int entryBytes(Listings.Name name) {
+    return (ENTRY_HEAD_BYTES + Bytes.ofText(name.text()).length + 7) & -8;
   }
 }

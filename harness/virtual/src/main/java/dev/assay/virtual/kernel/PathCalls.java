@@ -1,6 +1,7 @@
 package dev.assay.virtual.kernel;
 
 import dev.assay.cluster.disk.DirectDisk;
+import dev.assay.core.fault.Activity;
 import dev.assay.virtual.io.VirtualFile;
 import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
@@ -195,11 +196,13 @@ final class PathCalls {
   }
 
   private static long remove(Call call, String path, boolean folder) {
+    call.kernel.observation.called(call, Activity.Kind.REPLACEMENT, () -> path);
     MetadataCalls.forgetInode(call, path);
     return change(call, path, (disk, name) -> disk.remove(name, folder));
   }
 
   private static long rename(Call call, String from, String to, int flags) {
+    call.kernel.observation.called(call, Activity.Kind.REPLACEMENT, () -> from);
     MetadataCalls.forgetInode(call, to);
     return move(call, from, to, (disk, source, target) -> disk.rename(source, target, flags));
   }

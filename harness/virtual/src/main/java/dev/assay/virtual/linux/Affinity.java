@@ -14,6 +14,9 @@ import java.util.BitSet;
 public final class Affinity implements AutoCloseable {
   private static final int MASK_BYTES = 128;
 
+  /** Gives a thread a quarter of a processor that it shares with one other. */
+  private static final int NICER = 5;
+
   /** How many runs of this JVM use each processor. Guarded by itself. */
   private static final int[] USERS = new int[MASK_BYTES * Byte.SIZE];
 
@@ -35,6 +38,13 @@ public final class Affinity implements AutoCloseable {
       mask.fill((byte) 0).set(JAVA_BYTE, processor / 8, (byte) (1 << (processor % 8)));
       var _ = Native.call(Sys.number("sched_setaffinity"), 0, MASK_BYTES, mask.address(), 0);
     }
+  }
+
+  /** Lowers the priority of this thread, and of the threads and processes that it starts. */
+  public static void lowerPriority() {
+    // The kernel returns 20 minus the niceness.
+    long niceness = 20 - Native.call(Sys.number("getpriority"), 0, 0, 0, 0);
+    var _ = Native.call(Sys.number("setpriority"), 0, 0, niceness + NICER, 0);
   }
 
   @Override

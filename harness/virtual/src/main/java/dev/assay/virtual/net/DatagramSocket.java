@@ -54,6 +54,7 @@ public final class DatagramSocket extends SocketFile {
     bindIfUnbound();
     Address from = source(route);
     route.out().sendDatagram(bytes.length, () -> arrive(route, new Received(bytes, from), from));
+    route.out().show(bytes, true);
     return bytes.length;
   }
 

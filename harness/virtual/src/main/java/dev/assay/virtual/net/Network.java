@@ -23,6 +23,12 @@ public final class Network {
   private final Map<Link, Wire> wires = new LinkedHashMap<>();
   private ToLongFunction<Link> lags = _ -> 0;
   private long bytes;
+  Sender sender = (_, _, _) -> {};
+
+  /** Sees the data that enters a link between two hosts. */
+  public interface Sender {
+    void sends(Link link, byte[] bytes, boolean datagram);
+  }
 
   public Network(Driver driver, Seed seed) {
     this.driver = driver;
@@ -48,6 +54,10 @@ public final class Network {
   /** Adds latency to the links that pass a test, in place of what was added before. */
   public void lag(Predicate<Link> links, long nanos) {
     lags = link -> links.test(link) ? nanos : 0;
+  }
+
+  public void onSend(Sender other) {
+    sender = other;
   }
 
   long lag(Link link) {

@@ -181,6 +181,7 @@ public final class StreamSocket extends SocketFile {
       unread += count;
       host.network.account(count);
       lane.send(count, () -> other.arrive(part));
+      lane.wire.show(part, false);
     }
     return count;
   }

@@ -113,6 +113,13 @@ public final class Wire {
     return open.size();
   }
 
+  /** Shows a socket's data to the network's observer. */
+  void show(byte[] bytes, boolean datagram) {
+    if (!isLocal) {
+      network.sender.sends(link, bytes, datagram);
+    }
+  }
+
   /** Counts a packet, and returns when it is due. */
   long enter(int bytes, boolean retransmitted) {
     sent += bytes > 0 ? 1 : 0;

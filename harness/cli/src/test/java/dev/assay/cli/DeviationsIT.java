@@ -1,0 +1,96 @@
+package dev.assay.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.history.History;
+import dev.assay.cluster.linux.Program;
+import dev.assay.engine.backend.Backends;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Faults at exact events, on the correct form of {@code examples/udp-raft}. */
+@Tag("runs")
+final class DeviationsIT {
+  private static final Path EXAMPLES = SourceTree.ofProject().root().resolve("examples");
+
+  private static final String ELECTION =
+      "partition-one 0 10 stretch=1 roles=leader hold=true await=writes:2 until=leader+writes:1\n";
+
+  @TempDir private static Path server;
+  @TempDir private Path folder;
+
+  @BeforeAll
+  static void build() throws IOException, InterruptedException {
+    assumeTrue(Backends.VIRTUAL.unavailable().isEmpty(), Backends.VIRTUAL.unavailable());
+    assumeTrue(Program.isThere("cc") && Program.isThere("python3"), "it needs cc and python3");
+    for (String name :
+        "assay.yaml build raft.h server.c storage.c ../mutants/client.py".split(" ", -1)) {
+      Path copy = server.resolve("udp-raft").resolve(name).normalize();
+      Files.createDirectories(Objects.requireNonNull(copy.getParent()));
+      Files.copy(
+          EXAMPLES.resolve("udp-raft").resolve(name), copy, StandardCopyOption.COPY_ATTRIBUTES);
+    }
+    var _ = Program.run("", List.of(server.resolve("udp-raft/build").toString()));
+  }
+
+  private AssayProcess run(String cluster, String schedule)
+      throws IOException, InterruptedException {
+    Files.writeString(folder.resolve("faults"), "millis=100\n" + schedule);
+    String file = server.resolve("udp-raft/assay.yaml").toString();
+    return AssayProcess.run(
+        folder, "run", "--file", file, "--cluster", cluster, "--seed", "1", "--schedule", "faults");
+  }
+
+  private List<Entry> history(String schedule) throws IOException, InterruptedException {
+    AssayProcess run = run("virtual", schedule);
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    return History.read(folder.resolve("results/latest/history.jsonl")).entries();
+  }
+
+  private static String atEventOfAWrite(String kind, int event, String more) {
+    return "%s 20 10 stretch=2 roles=actor %s await=idle+time:400+watch:%d+writes:1+event\n"
+        .formatted(kind, more, event);
+  }
+
+  /** What the clients did before the first fault of a stretch. */
+  private static List<String> before(List<Entry> history, long stretch) {
+    return history.stream()
+        .takeWhile(entry -> !Objects.equals(Events.fields(entry).get("stretch"), stretch))
+        .filter(entry -> entry.actor() instanceof Actor.Client)
+        .map(Entry::toString)
+        .toList();
+  }
+
+  @Test
+  void aPowerLossStrikesWithinTheSyncOfOneWriteAndLeavesTheEarlierRunAsItWas()
+      throws IOException, InterruptedException {
+    List<Entry> lost = history(ELECTION + atEventOfAWrite("power-loss", 1, "sudden=true"));
+    assertThat(lost)
+        .filteredOn(entry -> entry.f().equals("power-loss") && entry.type() == EntryType.INFO)
+        .first()
+        .asString()
+        .containsPattern("lost [1-9]\\d* unsynced bytes");
+    List<Entry> paused = history(ELECTION + atEventOfAWrite("pause", 1, ""));
+    assertThat(before(paused, 2)).hasSizeGreaterThan(10).isEqualTo(before(lost, 2));
+  }
+
+  @Test
+  void realTimeRefusesEvents() throws IOException, InterruptedException {
+    AssayProcess run = run("process", ELECTION + atEventOfAWrite("pause", 1, ""));
+    assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(64);
+    assertThat(run.err()).contains("needs --cluster virtual");
+  }
+}

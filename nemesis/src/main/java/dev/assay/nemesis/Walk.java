@@ -1,0 +1,275 @@
+package dev.assay.nemesis;
+
+import static dev.assay.core.plan.Cue.ALL_READ;
+import static dev.assay.core.plan.Cue.A_LEADER;
+import static dev.assay.core.plan.Cue.EVENT;
+import static dev.assay.core.plan.Cue.IDLE_CLIENTS;
+import static dev.assay.core.plan.Cue.LEADER_READ;
+import static dev.assay.core.plan.Cue.ONLY_READS;
+import static dev.assay.core.plan.Cue.SLOW_LINKS;
+import static dev.assay.core.plan.Cue.SWEEP;
+import static dev.assay.core.plan.Cue.USUAL_MIX;
+import static dev.assay.core.plan.Cue.compaction;
+import static dev.assay.core.plan.Cue.keysPerLeader;
+import static dev.assay.core.plan.Cue.percentOfElection;
+import static dev.assay.core.plan.Cue.unansweredWrites;
+import static dev.assay.core.plan.Cue.watch;
+import static dev.assay.core.plan.Cue.writes;
+import static dev.assay.core.plan.Role.ACTOR;
+import static dev.assay.core.plan.Role.F1;
+import static dev.assay.core.plan.Role.F2;
+import static dev.assay.core.plan.Role.LEADER;
+import static dev.assay.core.plan.Role.OTHER;
+import static dev.assay.core.plan.Role.PEER;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.plan.Cue;
+import dev.assay.core.plan.Role;
+import dev.assay.nemesis.StretchBuilder.Way;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/**
+ * Writes one stretch from two kinds of move. A <em>turn</em> removes a node and lets the one that
+ * was out return, so that successive quorums share as little as possible. A {@link Deviation}
+ * strikes at an event. Each walk uses a random subset of the moments, moves and ways (swarm
+ * testing).
+ */
+final class Walk {
+  /** An election or a catch-up has about this many events. */
+  static final int EVENTS = 12;
+
+  /** The most writes while a snapshot is awaited. */
+  private static final int SNAPSHOT_WRITES = 700;
+
+  private final StretchBuilder steps;
+  private final Walks.Server server;
+  private final RandomGenerator random;
+  private final List<Way> ways;
+  private final List<Deviation> deviations;
+  private final List<Integer> spare;
+
+  /** The faults that keep a node out, and the deviations that are still in effect. */
+  private List<Integer> out = List.of();
+
+  private final List<List<Integer>> lingering = new ArrayList<>();
+
+  /** A period in which the nodes exchange more than heartbeats. */
+  enum Occasion {
+    WRITE,
+    ELECTION,
+    RESTART,
+    CATCH_UP,
+    SNAPSHOT
+  }
+
+  /** When a move is made. */
+  private enum Moment {
+    /** During whatever the previous move has set off. */
+    AFTERMATH,
+    MID_WRITE,
+    LED,
+    WRITTEN
+  }
+
+  Walk(StretchBuilder steps, Walks.Server server, RandomGenerator random) {
+    this.steps = steps;
+    this.server = server;
+    this.random = random;
+    this.ways = subset(List.of(Way.CUT, Way.CUT, Way.CUT, Way.PAUSE, Way.KILL, Way.POWER));
+    this.deviations = subset(List.of(Deviation.values()));
+    cues(keysPerLeader(any(2, 3, 4)), writes(any(1, 2)), IDLE_CLIENTS, SLOW_LINKS);
+    List<Role> others =
+        IntStream.range(server.nodes() / 2 + 2, server.nodes()).mapToObj(Role::follower).toList();
+    this.spare = steps.remove(steps.prefer(Way.CUT), others);
+  }
+
+  /** Lets the idle nodes show their heartbeats, and then measures an election. */
+  void election() {
+    cues(percentOfElection(200));
+    out = steps.remove(steps.prefer(Way.CUT), LEADER);
+    cues(watch(Cue.NEVER), ONLY_READS, A_LEADER, LEADER_READ, writes(1), writes(1));
+  }
+
+  void random() {
+    List<Moment> moments = subset(List.of(Moment.values()));
+    int deviating = any(0, 25, 50, 75);
+    boolean onlyLeaders = random.nextBoolean();
+    if (server.compacts() && random.nextInt(8) == 0) {
+      begin(Occasion.SNAPSHOT, someEvent());
+      deviate(any(deviations), true);
+    }
+    background();
+    for (int move = any(3, 5, 7); move > 0; move--) {
+      // Without an acknowledged write, there is nothing to lose.
+      Moment moment = move % 4 == 0 ? Moment.WRITTEN : any(moments);
+      boolean atEvent =
+          await(out.isEmpty() && moment == Moment.AFTERMATH ? Moment.MID_WRITE : moment);
+      if (!lingering.isEmpty() && random.nextInt(3) < lingering.size()) {
+        steps.heal(lingering.removeFirst());
+        cues(any(List.of(), List.of(percentOfElection(5), ALL_READ, IDLE_CLIENTS)));
+      } else if (atEvent && random.nextInt(100) < deviating) {
+        deviate(any(deviations), true);
+      } else if (onlyLeaders) {
+        turn(atEvent ? any(LEADER, LEADER, ACTOR) : LEADER);
+      } else {
+        turn(atEvent ? any(ACTOR, PEER, OTHER) : any(LEADER, F1, F2));
+      }
+    }
+    cues(A_LEADER, LEADER_READ, writes(1));
+    lingering.forEach(steps::heal);
+    cues(lingering.isEmpty() ? List.of() : List.of(percentOfElection(10), writes(1), ALL_READ));
+  }
+
+  /** Some faults matter only if they last for several moves. */
+  private void background() {
+    int drawn = random.nextInt(6);
+    if (drawn < 2 && server.datagrams()) {
+      lingering.add(steps.weaken(FaultKind.DATAGRAMS, List.of(LEADER), Map.of()));
+      cues(keysPerLeader(any(1, 2)), writes(2), writes(2), writes(2));
+    } else if (drawn == 2) {
+      lingering.add(
+          steps.weaken(FaultKind.CLOCK_JUMP, List.of(LEADER), Map.of("offsetMillis", 60_000L)));
+    }
+  }
+
+  /** One deviation at the event with this number, and then a quorum without the leader. */
+  void single(Occasion occasion, int event, Deviation deviation) {
+    begin(occasion, event);
+    deviate(deviation, false);
+    await(any(Moment.LED, Moment.WRITTEN));
+    turn(any(LEADER, LEADER, ACTOR, PEER));
+    cues(A_LEADER, LEADER_READ, writes(1));
+  }
+
+  /** Sets an occasion off, and waits for one of its events. */
+  private void begin(Occasion occasion, int event) {
+    switch (occasion) {
+      case WRITE -> out = random.nextBoolean() ? remove(any(F1, F2)) : out;
+      case ELECTION -> out = remove(LEADER);
+      case RESTART -> steps.heal(steps.remove(steps.prefer(Way.POWER, Way.KILL), any(LEADER, F1)));
+      case CATCH_UP, SNAPSHOT -> {
+        List<Integer> absent = remove(any(LEADER, F1, F2));
+        cues(unansweredWrites(any(0, 2)), A_LEADER, writes(3));
+        if (occasion == Occasion.SNAPSHOT) {
+          // The first snapshot may leave a part of the log.
+          cues(keysPerLeader(6), compaction(SNAPSHOT_WRITES), writes(5));
+          cues(
+              compaction(any(0, SNAPSHOT_WRITES)),
+              writes(5),
+              keysPerLeader(2),
+              IDLE_CLIENTS,
+              SLOW_LINKS);
+        }
+        steps.heal(absent);
+      }
+    }
+    cues(
+        watch(event),
+        A_LEADER,
+        percentOfElection(occasion == Occasion.WRITE ? 0 : 20),
+        writes(2),
+        EVENT);
+  }
+
+  /** Returns whether the moment is an event. */
+  private boolean await(Moment moment) {
+    cues(
+        switch (moment) {
+          case AFTERMATH ->
+              List.of(watch(someEvent()), A_LEADER, percentOfElection(10), writes(1), EVENT);
+          case MID_WRITE ->
+              List.of(A_LEADER, watch(any(1, 2, 3, 4, 5, 6)), writes(any(1, 2)), EVENT);
+          case LED -> any(List.of(A_LEADER), List.of(A_LEADER, LEADER_READ));
+          case WRITTEN -> List.of(A_LEADER, writes(any(1, 1, 2, 4)));
+        });
+    cues(any(IDLE_CLIENTS, IDLE_CLIENTS, IDLE_CLIENTS, ONLY_READS, ONLY_READS, USUAL_MIX));
+    return moment == Moment.AFTERMATH || moment == Moment.MID_WRITE;
+  }
+
+  private void turn(Role victim) {
+    List<Integer> former = out;
+    out = remove(victim);
+    cues(unansweredWrites(any(0, 0, 1, 3)));
+    cues(percentOfElection(any(0, 0, 0, 60, 130)));
+    steps.heal(former);
+  }
+
+  /** A cut holds the node's messages, or loses them. */
+  private List<Integer> remove(Role victim) {
+    Way way = steps.prefer(any(ways));
+    if (way != Way.CUT || random.nextInt(3) > 0) {
+      return steps.remove(way, victim);
+    }
+    if (server.datagrams()) {
+      return steps.dropAll(victim);
+    }
+    List<Integer> cut = steps.remove(way, victim);
+    List<Role> roles = victim.isOfEvent() ? List.of(ACTOR, PEER, OTHER) : List.of(LEADER, F1, F2);
+    steps.heal(steps.reset(victim, roles.stream().filter(role -> !role.equals(victim)).toList()));
+    return cut;
+  }
+
+  private void deviate(Deviation deviation, boolean mayLinger) {
+    List<Integer> faults = deviation.begin(steps, server.datagrams(), random);
+    if (mayLinger && deviation.lingers() && random.nextBoolean()) {
+      lingering.add(faults);
+      return;
+    }
+    // A restarted node may meet the one that was out, instead of its former peer.
+    if (mayLinger && !deviation.lingers() && random.nextInt(3) == 0) {
+      turn(PEER);
+    }
+    cues(deviation.end(random));
+    steps.heal(faults);
+  }
+
+  /** Lets each node complete a bare quorum with one that is behind, and reads all keys there. */
+  void tour() {
+    cues(SWEEP);
+    for (int round = 1; round < server.nodes() - (spare.isEmpty() ? 0 : 2); round++) {
+      List<Integer> behind = steps.remove(steps.prefer(Way.CUT), F1);
+      steps.heal(out);
+      cues(A_LEADER, writes(1), A_LEADER, writes(1));
+      out = steps.remove(steps.prefer(Way.CUT), LEADER);
+      steps.heal(behind);
+      cues(A_LEADER, writes(1), SWEEP);
+    }
+  }
+
+  private void cues(Cue... more) {
+    cues(List.of(more));
+  }
+
+  /** A cue with the number 0 stands for none. */
+  private void cues(List<Cue> more) {
+    steps.await(more.stream().filter(cue -> !cue.text().endsWith(":0")).toList());
+  }
+
+  /** Early events are the likelier ones. */
+  private int someEvent() {
+    return 1 + random.nextInt(any(EVENTS / 2, EVENTS, 2 * EVENTS));
+  }
+
+  /** At least one of the choices. */
+  private <T> List<T> subset(List<T> choices) {
+    List<T> shuffled = new ArrayList<>(choices);
+    Collections.shuffle(shuffled, Random.from(random));
+    return shuffled.subList(0, 1 + random.nextInt(choices.size()));
+  }
+
+  private <T> T any(List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
+  }
+
+  @SafeVarargs
+  private <T> T any(T first, T second, T... more) {
+    int at = random.nextInt(2 + more.length);
+    return at == 0 ? first : at == 1 ? second : more[at - 2];
+  }
+}

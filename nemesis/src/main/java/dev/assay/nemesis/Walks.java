@@ -1,0 +1,76 @@
+package dev.assay.nemesis;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.plan.Stretch;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * Draws stretches that know nothing of the protocol. They wait for exact events, and so need
+ * virtual time.
+ */
+public record Walks(List<String> kinds, Server server) {
+  /** The number of {@link #single} stretches. */
+  public static final int SINGLES =
+      Walk.Occasion.values().length * Walk.EVENTS * Deviation.values().length;
+
+  /**
+   * What earlier runs have shown of the server.
+   *
+   * @param datagrams whether its nodes send one another datagrams
+   * @param compacts whether it may take a snapshot within some hundred writes
+   */
+  public record Server(int nodes, boolean datagrams, boolean compacts) {}
+
+  /** Those of the allowed kinds that walks use. */
+  public static List<String> usable(List<String> allowed) {
+    List<String> ofChains = Stretches.usable(allowed);
+    return allowed.stream()
+        .filter(kind ->
+            ofChains.contains(kind) || (!ofChains.isEmpty() && kind.equals(FaultKind.RESET.word())))
+        .toList();
+  }
+
+  /** A run's first stretch, which measures an election. */
+  public Stretch election(long number, RandomGenerator random) {
+    return write(number, random, Walk::election);
+  }
+
+  public Stretch random(long number, RandomGenerator random) {
+    return write(number, random, Walk::random);
+  }
+
+  /** The stretch at this index among all single deviations at each event of each occasion. */
+  public Stretch single(long number, int index, RandomGenerator random) {
+    List<Deviation> deviations = List.of(Deviation.values());
+    Deviation deviation = deviations.get(index % deviations.size());
+    int event = 1 + index / deviations.size() % Walk.EVENTS;
+    Walk.Occasion drawn =
+        List.of(Walk.Occasion.values()).get(index / deviations.size() / Walk.EVENTS);
+    Walk.Occasion occasion =
+        drawn == Walk.Occasion.SNAPSHOT && !server.compacts ? Walk.Occasion.CATCH_UP : drawn;
+    return write(number, random, walk -> walk.single(occasion, event, deviation));
+  }
+
+  /** A run's last stretch, which exposes the damage that the others have left. */
+  public Stretch tour(long number, RandomGenerator random) {
+    return write(number, random, Walk::tour);
+  }
+
+  /** Only the steps of one deviation, to be inserted into a stretch. It may have none. */
+  public Stretch deviation(long number, RandomGenerator random) {
+    StretchBuilder steps = new StretchBuilder(number, kinds, random);
+    Deviation deviation =
+        List.of(Deviation.values()).get(random.nextInt(Deviation.values().length));
+    var _ = deviation.begin(steps, server.datagrams, random);
+    steps.await(deviation.end(random));
+    return steps.build();
+  }
+
+  private Stretch write(long number, RandomGenerator random, Consumer<Walk> moves) {
+    StretchBuilder steps = new StretchBuilder(number, kinds, random);
+    moves.accept(new Walk(steps, server, random));
+    return steps.build();
+  }
+}
