@@ -89,7 +89,8 @@ final class DeviationsIT {
 
   @Test
   void realTimeRefusesEvents() throws IOException, InterruptedException {
-    AssayProcess run = run("process", ELECTION + atEventOfAWrite("pause", 1, ""));
+    assumeTrue(Backends.NAMESPACE.unavailable().isEmpty(), Backends.NAMESPACE.unavailable());
+    AssayProcess run = run("namespace", ELECTION + atEventOfAWrite("pause", 1, ""));
     assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(64);
     assertThat(run.err()).contains("needs --cluster virtual");
   }

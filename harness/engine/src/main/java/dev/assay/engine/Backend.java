@@ -69,7 +69,9 @@ public interface Backend {
     /** A seed repeats a run exactly. */
     EXACT_REPLAY,
     /** Disk faults and crash states need no FUSE. */
-    UNMOUNTED_DISKS
+    UNMOUNTED_DISKS,
+    /** Cues can wait for single messages and disk calls. */
+    NODE_EVENTS
   }
 
   boolean supports(Feature feature);

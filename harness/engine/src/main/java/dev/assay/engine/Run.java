@@ -16,7 +16,6 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.Workload;
-import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.Recording;
 import dev.assay.engine.backend.StretchDecision;
 import dev.assay.engine.backend.StretchDecision.Origin;
@@ -138,7 +137,7 @@ public final class Run {
       UsageException.refuse(!why.isEmpty(), "the plan has stretches, but " + why);
       UsageException.refuse(
           Plan.of(asked.faults().plan()).needsEvents()
-              && !hosting.name().equals(Backends.VIRTUAL.name()),
+              && !hosting.supports(Backend.Feature.NODE_EVENTS),
           "the plan waits for events of the nodes, which needs --cluster virtual");
     }
   }

@@ -228,7 +228,10 @@ public final class StretchSteps {
       case "readonly" -> "allowed only reads";
       case "usual" -> "allowed all operations";
       case "burst" -> "started a burst of writes";
-      case "keys", "lag" -> "";
+      case "sweep" -> "read all keys from the leader";
+      case "watch" -> "watched for the nodes' event number " + number;
+      case "compaction" -> "wrote until a node replaced a file";
+      case "keys", "lag", "event" -> "";
       default -> "waited for the cue " + cue;
     };
   }

@@ -149,9 +149,17 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         .words(noChains ? List.of("--no-chains") : List.of());
   }
 
-  /**
-   * Shards may choose different hostings, so their parts name the target that was {@code asked}.
-   */
+  /** Shards may choose different hostings, so their parts name the target that was asked for. */
+  private PartFile part(Target asked) {
+    return new PartFile(
+        out,
+        shard,
+        command(asked).option("--waivers", waiverFile) + " --seed " + asked.place().seed(),
+        asked.kinds().toString(),
+        shard == null ? 1 : shard.parts(),
+        "shard");
+  }
+
   private int explore(
       Target asked, HostingChoice choice, Stopwatch begun, Waivers waivers, Lanes lanes)
       throws IOException, InterruptedException {
@@ -159,14 +167,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     long from = asked.place().seed();
     String command = command(explored).toString();
     String again = command(explored).option("--waivers", waiverFile).toString();
-    PartFile part =
-        new PartFile(
-            out,
-            shard,
-            command(asked).option("--waivers", waiverFile) + " --seed " + from,
-            asked.kinds().toString(),
-            shard == null ? 1 : shard.parts(),
-            "shard");
+    PartFile part = part(asked);
     Path folder =
         resume == null
             ? ResultFiles.folder(part.folder(), "explore", new Stopwatch().began(), from)

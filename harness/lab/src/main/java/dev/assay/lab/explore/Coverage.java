@@ -38,7 +38,7 @@ final class Coverage {
   Seen add(Outcome outcome) {
     Job job = outcome.job();
     Seen seen = outcome.seen();
-    if (job.finding() > 0 || job.purpose() == Purpose.STRETCH || job.purpose() == Purpose.DEVIATE) {
+    if (job.finding() > 0 || Set.of(Purpose.STRETCH, Purpose.DEVIATE).contains(job.purpose())) {
       return new Seen(
           List.of(),
           List.of(),
@@ -60,13 +60,19 @@ final class Coverage {
     if (job.state() != null) {
       return Seen.NOTHING.with(newPoints, newStates);
     }
+    return addLive(outcome, newPoints, newStates);
+  }
+
+  /** Adds the log lines and roles of a live trial, and keeps its script if anything is new. */
+  private Seen addLive(Outcome outcome, List<CrashPoint> newPoints, List<StateCut> newStates) {
+    Seen seen = outcome.seen();
     List<Integer> newLines =
         seen.templates().stream()
             .filter(line -> templates.size() < MOST_TEMPLATES && templates.add(line))
             .toList();
     boolean newRoles = !seen.roles().isEmpty() && roles.add(seen.roles());
     if ((newRoles || !newPoints.isEmpty() || !newLines.isEmpty()) && outcome.proven()) {
-      kept.add(job.script());
+      kept.add(outcome.job().script());
       kept.subList(0, Math.max(0, kept.size() - MOST_KEPT)).clear();
     }
     return new Seen(
