@@ -6,8 +6,10 @@ import dev.assay.engine.backend.RunSeries;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -59,12 +61,16 @@ public final class Trials {
   }
 
   public Trials(int threads, Duration budget) {
-    this(threads, budget, new Stopwatch());
+    this(threads, budget, Duration.ZERO);
   }
 
-  /** Measures the budget on a stopwatch that may have run for a while. */
-  public Trials(int threads, Duration budget, Stopwatch begun) {
-    this(threads, budget, begun::nanos, 0);
+  /** Counts {@code spent} against the budget, but leaves at least half of that. */
+  public Trials(int threads, Duration budget, Duration spent) {
+    this(
+        threads,
+        budget,
+        new Stopwatch()::nanos,
+        -Collections.min(List.of(spent, budget.dividedBy(2))).toNanos());
   }
 
   /** Measures the budget on the clock {@code nanos}, which is read on any thread. */

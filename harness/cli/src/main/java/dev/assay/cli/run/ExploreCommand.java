@@ -114,7 +114,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     return explore(
         asked,
         choice,
-        begun,
+        Duration.ofMillis(begun.millis()),
         waivers,
         parallel != null || target.sharesMachines() ? Lanes.exactly(atOnce) : usual);
   }
@@ -161,7 +161,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
   }
 
   private int explore(
-      Target asked, HostingChoice choice, Stopwatch begun, Waivers waivers, Lanes lanes)
+      Target asked, HostingChoice choice, Duration controls, Waivers waivers, Lanes lanes)
       throws IOException, InterruptedException {
     Target explored = choice.target();
     long from = asked.place().seed();
@@ -182,8 +182,8 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     notice("explore " + folder + ", seed " + from);
     why.forEach(line -> notice(line));
     Duration startup =
-        Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime() - begun.millis());
-    Trials trials = new Trials(lanes.most(), budget, begun);
+        Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()).minus(controls);
+    Trials trials = new Trials(lanes.most(), budget, controls);
     try (Interruption _ = trials.cancelOnInterrupt()) {
       var progress = new ExploreProgress(dataLimit());
       ExploreTable table = explorer.run(trials, startup, lanes, mostFindings, progress, _ -> {});
