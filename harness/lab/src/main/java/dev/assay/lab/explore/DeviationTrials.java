@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,9 @@ final class DeviationTrials implements TrialSource {
 
   /** After this many misses in a row, a kind of fault, a snapshot or an election is given up. */
   private static final int MOST_MISSES = 3;
+
+  /** So many successive stretches have each chain. */
+  private static final int ROUND = 50;
 
   private final Target target;
   private final Seed seed;
@@ -123,6 +127,20 @@ final class DeviationTrials implements TrialSource {
         .plus(walks.election(1, random));
   }
 
+  /**
+   * The chains in turn. Few of them have datagrams, so a server that uses those gets them more
+   * often.
+   */
+  private Script chain(Script empty, long turn, Walks walks) {
+    var chains = new Stretches(Stretches.usable(walks.kinds()), target.place().nodes(), seed);
+    Script usual = empty.plus(chains.draw(2 + turn, false));
+    return LongStream.range(0, datagrams && turn % 2 == 0 ? ROUND : 0)
+        .mapToObj(at -> empty.plus(chains.draw(2 + turn * ROUND + at, false)))
+        .filter(each -> each.kinds().contains(FaultKind.DATAGRAMS.word()))
+        .findFirst()
+        .orElse(usual);
+  }
+
   private static long nextNumber(Script script) {
     return script.stretches().getLast() + 1;
   }
@@ -142,8 +160,7 @@ final class DeviationTrials implements TrialSource {
     if (index % 4 != 3 || !target.reach().chains()) {
       return empty.plus(walks.random(number, random));
     }
-    var chains = new Stretches(Stretches.usable(walks.kinds()), target.place().nodes(), seed);
-    Script chain = empty.plus(chains.draw(2 + index / 4, false)).inStretch(number);
+    Script chain = chain(empty, index / 4, walks).inStretch(number);
     if (chain.steps().isEmpty()) {
       return chain;
     }
