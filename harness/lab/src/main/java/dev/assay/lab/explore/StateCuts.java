@@ -39,8 +39,9 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
       return List.of();
     }
     if (point.phase().startsWith(Scenarios.AFTER_UNSYNCED)) {
+      // The node that was killed may have either role, and may sync new data only late.
       return loss == DiskLoss.UNSYNCED
-          ? List.of(StateTrials.SPECIAL + Scenarios.AFTER_UNSYNCED + " " + point.file())
+          ? List.of(StateTrials.SPECIAL + point.phase() + " " + point.role() + " " + point.file())
           : List.of();
     }
     return loss == simplest && SPECIAL.contains(loss)
