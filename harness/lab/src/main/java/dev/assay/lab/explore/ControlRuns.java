@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
 
 /**
  * Two runs with one seed on virtual time. They pass if their hashes are equal, and each needs less
- * processor time than it would last on real time. Processor time is measured instead of wall time,
- * so that a busy machine makes the same choice as an idle one.
+ * processor time than it is estimated to last on real time. Processor time depends less on the
+ * machine's load than wall time does, but it too grows on a busy machine.
  */
 record ControlRuns(Target target) {
   private static final int RUNS = 2;
@@ -83,6 +83,11 @@ record ControlRuns(Target target) {
       ended = threads.awaitTermination(SAMPLE.toMillis(), TimeUnit.MILLISECONDS);
       millis = used.millis() / RUNS;
     } while (!ended && millis <= REAL_MILLIS && wall.millis() < LIMIT.toMillis());
+    if (!ended && millis <= REAL_MILLIS) {
+      return new Result(
+          false,
+          "the control runs on virtual time did not end within " + LIMIT.toMinutes() + " minutes");
+    }
     List<Control> controls = new ArrayList<>();
     for (Future<Control> run : ended ? runs : List.<Future<Control>>of()) {
       if (run.state() != Future.State.SUCCESS) {
@@ -100,7 +105,7 @@ record ControlRuns(Target target) {
 
   /** {@code controls} is empty if they were cut short, after {@code millis} each. */
   static Result result(List<Control> controls, long millis) {
-    String real = "about " + REAL_MILLIS / 1_000 + " s on real time";
+    String real = "an estimated " + REAL_MILLIS / 1_000 + " s on real time";
     if (controls.isEmpty() || millis > REAL_MILLIS) {
       return new Result(false, "virtual time is slower, for a control run that takes " + real);
     }
