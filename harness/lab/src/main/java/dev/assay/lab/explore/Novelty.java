@@ -20,6 +20,9 @@ final class Novelty {
   private static final int MOST_PAIRS = 200_000;
   private static final int MOST_PLACES = 2_000;
 
+  /** A pair that this many trials have reached is not worth a return. */
+  private static final int COMMON = 4;
+
   /** Novelty is rising while the last quarter of the trials adds this share, in percent. */
   private static final int RISING_PERCENT = 5;
 
@@ -43,11 +46,6 @@ final class Novelty {
       this.script = script;
       this.sighting = sighting;
     }
-
-    /** The steps that lead to it. */
-    Script prefix() {
-      return script.first(sighting.step());
-    }
   }
 
   /** Returns the sightings that are new, or still rare enough to matter for {@link #draw}. */
@@ -56,7 +54,7 @@ final class Novelty {
     List<Trace.Sighting> rare = new ArrayList<>();
     for (Trace.Sighting each : sightings) {
       int before = trialsWith.getOrDefault(each.hash(), 0);
-      if (before < 4 && trialsWith.size() < MOST_PAIRS) {
+      if (before < COMMON && trialsWith.size() < MOST_PAIRS) {
         trialsWith.put(each.hash(), before + 1);
         rare.add(each);
         ofLines += before == 0 && each.ofLines() ? 1 : 0;
@@ -69,7 +67,7 @@ final class Novelty {
         }
       }
     }
-    places.removeIf(place -> trialsWith.getOrDefault(place.sighting.hash(), 0) >= 4);
+    places.removeIf(place -> trialsWith.getOrDefault(place.sighting.hash(), 0) >= COMMON);
     places.subList(0, Math.max(0, places.size() - MOST_PLACES)).clear();
     growth.add(trialsWith.size());
     return rare;
