@@ -3,6 +3,9 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.history.History;
 import dev.assay.cluster.linux.Program;
 import dev.assay.engine.backend.Backends;
 import java.io.IOException;
@@ -10,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -124,6 +128,20 @@ final class VirtualTimeIT {
     Files.writeString(folder.resolve("faults"), "reset 500 50 roles=n2\nreset 900 50 roles=n3\n");
     AssayProcess run = assay("run --file assay.yaml --cluster virtual --seed 1 --schedule faults");
     assertThat(run.out()).as(run.err()).contains("2 asked, 2 proven (reset)");
+  }
+
+  /** The heal of a disk error kills and starts the node at one instant. */
+  @Test
+  void anExitPrecedesTheRestartInTheHistory() throws IOException, InterruptedException {
+    describeStore("exec python3 store.py {{name}} {{data}}");
+    Files.writeString(folder.resolve("faults"), "disk-error 500 500 roles=n1\n");
+    AssayProcess run = assay("run --file assay.yaml --cluster virtual --seed 1 --schedule faults");
+    assertThat(History.read(latest().resolve("history.jsonl")).entries())
+        .as(run.out() + run.err())
+        .filteredOn(entry -> entry.actor().toString().equals("n1"))
+        .map(Entry::f)
+        .filteredOn(Set.of(Events.STARTED, Events.DIED)::contains)
+        .containsExactly(Events.STARTED, Events.DIED, Events.STARTED);
   }
 
   @Test

@@ -66,6 +66,11 @@ final class NodeProcess implements FaultyNode {
   private volatile @Nullable ServerLifetime life;
   private boolean retired;
 
+  /** The latest server until its exit is reported; guarded by {@link #reporting}. */
+  private @Nullable ServerLifetime unreported;
+
+  private final Object reporting = new Object();
+
   /** Creates a node without starting it. {@code first} is its plan until it is upgraded. */
   NodeProcess(
       PlannedNode node,
@@ -167,8 +172,13 @@ final class NodeProcess implements FaultyNode {
     if (retired) {
       throw new IOException("Assay is already stopping the nodes");
     }
-    if (life != null && life.running()) {
-      throw new IllegalStateException(name() + " is already running");
+    ServerLifetime previous = life;
+    if (previous != null) {
+      if (previous.running()) {
+        throw new IllegalStateException(name() + " is already running");
+      }
+      // Its watcher may not have looked yet, and the history must have the exit first.
+      died(previous);
     }
     SystemUnderTest.Command command =
         devices.configure(name(), () -> server().launcher().command(version));
@@ -177,6 +187,9 @@ final class NodeProcess implements FaultyNode {
         new ServerLifetime(
             process, processes, placement.namespace(plan), plan.clientPort(), this::writeDown);
     life = started;
+    synchronized (reporting) {
+      unreported = started;
+    }
     var _ = process.onExit().thenRunAsync(() -> watch(started), Thread::startVirtualThread);
     awaitSession(started);
     events.accept(new NodeEvent(name(), "started", true, "pid " + started.pid()));
@@ -285,13 +298,12 @@ final class NodeProcess implements FaultyNode {
 
   private void died(ServerLifetime ended) {
     OptionalInt exit = ended.exit();
-    events.accept(
-        new NodeEvent(
-            name(),
-            "died",
-            provoked(ended),
-            (exit.isPresent() ? "exit status " + exit.getAsInt() : "the server had detached")
-                + ", pid "
-                + ended.pid()));
+    String how = exit.isPresent() ? "exit status " + exit.getAsInt() : "the server had detached";
+    synchronized (reporting) {
+      if (ended.equals(unreported)) {
+        unreported = null;
+        events.accept(new NodeEvent(name(), "died", provoked(ended), how + ", pid " + ended.pid()));
+      }
+    }
   }
 }

@@ -202,6 +202,8 @@ final class VirtualNode implements FaultyNode {
   public Hosted start() throws IOException {
     if (life != null) {
       life.job.signal(SIGKILL);
+      // The exit's own task may not have run yet, and the history must have the exit first.
+      life.exited();
     }
     shared.kernel.trace.starting(guest, data());
     Command command = configure();
