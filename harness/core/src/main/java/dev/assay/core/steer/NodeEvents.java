@@ -114,7 +114,10 @@ public final class NodeEvents {
       return false;
     }
     elections.stirred(activity.node());
-    sinceStep += line ? 0 : 1;
+    if (line) {
+      return false;
+    }
+    sinceStep++;
     if (seen.size() < MOST_EVENTS) {
       seen.add(new Placed(activity, steps, sinceStep));
     }
@@ -122,7 +125,7 @@ public final class NodeEvents {
       lastPeers.put(activity.node(), activity.peer());
       lastPeers.put(activity.peer(), activity.node());
     }
-    if (line || left <= 0) {
+    if (left <= 0) {
       return false;
     }
     actor = activity.node();
@@ -176,12 +179,11 @@ public final class NodeEvents {
     Map<Integer, Reached.Pair> pairs = new LinkedHashMap<>();
     Map<String, Integer> previous = new TreeMap<>();
     for (Placed each : seen) {
-      boolean line = each.activity.kind() == Activity.Kind.LOG_LINE;
       int shape = shapes.of(each.activity);
-      Integer before = previous.put(each.activity.node() + " " + line, shape);
+      Integer before = previous.put(each.activity.node(), shape);
       int hash = 1_000_003 * (before == null ? 0 : before) + shape;
       if (pairs.size() < MOST_PAIRS) {
-        pairs.putIfAbsent(hash, new Reached.Pair(hash, line, each.step, each.event));
+        pairs.putIfAbsent(hash, new Reached.Pair(hash, each.step, each.event));
       }
     }
     return new Reached(List.copyOf(pairs.values()), compactions, missedCompactions, datagrams);

@@ -23,12 +23,12 @@ public record Reached(
   private static final String DATAGRAMS = "datagrams";
 
   /**
-   * Two successive events of a node, or two kinds of log line, where they first occurred.
+   * Two successive events of a node, where they first occurred.
    *
    * @param step how many injections and heals had completed
    * @param event how many events had followed the last of those
    */
-  public record Pair(int hash, boolean ofLines, int step, int event) {}
+  public record Pair(int hash, int step, int event) {}
 
   /** Adds its fields to those of the {@link Events#PACE} event. */
   public void addTo(Map<String, Object> pace) {
@@ -38,7 +38,7 @@ public record Reached(
     pace.put(
         PAIRS,
         pairs.stream()
-            .flatMapToInt(it -> IntStream.of(it.hash, it.ofLines ? 1 : 0, it.step, it.event))
+            .flatMapToInt(it -> IntStream.of(it.hash, it.step, it.event))
             .asLongStream()
             .boxed()
             .toList());
@@ -58,8 +58,8 @@ public record Reached(
         ((List<?>) Objects.requireNonNull(fields.get(PAIRS)))
             .stream().mapToInt(each -> ((Number) each).intValue()).toArray();
     List<Pair> pairs = new ArrayList<>();
-    for (int at = 0; at + 3 < numbers.length; at += 4) {
-      pairs.add(new Pair(numbers[at], numbers[at + 1] == 1, numbers[at + 2], numbers[at + 3]));
+    for (int at = 0; at + 2 < numbers.length; at += 3) {
+      pairs.add(new Pair(numbers[at], numbers[at + 1], numbers[at + 2]));
     }
     return new Reached(
         pairs,

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * The pairs of events and of log lines that the search has seen, and the places where the rarest
- * first appeared. A trial can return to such a place, because its seed and script repeat it.
+ * The pairs of successive events that the search has seen, and the places where the rarest first
+ * appeared. A trial can return to such a place, because its seed and script repeat it.
  */
 final class Novelty {
   private static final int MOST_PAIRS = 200_000;
@@ -33,8 +33,6 @@ final class Novelty {
 
   /** The number of known pairs after each trial. */
   private final List<Integer> growth = new ArrayList<>();
-
-  private int ofLines;
 
   /** Where a trial has seen something new. */
   static final class Place {
@@ -57,7 +55,6 @@ final class Novelty {
       if (before < COMMON && trialsWith.size() < MOST_PAIRS) {
         trialsWith.put(each.hash(), before + 1);
         rare.add(each);
-        ofLines += before == 0 && each.ofLines() ? 1 : 0;
         if (before == 0
             && returnable
             && each.step() > 0
@@ -104,11 +101,7 @@ final class Novelty {
   String note() {
     int all = trialsWith.size();
     String reached =
-        String.format(
-            Locale.ROOT,
-            "They reached %,d pairs of successive events and %,d of log lines. ",
-            all - ofLines,
-            ofLines);
+        String.format(Locale.ROOT, "They reached %,d pairs of successive events. ", all);
     if (growth.size() < 4) {
       return reached + "That is too few trials to see a trend, so a longer search should pay.";
     }

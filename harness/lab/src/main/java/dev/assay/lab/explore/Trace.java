@@ -44,7 +44,7 @@ record Trace(
    * @param step the index of the script's step that was waiting; 0 if that is not known
    * @param event how many events that step had waited for
    */
-  record Sighting(int hash, boolean ofLines, int step, int event) {}
+  record Sighting(int hash, int step, int event) {}
 
   /** The smallest script that shows a violation with this seed, and without omitting operations. */
   record Shrunk(Script script, long seed, boolean minimal) {}
@@ -82,11 +82,7 @@ record Trace(
     List<Sighting> sightings =
         reached.pairs().stream()
             .map(pair ->
-                new Sighting(
-                    pair.hash(),
-                    pair.ofLines(),
-                    waiting(script, answers, pair.step()),
-                    pair.event()))
+                new Sighting(pair.hash(), waiting(script, answers, pair.step()), pair.event()))
             .toList();
     return new Trace(
         systemCalls,

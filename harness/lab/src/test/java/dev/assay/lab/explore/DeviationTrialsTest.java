@@ -43,7 +43,7 @@ final class DeviationTrialsTest {
     List<Outcome> outcomes = new ArrayList<>();
     while (outcomes.size() < trials) {
       Job job = search.start();
-      var sighting = new Trace.Sighting(job.script().hashCode(), false, 1, 3);
+      var sighting = new Trace.Sighting(job.script().hashCode(), 1, 3);
       outcomes.add(valid(job, List.of(sighting), List.of(), millis.nextLong(100, 60_000)));
       search.end(outcomes.getLast());
     }
@@ -81,7 +81,7 @@ final class DeviationTrialsTest {
     for (int trial = 0; trial < 11; trial++) {
       Job job = next(first);
       List<Trace.Sighting> seen =
-          List.of(new Trace.Sighting(0, true, 1, 1), new Trace.Sighting(trial + 1, false, 2, 2));
+          List.of(new Trace.Sighting(0, 1, 1), new Trace.Sighting(trial + 1, 2, 2));
       Outcome outcome = valid(job, seen, List.of(), 1);
       resumed.started(job);
       var _ = resumed.add(outcome.with(Seen.NOTHING.traced(first.add(outcome)), 0));
@@ -95,7 +95,7 @@ final class DeviationTrialsTest {
     DeviationTrials source = new DeviationTrials(TARGET, WHOLE);
     Job parent = next(source);
     int at = parent.script().keeping(List.of(1L)).steps().size() + 1;
-    var _ = source.add(valid(parent, List.of(new Trace.Sighting(7, false, at, 5)), List.of(), 1));
+    var _ = source.add(valid(parent, List.of(new Trace.Sighting(7, at, 5)), List.of(), 1));
     Script child =
         Stream.generate(() -> next(source).script())
             .limit(4)
@@ -122,7 +122,7 @@ final class DeviationTrialsTest {
   void theNoteSaysWhetherNoveltyIsStillRising() {
     Novelty novelty = new Novelty();
     for (int trial = 0; trial < 40; trial++) {
-      var sighting = new Trace.Sighting(Math.min(trial, 19), false, 0, 0);
+      var sighting = new Trace.Sighting(Math.min(trial, 19), 0, 0);
       var _ = novelty.add(Script.of("register"), List.of(sighting), false);
       if (trial == 19) {
         assertThat(novelty.note()).contains("20 pairs", "added 25 %", "still rising");
@@ -177,8 +177,7 @@ final class DeviationTrialsTest {
         assertThat(script.open()).as("seed %d", seed).isEmpty();
         assertThat(target.schedule(script)).hasSizeLessThan(1 << 16);
         assertThat(Plan.of(target.run(script, 1).plan()).needsEvents()).isTrue();
-        var _ =
-            source.add(valid(job, List.of(new Trace.Sighting(trial, false, 1, 1)), List.of(), 1));
+        var _ = source.add(valid(job, List.of(new Trace.Sighting(trial, 1, 1)), List.of(), 1));
       }
     }
   }
