@@ -44,7 +44,7 @@ public final class MySqlSystem extends SqlSystem {
 
   /**
    * Galera may roll a transaction back after one statement of a request, and still acknowledge the
-   * commit that follows in that request (docs/found.md).
+   * commit that follows in that request (examples/servers/galera/README.md).
    */
   private volatile boolean galera;
 
