@@ -137,6 +137,20 @@ final class Call implements IntConsumer {
     return Bytes.ofLongs(nanos / SECOND, nanos % SECOND / unit);
   }
 
+  /**
+   * Records that the answer differs from Linux's. If the guest then exits or stalls, that does not
+   * count against the server. {@code what} follows the guest's name, as in {@link Gaps.Met}.
+   */
+  void noteGap(String what) {
+    kernel.gaps.note(guest, what, false);
+  }
+
+  /** Records a refusal that some Linux systems give too, and returns that error as the result. */
+  long refuse(String what, int errno) {
+    kernel.gaps.note(guest, what, true);
+    return -errno;
+  }
+
   /** Lets the real kernel execute the call, and returns the result. */
   long execute() {
     untouched = runToExit();

@@ -3,6 +3,10 @@ package dev.assay.virtual.kernel;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.Sys;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Says how each system call is treated. One that is not listed here is a {@link Gap}. */
@@ -26,15 +30,17 @@ final class CallTable {
   /**
    * These fail with {@code ENOSYS}, as on an older kernel. Programs expect that, and do without.
    */
-  private static final String ABSENT =
-      """
-      rseq clone3 statx openat2 fchmodat2 epoll_pwait2 preadv2 pwritev2 copy_file_range pidfd_open
-      pidfd_send_signal io_uring_setup futex_waitv cachestat map_shadow_stack mseal pkey_alloc
-      name_to_handle_at get_mempolicy set_mempolicy mbind perf_event_open userfaultfd bpf
-      landlock_create_ruleset sched_getattr sched_setattr io_pgetevents
-      """;
+  private static final List<Integer> ABSENT =
+      Sys.numbers(
+          """
+          rseq clone3 statx openat2 fchmodat2 epoll_pwait2 preadv2 pwritev2 copy_file_range pidfd_open
+          pidfd_send_signal io_uring_setup futex_waitv cachestat map_shadow_stack mseal pkey_alloc
+          name_to_handle_at get_mempolicy set_mempolicy mbind perf_event_open userfaultfd bpf
+          landlock_create_ruleset sched_getattr sched_setattr io_pgetevents
+          """);
 
   private final @Nullable Handler[] handlers = new @Nullable Handler[Sys.COUNT];
+  private final boolean[] used = new boolean[Sys.COUNT];
 
   /** Returns the call's result or one of {@link Call}'s constants, or throws {@link Errno}. */
   interface Handler {
@@ -42,7 +48,6 @@ final class CallTable {
   }
 
   CallTable() {
-    on(ABSENT, _ -> -Errno.ENOSYS);
     TimeCalls.addTo(this);
     TimerCalls.addTo(this);
     FutexCalls.addTo(this);
@@ -63,11 +68,22 @@ final class CallTable {
     Sys.numbers(names).forEach(number -> handlers[number] = handler);
   }
 
+  Set<String> names(boolean onlyUsed) {
+    return IntStream.range(0, Sys.COUNT)
+        .filter(number -> handlers[number] != null && (used[number] || !onlyUsed))
+        .mapToObj(Sys::name)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
   long handle(Call call) {
     Handler handler = call.number >= 0 && call.number < Sys.COUNT ? handlers[call.number] : null;
+    if (handler == null && ABSENT.contains(call.number)) {
+      return call.refuse("made the system call " + Sys.name(call.number), Errno.ENOSYS);
+    }
     if (handler == null) {
       throw unsupported(call, "");
     }
+    used[call.number] = true;
     try {
       return handler.handle(call);
     } catch (Errno refused) {

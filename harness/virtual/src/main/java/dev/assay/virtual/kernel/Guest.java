@@ -102,6 +102,11 @@ public final class Guest {
     return ready.remove(chosen);
   }
 
+  /** How often a program has started on it while no other was running; at least 1. */
+  int starts() {
+    return kernel.isNode(name) ? Math.max(1, jobs) : 1;
+  }
+
   /** Which thread runs, and for how long. */
   RandomGenerator choices() {
     return choices;

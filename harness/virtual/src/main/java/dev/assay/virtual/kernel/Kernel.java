@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -40,6 +41,7 @@ public final class Kernel implements AutoCloseable {
   public final Timeline timeline;
   public final Network network;
   public final EventTrace trace;
+  public final Gaps gaps;
   public final Observation observation = new Observation(this);
   final Fibers fibers;
   final Tracer tracer = new Tracer();
@@ -82,6 +84,7 @@ public final class Kernel implements AutoCloseable {
     this.began = began;
     this.network = new Network(timeline, seed.fork("network"));
     this.trace = new EventTrace(timeline);
+    this.gaps = new Gaps(timeline);
     network.onSend(observation::sends);
   }
 
@@ -140,6 +143,16 @@ public final class Kernel implements AutoCloseable {
   /** Sends the changes in a folder through a disk's model. */
   public void mount(String folder, DirectDisk disk) {
     disks.put(folder, disk);
+  }
+
+  /** The names of the system calls that have a handler. */
+  public static Set<String> emulatedCalls() {
+    return new CallTable().names(false);
+  }
+
+  /** Those of the {@link #emulatedCalls} that a guest has made. */
+  public Set<String> usedCalls() {
+    return calls.names(true);
   }
 
   public void onHalt(Consumer<Halt> someone) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The numbers and names of the system calls. */
@@ -16,6 +17,9 @@ public final class Sys {
   public static final int COUNT = 512;
 
   private static final Map<String, Integer> NUMBERS = read();
+  private static final Map<Long, String> NAMES =
+      NUMBERS.keySet().stream()
+          .collect(Collectors.toMap(name -> (long) number(name), name -> name));
 
   private Sys() {}
 
@@ -45,10 +49,6 @@ public final class Sys {
   }
 
   public static String name(long number) {
-    return NUMBERS.entrySet().stream()
-        .filter(call -> call.getValue() == number)
-        .map(Map.Entry::getKey)
-        .findFirst()
-        .orElse("number " + number);
+    return NAMES.getOrDefault(number, "number " + number);
   }
 }

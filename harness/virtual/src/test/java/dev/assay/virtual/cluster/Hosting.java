@@ -13,6 +13,7 @@ import dev.assay.core.system.Bounds;
 import dev.assay.virtual.io.Pipe;
 import dev.assay.virtual.io.VirtualFile;
 import dev.assay.virtual.kernel.Fingerprint;
+import dev.assay.virtual.kernel.Gaps;
 import dev.assay.virtual.kernel.Guest;
 import dev.assay.virtual.kernel.Job;
 import dev.assay.virtual.kernel.Kernel;
@@ -49,7 +50,14 @@ final class Hosting {
   byte[] expected = {};
 
   /** {@code halt} is empty unless the kernel has ended the run. */
-  record Result(String output, int status, String halt, Fingerprint fingerprint, long nanos) {}
+  record Result(
+      String output,
+      int status,
+      String halt,
+      Fingerprint fingerprint,
+      long nanos,
+      List<Gaps.Met> gaps,
+      Set<String> calls) {}
 
   Hosting(Path folder) {
     this.folder = folder;
@@ -115,7 +123,14 @@ final class Hosting {
         status = await(machine, kernel, job, halt);
       }
       String text = output.bytes.toString(StandardCharsets.UTF_8);
-      return new Result(text, status, halt.toString(), fingerprint, machine.timeline.now());
+      return new Result(
+          text,
+          status,
+          halt.toString(),
+          fingerprint,
+          machine.timeline.now(),
+          kernel.gaps.all(),
+          kernel.usedCalls());
     }
   }
 
