@@ -2,16 +2,10 @@ package dev.assay.virtual.kernel;
 
 import dev.assay.cluster.disk.DirectDisk;
 import dev.assay.core.fault.Activity;
-import dev.assay.virtual.io.VirtualFile;
-import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.ProcStatus;
-import dev.assay.virtual.linux.RootFolder;
 import dev.assay.virtual.linux.Sys;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Opening files and changing names. On a disk with a crash model, the harness makes the change. */
 final class PathCalls {
@@ -22,20 +16,10 @@ final class PathCalls {
   private static final int TRUNCATE = 0x200;
   private static final int FOLDER = 0x10000;
   private static final int NO_FOLLOW = 0x20000;
-  private static final int CLOSING = 0x80000;
   private static final int PATH_ONLY = 0x200000;
   private static final int UNNAMED = 0x400000;
   private static final int REMOVE_FOLDER = 0x200;
   private static final int OPENAT = Sys.number("openat");
-  private static final int FCNTL = Sys.number("fcntl");
-  private static final List<String> STREAMS = List.of("/dev/stdin", "/dev/stdout", "/dev/stderr");
-  private static final Pattern DESCRIPTOR = Pattern.compile("/(?:dev|proc/self)/fd/(\\d{1,9})");
-
-  /** The other files of {@code /proc} report real times and sizes, and so do not exist. */
-  private static final Pattern STABLE =
-      Pattern.compile(
-          "/proc(/(self|thread-self|\\d+)(/(exe|cwd|maps|cmdline|environ|comm|limits|fd(/.*)?|task"
-              + "|oom_score_adj|coredump_filter))?|/sys/(?!kernel/random|fs/(file-nr|inode)).*)?");
 
   private PathCalls() {}
 
@@ -98,12 +82,9 @@ final class PathCalls {
       }
       return descriptor;
     }
-    if (call.kernel.root.fixed().containsKey(path)) {
-      long fixed = call.scratch(Bytes.ofText(RootFolder.FIXED + path));
-      return call.executeAs(OPENAT, CWD, fixed, flags & CLOSING);
-    }
-    if (path.startsWith("/dev/") || path.startsWith("/proc")) {
-      return openSpecial(call, path, flags);
+    long special = SpecialFiles.open(call, path, flags);
+    if (special != SpecialFiles.ORDINARY) {
+      return special;
     }
     if ((flags & (WRITING | CREATE | DescriptorCalls.SLOW_FLAGS)) == 0) {
       call.kernel.trace.opened(path);
@@ -135,45 +116,6 @@ final class PathCalls {
 
   private static int masked(Call call, int mode) {
     return mode & 07777 & ~Integer.parseInt("0" + ProcStatus.of(call.thread.tid).field("Umask"), 8);
-  }
-
-  private static long openSpecial(Call call, String path, int flags) {
-    if (path.equals("/dev/urandom") || path.equals("/dev/random")) {
-      return DescriptorCalls.add(call, call.execute(), new RandomFile(call.guest), false);
-    }
-    Matcher numbered = DESCRIPTOR.matcher(path);
-    int descriptor =
-        numbered.matches() ? Integer.parseInt(numbered.group(1)) : STREAMS.indexOf(path);
-    VirtualFile file = call.process.descriptors.get(descriptor);
-    if (file != null) {
-      // F_DUPFD_CLOEXEC or F_DUPFD
-      long copy = call.executeAs(FCNTL, descriptor, (flags & CLOSING) == 0 ? 0 : 1030, 0);
-      return DescriptorCalls.add(call, copy, file, file.nonBlocking);
-    }
-    return path.startsWith("/proc") && !STABLE.matcher(path).matches() ? -Errno.ENOENT : Call.PASS;
-  }
-
-  private static final class RandomFile extends VirtualFile {
-    private final Guest guest;
-
-    RandomFile(Guest guest) {
-      this.guest = guest;
-    }
-
-    @Override
-    public int readiness() {
-      return IN | OUT;
-    }
-
-    @Override
-    public byte[] read(int most) {
-      return guest.randomBytes(most);
-    }
-
-    @Override
-    public int write(byte[] bytes) {
-      return bytes.length;
-    }
   }
 
   private static long change(Call call, String path, Change change) {
