@@ -10,6 +10,7 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.Seed;
+import dev.assay.core.run.StartDate;
 import dev.assay.core.run.TracedEvent;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.NodeGroup;
@@ -181,6 +182,7 @@ final class VirtualBackend extends RealBackend {
             recording.files().folder(),
             planned(test),
             new Seed(test.spec().seed()),
+            StartDate.FIRST,
             environment(),
             namedPaths(test),
             Optional.of(test.spec().own().file()).filter(it -> !it.isEmpty()).map(Path::of),

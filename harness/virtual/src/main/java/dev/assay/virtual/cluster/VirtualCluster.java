@@ -31,6 +31,7 @@ import dev.assay.virtual.net.Address;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -65,12 +66,14 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
    * What a run needs besides its topology.
    *
    * @param planned the kinds of action that it will request
+   * @param startDate the guests' wall clock at time 0
    * @param named the texts in which the user may have named files that the programs need
    */
   public record Setting(
       Path runFolder,
       Set<ActionKind> planned,
       Seed seed,
+      Instant startDate,
       Map<String, String> environment,
       List<String> named,
       Optional<Path> description,
@@ -93,7 +96,8 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
             root,
             setting.fingerprint,
             setting.seed.fork("kernel"),
-            machine.began());
+            machine.began(),
+            setting.startDate);
     this.disks =
         NodeDisks.direct(setting.planned, planned.stream().map(PlannedNode::plan).toList(), direct);
     try {

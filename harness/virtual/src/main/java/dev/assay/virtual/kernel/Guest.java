@@ -65,7 +65,9 @@ public final class Guest {
     this.host = host;
     this.bounds = bounds;
     this.seed = seed;
-    this.clock = new GuestClock(kernel.timeline, () -> threads.forEach(GuestThread::wake));
+    this.clock =
+        new GuestClock(
+            kernel.timeline, kernel.epochNanos, () -> threads.forEach(GuestThread::wake));
     this.choices = seed.random();
     this.entropy = seed.random();
   }

@@ -7,15 +7,13 @@ import java.util.TreeMap;
 
 /** A guest's wall clock and monotonic clock, with the faults on them. */
 public final class GuestClock {
-  /** The wall clock at time 0: the beginning of 2026. */
-  public static final long EPOCH_NANOS = 1_767_225_600_000_000_000L;
-
   /** The monotonic clock at time 0, as on a machine that has been up for a while. */
   private static final long UPTIME_NANOS = 1_000_000_000_000L;
 
   private static final long MILLION = 1_000_000;
 
   private final Timeline timeline;
+  private final long epochNanos;
   private final Runnable changed;
   private final Map<Integer, Shift> shifts = new TreeMap<>();
   private long ppm;
@@ -28,7 +26,8 @@ public final class GuestClock {
   /** A wall clock is {@code nanos} ahead at the time {@code since}, and gains {@code ppm}. */
   private record Shift(long nanos, long since, long ppm) {}
 
-  GuestClock(Timeline timeline, Runnable changed) {
+  GuestClock(Timeline timeline, long epochNanos, Runnable changed) {
+    this.epochNanos = epochNanos;
     this.timeline = timeline;
     this.changed = changed;
   }
@@ -52,7 +51,7 @@ public final class GuestClock {
 
   long now(boolean wall) {
     if (wall) {
-      return EPOCH_NANOS + timeline.now() + ahead(true);
+      return epochNanos + timeline.now() + ahead(true);
     }
     latest = Math.max(latest, UPTIME_NANOS + timeline.now() + ahead(false));
     return latest;
@@ -68,7 +67,7 @@ public final class GuestClock {
   /** Notes that a process has read a clock at about the present time. */
   void read(boolean wall, long reading) {
     if (wall) {
-      wallSeen = OptionalLong.of(reading - EPOCH_NANOS - timeline.now());
+      wallSeen = OptionalLong.of(reading - epochNanos - timeline.now());
     } else {
       latest = Math.max(latest, reading);
       monotonicSeen = OptionalLong.of(reading - UPTIME_NANOS - timeline.now());

@@ -17,6 +17,7 @@ import dev.assay.virtual.time.Fibers;
 import dev.assay.virtual.time.Timeline;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,6 +53,9 @@ public final class Kernel implements AutoCloseable {
   /** Files that were changed after this real time get a fixed timestamp. */
   final Instant began;
 
+  /** The guests' wall clock at time 0, in nanoseconds since 1970. */
+  public final long epochNanos;
+
   /** The disks with a crash model, by their folders as guests see them. */
   final Map<String, DirectDisk> disks = new TreeMap<>();
 
@@ -75,13 +79,15 @@ public final class Kernel implements AutoCloseable {
       RootFolder root,
       Fingerprint fingerprint,
       Seed seed,
-      Instant began) {
+      Instant began,
+      Instant startDate) {
     this.timeline = timeline;
     this.fibers = fibers;
     this.root = root;
     this.fingerprint = fingerprint;
     this.seed = seed;
     this.began = began;
+    this.epochNanos = Instant.EPOCH.until(startDate, ChronoUnit.NANOS);
     this.network = new Network(timeline, seed.fork("network"));
     this.trace = new EventTrace(timeline);
     this.gaps = new Gaps(timeline);

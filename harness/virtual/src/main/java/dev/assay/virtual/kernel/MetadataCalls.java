@@ -49,7 +49,7 @@ final class MetadataCalls {
     // File timestamps lag behind the clock.
     boolean recent = seconds >= call.kernel.began.getEpochSecond() - 1;
     for (int at = 72; at < 120; at += 16) {
-      stat.putLong(at, recent ? GuestClock.EPOCH_NANOS / Call.SECOND : seconds).putLong(at + 8, 0);
+      stat.putLong(at, recent ? call.kernel.epochNanos / Call.SECOND : seconds).putLong(at + 8, 0);
     }
     call.put(address, Bytes.of(stat));
     return 0;

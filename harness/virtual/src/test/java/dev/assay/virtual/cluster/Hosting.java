@@ -104,7 +104,8 @@ final class Hosting {
                 root,
                 fingerprint,
                 new Seed(seed),
-                machine.began());
+                machine.began(),
+                Instant.parse("2026-01-01T00:00:00Z"));
         machine) {
       kernel.open(List.of(Layout.HELPERS, "n1"));
       kernel.onHalt(why -> halt.append(why.reason()));
