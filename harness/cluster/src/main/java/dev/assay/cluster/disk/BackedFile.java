@@ -1,13 +1,18 @@
 package dev.assay.cluster.disk;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The link between an inode and the real file that serves its reads. The model holds only the
@@ -16,6 +21,10 @@ import java.util.TreeSet;
  */
 final class BackedFile {
   private static final int PAGE = SparseFile.PAGE;
+  private static final long ZEROS = checksum(new byte[PAGE]);
+
+  /** Stands for the checksum of a page that counts as changed. */
+  private static final long UNKNOWN = ~ZEROS;
 
   final Inode inode;
   final FileDamages damages = new FileDamages();
@@ -29,6 +38,12 @@ final class BackedFile {
 
   /** Its number in the disk's journal; 0 until it is first opened. */
   int number;
+
+  /** While it has a writable mapping: the checksums of the pages, as the model knows them. */
+  private @Nullable Map<Long, Long> sums;
+
+  /** Whether the model holds all pages, so that it can undo the stores to a mapping. */
+  private boolean pinned;
 
   private BackedFile(Inode inode) {
     this.inode = inode;
@@ -58,7 +73,10 @@ final class BackedFile {
   /** Must be called before these bytes of the real file change. */
   void load(FileChannel file, long from, long to) throws IOException {
     for (long page : SparseFile.pagesOf(from, to).toArray()) {
-      if (loaded.add(page) && page < dataEnd) {
+      if (sums != null) {
+        sums.put(page, UNKNOWN);
+      }
+      if (loaded.add(page) && page < dataEnd && !pinned) {
         ByteBuffer bytes = ByteBuffer.allocate(PAGE);
         fill(file, bytes, page);
         inode.data.synced().load(page, bytes.array());
@@ -67,8 +85,68 @@ final class BackedFile {
     dataEnd = from < to ? Math.max(dataEnd, to) : dataEnd;
   }
 
+  /**
+   * Begins to look for stores through a mapping. If they may have begun {@code earlier}, all pages
+   * count as changed. Pins the pages if they fit into {@code room}.
+   */
+  void watchStores(FileChannel file, boolean earlier, long room) throws IOException {
+    long end = Math.min(dataEnd, file.size());
+    if (end <= room) {
+      load(file, 0, end);
+      pinned = true;
+    }
+    Map<Long, Long> known = new HashMap<>();
+    for (long at = 0; at < end; at += PAGE) {
+      ByteBuffer page = ByteBuffer.allocate(PAGE);
+      fill(file, page, at);
+      known.put(at, earlier ? UNKNOWN : checksum(page.array()));
+    }
+    sums = known;
+  }
+
+  /** Passes on each page in a range that has changed since the model last saw it. */
+  void findStores(FileChannel file, long from, long to, Stored stored) throws IOException {
+    Map<Long, Long> known = Objects.requireNonNull(sums);
+    long size = file.size();
+    for (long at = from; at < Math.min(to, size); at += PAGE) {
+      ByteBuffer page = ByteBuffer.allocate(PAGE);
+      fill(file, page, at);
+      long sum = checksum(page.array());
+      if (sum != known.getOrDefault(at, ZEROS)) {
+        stored.page(Arrays.copyOf(page.array(), (int) Math.min(PAGE, size - at)), at);
+        known.put(at, sum);
+      }
+    }
+  }
+
+  interface Stored {
+    void page(byte[] content, long offset) throws IOException;
+  }
+
+  private static long checksum(byte[] page) {
+    CRC32C sum = new CRC32C();
+    sum.update(page);
+    return (sum.getValue() << 32) ^ Arrays.hashCode(page);
+  }
+
+  /** From now on, a power loss mostly keeps the stores to its mapping, which a kernel may do. */
+  void unpin() {
+    pinned = false;
+    if (inode.data.unsynced().isEmpty()) {
+      unload();
+    }
+  }
+
+  void ignoreStores() {
+    sums = null;
+    unpin();
+  }
+
   /** Frees the pages that the real file holds too. The file must have no unsynced changes. */
   void unload() {
+    if (pinned) {
+      return;
+    }
     loaded.retainAll(inode.data.dropped().keySet());
     inode.data.synced().retain(loaded);
   }
@@ -78,12 +156,25 @@ final class BackedFile {
     if (loaded.isEmpty() && Files.size(path) == content.size()) {
       return;
     }
-    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+    try (FileChannel file = FileAttributes.open(path)) {
       for (long page : loaded.headSet(content.size())) {
-        file.seek(page);
-        file.write(content.page(page));
+        write(file, content.page(page), page);
       }
-      file.setLength(content.size());
+      setLength(file, content.size());
+    }
+  }
+
+  static void write(FileChannel file, byte[] data, long offset) throws IOException {
+    for (ByteBuffer part = ByteBuffer.wrap(data); part.hasRemaining(); ) {
+      file.write(part, offset + part.position());
+    }
+  }
+
+  static void setLength(FileChannel file, long size) throws IOException {
+    if (size < file.size()) {
+      file.truncate(size);
+    } else if (size > file.size()) {
+      write(file, new byte[1], size - 1);
     }
   }
 

@@ -4,7 +4,6 @@ import dev.assay.cluster.disk.DiskCall.Kind;
 import dev.assay.cluster.disk.NameLog.View;
 import dev.assay.core.run.RunFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -74,7 +73,7 @@ final class BackingFolder {
   }
 
   Path path(String name) {
-    return root.resolve(name);
+    return FileNames.resolve(root, name);
   }
 
   /** Fills the new folder. */
@@ -89,7 +88,7 @@ final class BackingFolder {
     }
   }
 
-  private @Nullable Inode find(String name) {
+  @Nullable Inode find(String name) {
     return isHidden(name) ? hidden.get(lastPart(name)) : model.names.find(name);
   }
 
@@ -117,6 +116,20 @@ final class BackingFolder {
     return inode == null || inode.backing == null ? size : inode.backing.damages.size(size);
   }
 
+  /** The real file also has a name for each deletion that a power loss may undo. */
+  int shownLinks(String name, int links) {
+    Inode inode = find(name);
+    // libfuse subtracts the hidden name.
+    return inode == null || inode.isFolder()
+        ? links
+        : inode.status.links + (isHidden(name) ? 1 : 0);
+  }
+
+  /** The inodes by name, with the root as "". */
+  Map<String, Inode> tree() {
+    return model.names.tree(View.CURRENT, 0);
+  }
+
   long durableSize(BackedFile file) {
     return file.inode.data.durableSize(model.committed());
   }
@@ -136,6 +149,11 @@ final class BackingFolder {
     model.apply(call);
     journal.add(call);
     changed(0);
+  }
+
+  /** Notes for crash states that the node has set a modification time; if negative, to now. */
+  void dated(String name, long nanos) {
+    journal.add(DiskCall.of(nanos < 0 ? Kind.AGE : Kind.DATE, name, 0, Math.max(0, nanos)));
   }
 
   /** Records that a file was just created. */
@@ -164,6 +182,22 @@ final class BackingFolder {
     }
   }
 
+  /**
+   * A close reaches libfuse late, so even a file that was closed and deleted may be hidden here.
+   */
+  void removeFolder(String folder) throws IOException {
+    List<String> left;
+    try (Stream<Path> files = Files.list(path(folder))) {
+      left = files.map(file -> folder + "/" + file.getFileName()).toList();
+    }
+    if (left.stream().allMatch(BackingFolder::isHidden)) {
+      for (String hidden : left) {
+        remove(hidden);
+      }
+    }
+    Files.delete(path(folder));
+  }
+
   /** Deletes an open file, which libfuse keeps using under a hidden name. */
   Hiding hide(String name, String hiddenName) throws IOException {
     long position = journal.position();
@@ -180,6 +214,11 @@ final class BackingFolder {
 
   /** Moves a file or folder. A file that it replaces gets the hidden name, unless that is null. */
   void rename(String from, String to, @Nullable String hiddenName) throws IOException {
+    Inode moved = find(from);
+    if (moved != null && moved.equals(find(to)) && hiddenName == null) {
+      // Both names belong to one file, and both remain.
+      return;
+    }
     var _ =
         displace(
             to,
@@ -230,11 +269,7 @@ final class BackingFolder {
     long cut = Math.max(0, Math.min(file.dataEnd(), channel.size()) - size);
     boolean fits = cut <= MOST_UNSYNCED_BYTES;
     file.load(channel, size, size + (fits ? cut : 1));
-    if (size < channel.size()) {
-      channel.truncate(size);
-    } else if (size > channel.size()) {
-      channel.write(ByteBuffer.allocate(1), size - 1);
-    }
+    BackedFile.setLength(channel, size);
     unsyncedBytes += cut;
     written(file, DiskCall.of(Kind.RESIZE, name, file.number, size));
     if (!fits) {
@@ -242,13 +277,16 @@ final class BackingFolder {
     }
   }
 
-  /** Records a sync of one of the three kinds, of which one has failed. */
+  /** Records a sync of a whole file, which may have failed. */
   void sync(BackedFile file, Kind kind, String name) throws IOException {
+    sync(file, DiskCall.of(kind, name, file.number, 0));
+  }
+
+  void sync(BackedFile file, DiskCall call) throws IOException {
     long before = durableSize(file);
-    DiskCall call = DiskCall.of(kind, name, file.number, 0);
     model.changeData(call, file.inode);
     journal.add(call);
-    if (kind != Kind.SYNC_FAILED) {
+    if (call.kind() != Kind.SYNC_FAILED && file.inode.data.unsynced().isEmpty()) {
       long size = durableSize(file);
       file.settled = Math.min(size > before ? before : file.settled, size);
       file.damages.synced();
@@ -335,7 +373,7 @@ final class BackingFolder {
   /** Whether a power loss would undo anything. */
   boolean unsynced() {
     return !model.names.lacking(View.COMMITTED).isEmpty()
-        || model.dirty().stream().anyMatch(inode -> inode.links > 0);
+        || model.dirty().stream().anyMatch(inode -> inode.status.links > 0);
   }
 
   /** Simulates a power loss. No file may be open. */

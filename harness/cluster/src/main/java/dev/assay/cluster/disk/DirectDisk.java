@@ -8,19 +8,19 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.cryptomator.jfuse.api.FileInfo;
 import org.cryptomator.jfuse.api.Fuse;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's disk without a mount, for a host that intercepts the node's system calls. The node reads
@@ -50,14 +50,16 @@ public final class DirectDisk {
   private static final int EXCLUSIVE = 0x80;
 
   private static final int NO_REPLACE = 1;
-  private static final long ZEROS = checksum(new byte[SparseFile.PAGE]);
+
+  /** The most data of mapped files that the model holds in order to undo their stores. */
+  private static final long MOST_PINNED_BYTES = 32L << 20;
 
   final NodeDisk disk;
   private final FaultyDisk calls;
   private final Path root;
 
-  /** For each file with a writable mapping, the checksums of the pages that were last recorded. */
-  private final Map<BackedFile, Map<Long, Long>> mapped = new HashMap<>();
+  /** The number of processes that have a writable mapping of a file. */
+  private final Map<BackedFile, Integer> mapped = new HashMap<>();
 
   DirectDisk(Path folder) throws IOException {
     this.disk =
@@ -136,43 +138,79 @@ public final class DirectDisk {
     }
 
     public int sync(String name, boolean dataOnly) {
-      int noted = noteStores(name);
+      int noted = noteStores(name, 0, Long.MAX_VALUE);
       return noted < 0 ? noted : using(() -> calls.fsync("/" + name, dataOnly ? 1 : 0, file));
     }
 
-    /** Call when the file gets a writable shared mapping. Does not block. */
-    public int map(String name) {
+    /** {@code msync}, of a range of whole pages. */
+    public int syncRange(String name, long from, long to) {
+      int noted = noteStores(name, from, to);
+      return noted < 0
+          ? noted
+          : using(() -> calls.fsync("/" + name, file, it -> DiskCall.syncOf(name, it, from, to)));
+    }
+
+    private BackedFile backed() throws IOException {
+      return Objects.requireNonNull(calls.handle(file).file());
+    }
+
+    /**
+     * Call when a process gets a writable shared mapping of the file, or has had one {@code
+     * earlier}. Must be followed by {@link #unmap}. Does not block.
+     */
+    public int map(String name, boolean earlier) {
       return calls.attempt(
           FaultyDisk.done(() -> {
-            OpenFile open = calls.handle(file);
-            if (mapped.putIfAbsent(Objects.requireNonNull(open.file()), new HashMap<>()) == null) {
-              compare(name, false);
+            long room = MOST_PINNED_BYTES - mappedBytes();
+            if (mapped.merge(backed(), 1, Integer::sum) == 1) {
+              backed().watchStores(calls.handle(file).channel(), earlier, room);
             }
             disk.backing().record(DiskCall.of(DiskCall.Kind.MAPPED, name));
           }));
     }
 
-    /**
-     * Records the pages of a mapped file that have changed, as their write-back would. Until then,
-     * a power loss mostly keeps them, which a kernel may do. Does not block.
-     */
-    public int noteStores(String name) {
-      return mapped.isEmpty() ? 0 : calls.attempt(FaultyDisk.done(() -> compare(name, true)));
+    public int unmap() {
+      return calls.attempt(
+          FaultyDisk.done(() -> {
+            if (mapped.compute(backed(), (_, all) -> all == null || all == 1 ? null : all - 1)
+                == null) {
+              backed().ignoreStores();
+            }
+          }));
     }
 
-    private void compare(String name, boolean records) throws IOException {
+    /**
+     * Records the pages in a range that stores to a mapping have changed, as unsynced writes.
+     * Returns their number. Does not block.
+     */
+    public int noteStores(String name, long from, long to) {
+      return mapped.isEmpty() ? 0 : calls.attempt(() -> compare(name, from, to));
+    }
+
+    private int compare(String name, long from, long to) throws IOException {
       OpenFile open = calls.handle(file);
-      Map<Long, Long> sums = mapped.get(open.file());
-      long size = open.channel().size();
-      for (long at = 0; sums != null && at < size; at += SparseFile.PAGE) {
-        ByteBuffer page = ByteBuffer.allocate((int) Math.min(SparseFile.PAGE, size - at));
-        BackedFile.fill(open.channel(), page, at);
-        long sum = checksum(page.array());
-        long before = Objects.requireNonNullElse(sums.put(at, sum), ZEROS);
-        if (records && sum != before) {
-          open.write(name, page.array(), at);
+      int[] pages = {0};
+      if (mapped.containsKey(backed())) {
+        backed()
+            .findStores(
+                open.channel(),
+                from,
+                to,
+                (page, at) -> {
+                  open.write(name, page, at);
+                  pages[0]++;
+                });
+        if (mappedBytes() > MOST_PINNED_BYTES) {
+          backed().unpin();
         }
       }
+      return pages[0];
+    }
+
+    /** Another user of it, who must close it too. */
+    public Handle share() {
+      users++;
+      return this;
     }
 
     public int resize(String name, long size, boolean onlyGrows) {
@@ -192,22 +230,50 @@ public final class DirectDisk {
     }
   }
 
-  private static long checksum(byte[] page) {
-    CRC32C sum = new CRC32C();
-    sum.update(page);
-    return (sum.getValue() << 32) ^ Arrays.hashCode(page);
+  private long mappedBytes() {
+    return mapped.keySet().stream().mapToLong(BackedFile::loadedBytes).sum();
+  }
+
+  /** Null if the model has no such file. */
+  public @Nullable FileStatus status(String name) {
+    Inode inode = disk.backing().find(name);
+    return inode == null ? null : inode.status;
+  }
+
+  /** Of all files in the order of their names, with the root as "". */
+  public Map<String, FileStatus> statuses() {
+    Map<String, FileStatus> all = new TreeMap<>();
+    disk.backing().tree().forEach((name, inode) -> all.put(name, inode.status));
+    return all;
+  }
+
+  /** Notes for crash states that the node has set a modification time; if negative, to now. */
+  public void dated(String name, long nanos) {
+    disk.backing().dated(name, nanos);
+  }
+
+  /**
+   * Creates an empty file of the type in {@code mode}: a FIFO, a socket, or else a regular file.
+   */
+  public int makeNode(String name, int mode) {
+    int type = mode & NativeFiles.TYPE;
+    if (type != NativeFiles.FIFO && type != NativeFiles.SOCKET) {
+      return open(name, CREATE | EXCLUSIVE, mode & ~type, Handle::close);
+    }
+    return vacancy(name) != 0 ? vacancy(name) : calls.mknod("/" + name, mode);
   }
 
   private boolean exists(String name) {
-    return Files.exists(root.resolve(name), LinkOption.NOFOLLOW_LINKS);
+    return Files.exists(FileNames.resolve(root, name), LinkOption.NOFOLLOW_LINKS);
   }
 
   private boolean isFolder(String name) {
-    return Files.isDirectory(root.resolve(name), LinkOption.NOFOLLOW_LINKS);
+    return Files.isDirectory(FileNames.resolve(root, name), LinkOption.NOFOLLOW_LINKS);
   }
 
   private boolean hasEntries(String name) {
-    return Objects.requireNonNullElse(root.resolve(name).toFile().list(), new String[0]).length > 0;
+    Inode inode = disk.backing().find(name);
+    return inode != null && inode.isFolder() && !inode.entries(NameLog.View.CURRENT).isEmpty();
   }
 
   /** The error if a name cannot be created, or 0. The kernel checks this before a mount's call. */
@@ -223,7 +289,7 @@ public final class DirectDisk {
     int result;
     if ((flags & CREATE) != 0 && (vacancy != EEXIST || (flags & EXCLUSIVE) != 0)) {
       result = vacancy != 0 ? vacancy : calls.create("/" + name, mode, file);
-    } else if (Files.isRegularFile(root.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+    } else if (Files.isRegularFile(FileNames.resolve(root, name), LinkOption.NOFOLLOW_LINKS)) {
       result = calls.open("/" + name, file);
     } else {
       return 0;
@@ -336,7 +402,7 @@ public final class DirectDisk {
   public void erase() throws IOException {
     try (Stream<Path> tree = Files.walk(root)) {
       for (Path path : tree.skip(1).sorted(Comparator.reverseOrder()).toList()) {
-        String name = root.relativize(path).toString();
+        String name = FileNames.of(path).substring(FileNames.of(root).length() + 1);
         if (!name.equals(PROBE) && remove(name, isFolder(name)) != 0) {
           throw new IOException("cannot delete " + name);
         }

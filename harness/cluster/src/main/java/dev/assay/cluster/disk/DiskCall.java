@@ -1,6 +1,6 @@
 package dev.assay.cluster.disk;
 
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 
 /**
  * One completed call in a {@link DiskJournal}.
@@ -39,7 +39,15 @@ record DiskCall(Kind kind, String name, int file, long number, byte[] data) {
     /** The file system's journal has committed all changes of names and sizes. */
     COMMIT(""),
     /** Encloses an image that has unsynced changes; the second has its digest. */
-    UNSYNCED("");
+    UNSYNCED(""),
+    MAKE_FIFO("mkfifo"),
+    MAKE_SOCKET("bind"),
+    /** {@code msync}: the number is the range's start, and the data its end. */
+    SYNC_RANGE("sync"),
+    /** The node has set a file's modification time to the number. */
+    DATE(""),
+    /** In an image: the number is how long before the crash a file was last modified. */
+    AGE("");
 
     /** Empty if reports omit such calls. */
     final String word;
@@ -58,7 +66,16 @@ record DiskCall(Kind kind, String name, int file, long number, byte[] data) {
   }
 
   static DiskCall of(Kind kind, String name, String other) {
-    return new DiskCall(kind, name, 0, 0, other.getBytes(StandardCharsets.UTF_8));
+    return new DiskCall(kind, name, 0, 0, FileNames.bytes(other));
+  }
+
+  static DiskCall syncOf(String name, int file, long from, long to) {
+    byte[] end = ByteBuffer.allocate(Long.BYTES).putLong(to).array();
+    return new DiskCall(Kind.SYNC_RANGE, name, file, from, end);
+  }
+
+  long rangeEnd() {
+    return data.length == Long.BYTES ? ByteBuffer.wrap(data).getLong() : number;
   }
 
   /** The same call on another number of its file. */
@@ -67,7 +84,7 @@ record DiskCall(Kind kind, String name, int file, long number, byte[] data) {
   }
 
   String other() {
-    return new String(data, StandardCharsets.UTF_8);
+    return FileNames.text(data);
   }
 
   /** The call in words. */

@@ -1,18 +1,22 @@
 package dev.assay.cluster.disk;
 
 import dev.assay.cluster.disk.DiskCall.Kind;
+import dev.assay.cluster.disk.FileStatus.Stamp;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.CRC32;
@@ -31,8 +35,16 @@ public final class DiskImage {
   /** Empty if all of the content is durable. */
   private final List<DiskCall> replay;
 
-  /** {@code kind} is the call that creates it, and {@code target} belongs to a link. */
-  record Item(String name, Kind kind, int mode, String target, SparseFile content) {
+  /**
+   * {@code kind} is the call that creates it, and {@code target} belongs to a link. The stamp
+   * counts from the crash. It is no part of the digest, since states that differ only in it are
+   * alike.
+   */
+  record Item(String name, Kind kind, int mode, String target, SparseFile content, Stamp stamp) {
+    Item(String name, Kind kind, int mode, String target, SparseFile content) {
+      this(name, kind, mode, target, content, new Stamp(0, false));
+    }
+
     private String head() {
       return String.join("\0", name, kind.name(), "" + mode, target, "" + content.size());
     }
@@ -48,7 +60,7 @@ public final class DiskImage {
   }
 
   static DiskImage of(
-      NavigableMap<String, Inode> tree, Function<Inode, @Nullable SparseFile> contents) {
+      NavigableMap<String, Inode> tree, Function<Inode, @Nullable SparseFile> contents, long now) {
     Map<Inode, String> first = new HashMap<>();
     List<Item> items = new ArrayList<>();
     tree.forEach((name, inode) -> {
@@ -60,7 +72,8 @@ public final class DiskImage {
                   inode.kind,
                   inode.mode,
                   inode.target,
-                  Objects.requireNonNull(contents.apply(inode)))
+                  Objects.requireNonNull(contents.apply(inode)),
+                  inode.status.stamp.plus(-now))
               : new Item(name, Kind.LINK, 0, earlier, new SparseFile()));
     });
     return new DiskImage(items);
@@ -135,6 +148,7 @@ public final class DiskImage {
     }
     List<DiskCall> calls = new ArrayList<>(List.of(DiskCall.of(Kind.UNSYNCED, "")));
     calls.addAll(replay);
+    calls.addAll(stamps());
     calls.add(DiskCall.of(Kind.UNSYNCED, "", 0, digest()));
     return calls;
   }
@@ -158,35 +172,53 @@ public final class DiskImage {
         calls.add(DiskCall.of(Kind.SYNC, name));
       }
     }
+    calls.addAll(stamps());
     calls.add(DiskCall.of(Kind.SYNC_FOLDER, "", 0, digest()));
     return calls;
   }
 
-  /** Fills a new or empty folder. Pages of zeros become holes. */
-  public void writeTo(Path folder) throws IOException {
+  private List<DiskCall> stamps() {
+    List<DiskCall> calls = new ArrayList<>();
     for (Item item : items) {
-      Path path = folder.resolve(item.name());
-      switch (item.kind()) {
-        case MAKE_FOLDER -> Files.createDirectories(path);
-        case LINK -> Files.createLink(path, folder.resolve(item.target()));
-        case SYMLINK -> Files.createSymbolicLink(path, Path.of(item.target()));
-        default -> write(Files.createFile(path), item.content());
+      if (item.stamp.fixed()) {
+        calls.add(DiskCall.of(Kind.DATE, item.name, 0, item.stamp.nanos()));
+      } else if (item.stamp.nanos() < 0) {
+        calls.add(DiskCall.of(Kind.AGE, item.name, 0, -item.stamp.nanos()));
       }
     }
+    return calls;
+  }
+
+  /** Fills a new or empty folder. Pages of zeros become holes, and files keep their ages. */
+  public void writeTo(Path folder) throws IOException {
+    for (Item item : items) {
+      Path path = FileNames.resolve(folder, item.name());
+      switch (item.kind()) {
+        case LINK -> Files.createLink(path, FileNames.resolve(folder, item.target()));
+        case CREATE -> write(Files.createFile(path), item.content());
+        default -> NativeFiles.create(path, item.kind(), item.target());
+      }
+    }
+    long now = Files.getLastModifiedTime(folder).to(TimeUnit.NANOSECONDS);
     for (Item item : items.reversed()) {
+      Path path = FileNames.resolve(folder, item.name());
+      // Java opens a file to set its time, which would block on a FIFO.
+      if (item.kind() == Kind.CREATE || item.kind() == Kind.MAKE_FOLDER) {
+        Files.setLastModifiedTime(
+            path, FileTime.from(item.stamp.plus(now).nanos(), TimeUnit.NANOSECONDS));
+      }
       if (item.kind() != Kind.LINK) {
-        FileAttributes.mode(folder.resolve(item.name()), item.mode());
+        FileAttributes.mode(path, item.mode());
       }
     }
   }
 
   private static void write(Path path, SparseFile content) throws IOException {
-    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+    try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
       for (Map.Entry<Long, byte[]> page : content.pages().entrySet()) {
-        file.seek(page.getKey());
-        file.write(page.getValue());
+        BackedFile.write(file, page.getValue(), page.getKey());
       }
-      file.setLength(content.size());
+      BackedFile.setLength(file, content.size());
     }
   }
 }

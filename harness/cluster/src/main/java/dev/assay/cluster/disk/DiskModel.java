@@ -1,6 +1,7 @@
 package dev.assay.cluster.disk;
 
 import dev.assay.cluster.disk.DiskCall.Kind;
+import dev.assay.cluster.disk.FileStatus.Stamp;
 import dev.assay.cluster.disk.NameLog.Place;
 import dev.assay.cluster.disk.NameLog.View;
 import java.util.ArrayList;
@@ -37,6 +38,9 @@ final class DiskModel {
 
   private long committed;
 
+  /** The time on the journal's clock, which only a playback advances. */
+  long now;
+
   /** What a crash leaves: the inodes by path, and each one's content. */
   record Remains(
       NavigableMap<String, Inode> tree, Map<Inode, SparseFile> contents, LostChanges lost) {}
@@ -44,22 +48,36 @@ final class DiskModel {
   /** Applies a journal's call. One that names a missing file does nothing. */
   void apply(DiskCall call) {
     switch (call.kind()) {
-      case CREATE, MAKE_FOLDER, SYMLINK, RENAME, LINK, DELETE, DELETE_FOLDER -> {
+      case CREATE,
+          MAKE_FOLDER,
+          MAKE_FIFO,
+          MAKE_SOCKET,
+          SYMLINK,
+          RENAME,
+          LINK,
+          DELETE,
+          DELETE_FOLDER -> {
         NameLog.Change change = changeName(call);
         if (call.kind() == Kind.CREATE) {
           opened.compute(call.file(), (_, _) -> change == null ? null : change.inode);
         }
       }
       case OPEN -> opened.compute(call.file(), (_, _) -> names.find(call.name()));
-      case WRITE, RESIZE, SYNC, SYNC_DATA, SYNC_FAILED ->
+      case WRITE, RESIZE, SYNC, SYNC_DATA, SYNC_RANGE, SYNC_FAILED ->
           Optional.ofNullable(opened.get(call.file())).ifPresent(file -> changeData(call, file));
       case MODE -> Optional.ofNullable(names.find(call.name())).ifPresent(it -> setMode(it, call));
+      case DATE -> stamp(call.name(), new Stamp(call.number(), true));
+      case AGE -> stamp(call.name(), new Stamp(now - call.number(), false));
       case SYNC_FOLDER -> syncFolder(call);
       case COMMIT -> commit(calls);
       case WRITE_BACK -> writeBack();
       case EVICT -> dirty.forEach(file -> file.data.evict());
       case CANCELLED, MAPPED, END, UNSYNCED -> {}
     }
+  }
+
+  private void stamp(String name, Stamp stamp) {
+    Optional.ofNullable(names.find(name)).ifPresent(inode -> inode.status.stamp = stamp);
   }
 
   private void setMode(Inode inode, DiskCall call) {
@@ -84,6 +102,7 @@ final class DiskModel {
         names.root.mode = call.name().isEmpty() ? (int) call.number() : names.root.mode;
         inode = new Inode(call.kind(), (int) call.number(), call.other());
         inode.resized = calls + 1;
+        inode.status.stamp = new Stamp(now, false);
         to = place;
       }
     }
@@ -92,6 +111,7 @@ final class DiskModel {
     }
     NameLog.Change change = new NameLog.Change(++calls, call, inode, from, to);
     names.add(change);
+    change.folders().forEach(folder -> folder.status.stamp = new Stamp(now, false));
     return change;
   }
 
@@ -104,6 +124,12 @@ final class DiskModel {
         commit(file.data.allocates() ? calls : needed);
         sync(file);
       }
+      case SYNC_RANGE -> {
+        commit(file.data.syncRange(call.number(), call.rangeEnd()) ? calls : file.resized);
+        if (file.data.unsynced().isEmpty()) {
+          sync(file);
+        }
+      }
       case SYNC_FAILED -> {
         file.resized = file.data.allocates() ? calls : file.resized;
         file.changed = Math.max(file.changed, file.resized);
@@ -112,6 +138,7 @@ final class DiskModel {
       default -> {
         file.data.add(new FileData.Change(calls, call));
         file.changed = calls;
+        file.status.stamp = new Stamp(now, false);
         file.resized = call.kind() == Kind.RESIZE ? calls : file.resized;
         dirty.add(file);
       }
@@ -201,7 +228,7 @@ final class DiskModel {
   /** The disk after a crash. After a kill, its unsynced changes are still unsynced. */
   DiskImage after(DiskLoss loss, long seed) {
     Remains remains = remains(loss, seed);
-    DiskImage image = DiskImage.of(remains.tree(), remains.contents()::get);
+    DiskImage image = DiskImage.of(remains.tree(), remains.contents()::get, now);
     boolean clean = dirty.isEmpty() && names.lacking(View.COMMITTED).isEmpty();
     return loss != DiskLoss.KILL || clean ? image : image.reachedBy(replay());
   }
@@ -213,7 +240,7 @@ final class DiskModel {
   private List<DiskCall> replay() {
     NavigableMap<String, Inode> durable = names.tree(View.COMMITTED, 0);
     List<DiskCall> all =
-        new ArrayList<>(DiskImage.of(durable, it -> it.data.synced().copy()).calls());
+        new ArrayList<>(DiskImage.of(durable, it -> it.data.synced().copy(), now).calls());
     Map<Inode, Integer> numbers = new LinkedHashMap<>();
     durable.forEach((path, inode) -> {
       if (dirty.contains(inode) && numbers.putIfAbsent(inode, numbers.size() + 1) == null) {

@@ -84,6 +84,7 @@ public final class DiskPlayback implements AutoCloseable {
   /** Applies the calls that took effect before this instant. */
   public void advanceTo(long nanos) throws IOException {
     for (; next != null && next.nanos() < nanos; next = DiskJournal.read(in)) {
+      model.now = next.nanos();
       model.apply(next.call());
       if (next.ofNode() && !next.call().kind().word.isEmpty()) {
         last.add(next);
@@ -92,6 +93,7 @@ public final class DiskPlayback implements AutoCloseable {
         last.remove();
       }
     }
+    model.now = nanos;
     if (next == null) {
       throw new IOException("the disk journal ends before the crash");
     }

@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 import org.cryptomator.jfuse.api.Fuse;
 
 /**
- * Fills two gaps of jfuse. It does not register {@code link} and {@code fallocate}, and it crashes
- * the JVM on the null path that libfuse passes for an open file whose folder was deleted.
+ * Fills two gaps of jfuse. It does not register {@code link}, {@code mknod} and {@code fallocate},
+ * and it crashes the JVM on the null path that libfuse passes for an open file whose folder was
+ * deleted.
  */
 @SuppressWarnings("restricted")
 record ExtraOperations(FaultyDisk disk) {
@@ -31,6 +32,7 @@ record ExtraOperations(FaultyDisk disk) {
    */
   private static final int LINK = 8;
 
+  private static final int MKNOD = 2;
   private static final int FALLOCATE = 39;
 
   private static final Map<String, Integer> ON_OPEN_FILES =
@@ -66,6 +68,7 @@ record ExtraOperations(FaultyDisk disk) {
   void addTo(Fuse fuse) {
     try {
       bind(fuse, LINK, "link", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS));
+      bind(fuse, MKNOD, "mknod", FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_INT));
       bind(
           fuse,
           FALLOCATE,
@@ -123,6 +126,10 @@ record ExtraOperations(FaultyDisk disk) {
 
   int link(MemorySegment existing, MemorySegment path) {
     return disk.link(text(path), text(existing));
+  }
+
+  int mknod(MemorySegment path, int mode) {
+    return disk.mknod(text(path), mode);
   }
 
   /** libfuse passes no path for a file that was deleted. */

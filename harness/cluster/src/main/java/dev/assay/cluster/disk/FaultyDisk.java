@@ -10,23 +10,21 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.IntFunction;
 import org.cryptomator.jfuse.api.DirFiller;
 import org.cryptomator.jfuse.api.Errno;
 import org.cryptomator.jfuse.api.FileInfo;
@@ -155,6 +153,9 @@ final class FaultyDisk implements FuseOperations {
     } catch (NotDirectoryException _) {
       return -errno.enotdir();
     } catch (IOException | RuntimeException e) {
+      if (e instanceof FileSystemException it && "File name too long".equals(it.getReason())) {
+        return -errno.enametoolong();
+      }
       LOG.warn("a node's file operation failed in Assay's FUSE file system; returning EIO", e);
       journal.end();
       return -errno.eio();
@@ -230,6 +231,7 @@ final class FaultyDisk implements FuseOperations {
           justHidden.remove(path);
           FileAttributes.read(file(path), stat);
           stat.setSize(names.shownSize(name(path), stat.getSize()));
+          stat.setNLink((short) names.shownLinks(name(path), (int) stat.getNLink()));
         }));
   }
 
@@ -245,6 +247,20 @@ final class FaultyDisk implements FuseOperations {
             }));
   }
 
+  /** Creates a FIFO or a socket's file. The kernel serves what is sent through them. */
+  int mknod(String path, int mode) {
+    int type = mode & NativeFiles.TYPE;
+    Kind kind = type == NativeFiles.FIFO ? Kind.MAKE_FIFO : Kind.MAKE_SOCKET;
+    BackingFolder.Work create =
+        () -> {
+          NativeFiles.create(file(path), kind, "");
+          FileAttributes.mode(file(path), mode);
+        };
+    return type == NativeFiles.FIFO || type == NativeFiles.SOCKET
+        ? change(path, done(DiskCall.of(kind, name(path), 0, mode & ~type), create))
+        : -errno.enotsup();
+  }
+
   @Override
   public int unlink(String path) {
     synchronized (this) {
@@ -256,23 +272,8 @@ final class FaultyDisk implements FuseOperations {
   @Override
   public int rmdir(String path) {
     return change(
-        path, done(DiskCall.of(Kind.DELETE_FOLDER, name(path)), () -> removeFolder(name(path))));
-  }
-
-  /**
-   * A close reaches libfuse late, so even a file that was closed and deleted may be hidden here.
-   */
-  private void removeFolder(String folder) throws IOException {
-    List<String> left;
-    try (Stream<Path> files = Files.list(names.path(folder))) {
-      left = files.map(file -> folder + "/" + file.getFileName()).toList();
-    }
-    if (left.stream().allMatch(BackingFolder::isHidden)) {
-      for (String hidden : left) {
-        names.remove(hidden);
-      }
-    }
-    Files.delete(names.path(folder));
+        path,
+        done(DiskCall.of(Kind.DELETE_FOLDER, name(path)), () -> names.removeFolder(name(path))));
   }
 
   /**
@@ -318,7 +319,7 @@ final class FaultyDisk implements FuseOperations {
             ? mount.resolve(name(path)).resolveSibling("").relativize(Path.of(target)).toString()
             : target;
     DiskCall call = DiskCall.of(Kind.SYMLINK, name(path), portable.isEmpty() ? "." : portable);
-    return change(path, done(call, () -> Files.createSymbolicLink(file(path), Path.of(target))));
+    return change(path, done(call, () -> NativeFiles.create(file(path), Kind.SYMLINK, target)));
   }
 
   @Override
@@ -345,14 +346,16 @@ final class FaultyDisk implements FuseOperations {
     return change(path, done(() -> FileAttributes.owner(file(path), uid, gid)));
   }
 
-  /** Ignores a plain touch, since no server reads that timestamp. */
   @Override
   public int utimens(String path, TimeSpec atime, TimeSpec mtime, @Nullable FileInfo info) {
     return change(
         path,
         done(() -> {
-          if (!mtime.isUtimeOmit() && !mtime.isUtimeNow() && !Files.isSymbolicLink(file(path))) {
-            Files.setLastModifiedTime(file(path), FileTime.from(mtime.get()));
+          NativeFiles.setTimes(file(path), atime, mtime);
+          if (!mtime.isUtimeOmit()) {
+            names.dated(
+                name(path),
+                mtime.isUtimeNow() ? -1 : FileTime.from(mtime.get()).to(TimeUnit.NANOSECONDS));
           }
         }));
   }
@@ -378,7 +381,7 @@ final class FaultyDisk implements FuseOperations {
   }
 
   private void resize(String path, long size) throws IOException {
-    try (FileChannel channel = open(path)) {
+    try (FileChannel channel = FileAttributes.open(file(path))) {
       new OpenFile(channel, names, backed(path)).resize(name(path), size);
     }
   }
@@ -387,20 +390,13 @@ final class FaultyDisk implements FuseOperations {
     return path.equals(PROBE_PATH) ? null : names.open(name(path));
   }
 
-  private FileChannel open(String path, StandardOpenOption... more) throws IOException {
-    Set<OpenOption> options = new HashSet<>(Set.of(more));
-    options.addAll(
-        Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
-    return FileChannel.open(file(path), options);
-  }
-
   @Override
   public int open(String path, FileInfo info) {
     boolean cuts = (info.getFlags() & CREATE_AND_TRUNCATE) != 0;
     FileCall work =
         () -> {
           BackedFile file = backed(path);
-          register(open(path), file, info);
+          register(FileAttributes.open(file(path)), file, info);
           if (cuts) {
             resize(path, 0);
           }
@@ -415,7 +411,12 @@ final class FaultyDisk implements FuseOperations {
         NamedCalls.CREATE,
         path,
         () -> {
-          FileChannel channel = open(path, StandardOpenOption.CREATE_NEW);
+          FileChannel channel =
+              FileChannel.open(
+                  file(path),
+                  StandardOpenOption.CREATE_NEW,
+                  StandardOpenOption.READ,
+                  StandardOpenOption.WRITE);
           register(channel, names.created(name(path), mode), info);
           used = true;
           FileAttributes.mode(file(path), mode);
@@ -453,9 +454,9 @@ final class FaultyDisk implements FuseOperations {
     if (written < 0 || (info.getFlags() & SYNCED_WRITES) == 0) {
       return written;
     }
-    boolean dataOnly = (info.getFlags() & SYNCED_METADATA) == 0;
+    IntFunction<DiskCall> call = whole(path, (info.getFlags() & SYNCED_METADATA) == 0);
     boolean synced =
-        power.staysOn(troubles.latency().next()) && attempt(() -> sync(path, info, dataOnly)) == 0;
+        power.staysOn(troubles.latency().next()) && attempt(() -> sync(path, info, call)) == 0;
     return synced ? written : -DiskTroubles.EIO;
   }
 
@@ -480,7 +481,12 @@ final class FaultyDisk implements FuseOperations {
     return power.staysOn(troubles.slowNanos() + (probe ? 0 : troubles.latency().next()));
   }
 
-  private int sync(String path, FileInfo info, boolean dataOnly) throws IOException {
+  /** A sync of a whole file, given the file's number. */
+  static IntFunction<DiskCall> whole(String path, boolean dataOnly) {
+    return file -> DiskCall.of(dataOnly ? Kind.SYNC_DATA : Kind.SYNC, name(path), file, 0);
+  }
+
+  private int sync(String path, FileInfo info, IntFunction<DiskCall> call) throws IOException {
     BackedFile file = handle(info).file();
     if (file == null) {
       return 0;
@@ -488,7 +494,10 @@ final class FaultyDisk implements FuseOperations {
     int refused =
         troubles.askSync(file.inode.data.unsynced().stream().anyMatch(FileData.Change::writes));
     names.sync(
-        file, refused != 0 ? Kind.SYNC_FAILED : dataOnly ? Kind.SYNC_DATA : Kind.SYNC, name(path));
+        file,
+        refused == 0
+            ? call.apply(file.number)
+            : DiskCall.of(Kind.SYNC_FAILED, name(path), file.number, 0));
     return -refused;
   }
 
@@ -500,6 +509,10 @@ final class FaultyDisk implements FuseOperations {
   /** Does not sync the backing disk, since only this simulated disk loses power. */
   @Override
   public int fsync(String path, int dataOnly, FileInfo info) {
+    return fsync(path, info, whole(path, dataOnly != 0));
+  }
+
+  int fsync(String path, FileInfo info, IntFunction<DiskCall> call) {
     if (writeBackErrors.isClearing()) {
       return 0;
     }
@@ -511,7 +524,7 @@ final class FaultyDisk implements FuseOperations {
           : -DiskTroubles.EIO;
     }
     return awaitSync(path.equals(PROBE_PATH))
-        ? attempt(() -> sync(path, info, dataOnly != 0))
+        ? attempt(() -> sync(path, info, call))
         : -DiskTroubles.EIO;
   }
 

@@ -1,14 +1,19 @@
 package dev.assay.cluster.disk;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.cryptomator.jfuse.api.Stat;
 import org.cryptomator.jfuse.api.Statvfs;
 
@@ -21,6 +26,7 @@ final class FileAttributes {
   private static final String NAMES =
       "unix:mode,uid,gid,nlink,size,lastAccessTime,lastModifiedTime,ctime";
 
+  private static final int OWNER_READS_AND_WRITES = 0600;
   private static final long BLOCK = 4096;
   private static final int NAME_MAX = 255;
 
@@ -49,6 +55,23 @@ final class FileAttributes {
   static void mode(Path file, int mode) throws IOException {
     if (!Files.isSymbolicLink(file)) {
       Files.setAttribute(file, "unix:mode", mode & PERMISSIONS);
+    }
+  }
+
+  /** Opens a file for reading and writing. Its mode is for the node, and must not bind the disk. */
+  static FileChannel open(Path file) throws IOException {
+    Set<OpenOption> options =
+        Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+    try {
+      return FileChannel.open(file, options);
+    } catch (AccessDeniedException _) {
+      int mode = (int) Files.getAttribute(file, "unix:mode");
+      mode(file, mode | OWNER_READS_AND_WRITES);
+      try {
+        return FileChannel.open(file, options);
+      } finally {
+        mode(file, mode);
+      }
     }
   }
 

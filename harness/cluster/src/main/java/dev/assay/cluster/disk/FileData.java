@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -36,6 +37,19 @@ final class FileData {
 
     long end() {
       return call.number() + call.data().length;
+    }
+
+    /** The bytes of a write that lie in a range. */
+    Optional<Change> part(long from, long to) {
+      long start = Math.max(from, call.number());
+      long stop = Math.min(to, end());
+      if (start >= stop) {
+        return Optional.empty();
+      }
+      int skipped = (int) (start - call.number());
+      byte[] data = Arrays.copyOfRange(call.data(), skipped, skipped + (int) (stop - start));
+      return Optional.of(
+          new Change(number, new DiskCall(Kind.WRITE, call.name(), call.file(), start, data)));
     }
 
     LongStream pages() {
@@ -97,6 +111,33 @@ final class FileData {
           .forEach(zeroPages::add);
     }
     unsynced.clear();
+  }
+
+  /**
+   * Syncs the truncations, and the writes to a range of whole pages. Returns whether that has
+   * changed the file's size or its blocks.
+   */
+  boolean syncRange(long from, long to) {
+    List<Change> outside = new ArrayList<>();
+    List<Change> inside = new ArrayList<>();
+    for (Change change : unsynced) {
+      if (change.writes()) {
+        change.part(0, from).ifPresent(outside::add);
+        change.part(from, to).ifPresent(inside::add);
+        change.part(to, Long.MAX_VALUE).ifPresent(outside::add);
+      } else {
+        List<Change> earlier = List.copyOf(outside);
+        outside.clear();
+        earlier.forEach(each -> each.part(0, change.end()).ifPresent(outside::add));
+        inside.add(change);
+      }
+    }
+    unsynced.clear();
+    unsynced.addAll(inside);
+    boolean allocates = allocates();
+    sync();
+    unsynced.addAll(outside);
+    return allocates;
   }
 
   /** The dirty pages stay readable, and the new length remains to be committed. */

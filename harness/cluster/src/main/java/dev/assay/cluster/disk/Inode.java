@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A file, folder or symbolic link of a {@link DiskModel}. */
+/** A file of any kind in a {@link DiskModel}. */
 final class Inode {
   /** The call that creates it. */
   final Kind kind;
@@ -20,8 +20,7 @@ final class Inode {
       new EnumMap<>(NameLog.View.class);
   int mode;
 
-  /** How many names it has now. */
-  int links;
+  final FileStatus status = new FileStatus();
 
   /** The numbers of its latest change of any kind, and of its creation or latest truncation. */
   long changed;

@@ -70,7 +70,7 @@ final class NameLog {
       return applied.size() == View.values().length;
     }
 
-    private List<Inode> folders() {
+    List<Inode> folders() {
       return Stream.of(from, to).filter(Objects::nonNull).map(Place::folder).toList();
     }
 
@@ -110,9 +110,9 @@ final class NameLog {
   void add(Change change) {
     Inode replaced = change.to == null ? null : change.to.inode();
     if (replaced != null) {
-      replaced.links--;
+      replaced.status.links--;
     }
-    change.inode.links += (change.to == null ? 0 : 1) - (change.from == null ? 0 : 1);
+    change.inode.status.links += (change.to == null ? 0 : 1) - (change.from == null ? 0 : 1);
     change.inode.changed = change.number;
     change.folders().forEach(folder -> folder.changed = change.number);
     change.apply(View.CURRENT);
@@ -125,7 +125,7 @@ final class NameLog {
     Place from = Objects.requireNonNull(deletion.from);
     deletion.applied.forEach(view -> from.folder.entries(view).put(from.name, deletion.inode));
     deletion.applied.addAll(List.of(View.values()));
-    deletion.inode.links++;
+    deletion.inode.status.links++;
     uncommitted.remove(deletion);
     unsynced.remove(deletion);
   }
@@ -191,7 +191,7 @@ final class NameLog {
     uncommitted.clear();
     unsynced.clear();
     for (Inode inode : tree.values()) {
-      inode.links = 0;
+      inode.status.links = 0;
       if (inode.isFolder()) {
         List.of(View.values()).forEach(view -> inode.entries(view).clear());
       }
@@ -200,7 +200,7 @@ final class NameLog {
         .forEach((path, inode) -> {
           Place place = Objects.requireNonNull(place(path));
           List.of(View.values()).forEach(view -> place.folder.entries(view).put(place.name, inode));
-          inode.links++;
+          inode.status.links++;
         });
   }
 }

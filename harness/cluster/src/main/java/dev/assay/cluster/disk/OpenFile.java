@@ -31,9 +31,7 @@ record OpenFile(FileChannel channel, BackingFolder folder, @Nullable BackedFile 
       }
       file.load(channel, offset, offset + data.length);
     }
-    for (ByteBuffer part = ByteBuffer.wrap(data); part.hasRemaining(); ) {
-      channel.write(part, offset + part.position());
-    }
+    BackedFile.write(channel, data, offset);
     if (file != null) {
       file.damages.written(offset, data.length);
       folder.written(file, new DiskCall(Kind.WRITE, name, file.number, offset, data));

@@ -30,12 +30,12 @@ record TreeRebuild(Path root, Path aside, Map<Inode, Path> places) {
       if (!kept.contains(each.getKey())) {
         places.put(
             each.getValue(),
-            Files.move(root.resolve(each.getKey()), aside.resolve("lost" + moved++)));
+            Files.move(FileNames.resolve(root, each.getKey()), aside.resolve("lost" + moved++)));
       }
     }
     for (Map.Entry<String, Inode> each : after.entrySet()) {
       if (!kept.contains(each.getKey())) {
-        place(each.getValue(), root.resolve(each.getKey()));
+        place(each.getValue(), FileNames.resolve(root, each.getKey()));
       }
     }
     return places;
@@ -44,11 +44,7 @@ record TreeRebuild(Path root, Path aside, Map<Inode, Path> places) {
   private void place(Inode inode, Path path) throws IOException {
     Path old = places.put(inode, path);
     if (old == null) {
-      switch (inode.kind) {
-        case MAKE_FOLDER -> Files.createDirectory(path);
-        case SYMLINK -> Files.createSymbolicLink(path, Path.of(inode.target));
-        default -> Files.createFile(path);
-      }
+      NativeFiles.create(path, inode.kind, inode.target);
       FileAttributes.mode(path, inode.mode);
     } else if (inode.isFolder()) {
       Files.move(old, path);

@@ -168,7 +168,7 @@ final class FileCalls {
    */
   record Mapping(long bytes, DiskFile file, String name) {
     void release() {
-      var _ = file.handle.noteStores(name);
+      var _ = file.handle.noteStores(name, 0, Long.MAX_VALUE);
       file.release();
     }
   }
@@ -182,7 +182,7 @@ final class FileCalls {
     long address = Errno.checked(call.execute());
     Mapping mapping = new Mapping(call.arg(1), file, name(call, call.intArg(4)));
     file.retain();
-    var _ = file.handle.map(mapping.name);
+    var _ = file.handle.map(mapping.name, false);
     var covered = call.process.mappings.subMap(address, address + mapping.bytes);
     covered.values().forEach(Mapping::release);
     covered.clear();

@@ -2,6 +2,7 @@ package dev.assay.virtual.kernel;
 
 import dev.assay.cluster.disk.DirectDisk;
 import dev.assay.core.fault.Activity;
+import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.ProcStatus;
 import dev.assay.virtual.linux.Sys;
@@ -136,6 +137,19 @@ final class PathCalls {
       return -Errno.EXDEV;
     }
     return call.offload(() -> move.of(source.disk(), source.name(), target.name()));
+  }
+
+  /**
+   * Creates the file of a Unix socket. Returns 0, {@link Call#BLOCKED} or the negated errno, which
+   * is {@code EEXIST} if the name is taken. The real kernel may have executed a call afterwards.
+   */
+  static long makeSocketFile(Call call, String path) {
+    GuestPaths.OnDisk place = GuestPaths.onDisk(call, path);
+    int mode = 0xc000 | masked(call, 0777);
+    return place == null
+        ? writable(
+            path, call.executeAs(Sys.number("mknod"), call.scratch(Bytes.ofText(path)), mode, 0))
+        : call.offload(() -> place.disk().makeNode(place.name(), mode));
   }
 
   private static long makeFolder(Call call, String path, int mode) {

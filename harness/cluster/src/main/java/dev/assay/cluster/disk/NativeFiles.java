@@ -1,0 +1,109 @@
+package dev.assay.cluster.disk;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import dev.assay.cluster.disk.DiskCall.Kind;
+import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.LongStream;
+import org.cryptomator.jfuse.api.TimeSpec;
+
+/**
+ * Does what Java's library cannot: creates FIFOs, sockets' files and links with an exact target,
+ * and sets a file's times without opening it.
+ */
+@SuppressWarnings("restricted")
+final class NativeFiles {
+  static final int TYPE = 0xf000;
+  static final int FIFO = 0x1000;
+  static final int SOCKET = 0xc000;
+
+  private static final int NO_FOLLOW = 0x100;
+  private static final long UTIME_NOW = (1 << 30) - 1;
+  private static final long UTIME_OMIT = (1 << 30) - 2;
+
+  private NativeFiles() {}
+
+  /** Creates an empty file of any kind. {@code target} belongs to a symbolic link. */
+  static void create(Path path, Kind kind, String target) throws IOException {
+    switch (kind) {
+      case MAKE_FOLDER -> Files.createDirectories(path);
+      case SYMLINK -> symlink(path, target);
+      case MAKE_FIFO -> node(path, FIFO);
+      case MAKE_SOCKET -> node(path, SOCKET);
+      default -> Files.createFile(path);
+    }
+  }
+
+  private static void symlink(Path path, String target) throws IOException {
+    if (target.matches("\\p{ASCII}*") && Path.of(target).toString().equals(target)) {
+      Files.createSymbolicLink(path, Path.of(target));
+      return;
+    }
+    try (Arena arena = Arena.ofConfined()) {
+      call(path, function("symlink", ADDRESS, ADDRESS), text(arena, target), text(arena, path));
+    }
+  }
+
+  /** The C library has the function {@code mknod} only since version 2.33. */
+  private static void node(Path path, long type) throws IOException {
+    long mknodat = System.getProperty("os.arch").equals("amd64") ? 259 : 33;
+    MethodHandle syscall = function("syscall", JAVA_LONG, JAVA_LONG, ADDRESS, JAVA_LONG, JAVA_LONG);
+    try (Arena arena = Arena.ofConfined()) {
+      call(path, syscall, mknodat, 0L, text(arena, path), type | 0600, 0L);
+    }
+  }
+
+  static void setTimes(Path path, TimeSpec accessed, TimeSpec modified) throws IOException {
+    long[] times = LongStream.concat(timespec(accessed), timespec(modified)).toArray();
+    MethodHandle set = function("utimensat", JAVA_INT, ADDRESS, ADDRESS, JAVA_INT);
+    try (Arena arena = Arena.ofConfined()) {
+      call(path, set, 0, text(arena, path), arena.allocateFrom(JAVA_LONG, times), NO_FOLLOW);
+    }
+  }
+
+  private static LongStream timespec(TimeSpec time) {
+    return time.isUtimeNow() || time.isUtimeOmit()
+        ? LongStream.of(0, time.isUtimeNow() ? UTIME_NOW : UTIME_OMIT)
+        : LongStream.of(time.get().getEpochSecond(), time.get().getNano());
+  }
+
+  private static MethodHandle function(String name, MemoryLayout... arguments) {
+    Linker linker = Linker.nativeLinker();
+    return linker.downcallHandle(
+        linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(JAVA_INT, arguments));
+  }
+
+  private static void call(Path path, MethodHandle function, Object... arguments)
+      throws IOException {
+    int result;
+    try {
+      result = (int) function.invokeWithArguments(arguments);
+    } catch (Throwable t) {
+      throw new IllegalStateException(t);
+    }
+    if (result != 0) {
+      throw new IOException("cannot create or change " + path);
+    }
+  }
+
+  private static MemorySegment text(Arena arena, Path path) {
+    return text(arena, FileNames.of(path.toAbsolutePath()));
+  }
+
+  private static MemorySegment text(Arena arena, String text) {
+    byte[] bytes = FileNames.bytes(text);
+    return arena.allocateFrom(JAVA_BYTE, Arrays.copyOf(bytes, bytes.length + 1));
+  }
+}
