@@ -145,12 +145,12 @@ final class VirtualTimeIT {
   }
 
   @Test
-  void aClientWithRealSocketsIsRefused() throws IOException, InterruptedException {
-    Files.writeString(
-        folder.resolve("assay.yaml"),
-        "name: sql\nport: 5432\ncommand: sleep 9\nclient: {protocol: postgres}\n");
-    AssayProcess run = assay("run --file assay.yaml --cluster virtual --workload register");
+  void aServerWithoutADescriptionIsRefused() throws IOException, InterruptedException {
+    describeStore("true");
+    Files.writeString(folder.resolve("client.sh"), "exec python3 client.py");
+    assertThat(folder.resolve("client.sh").toFile().setExecutable(true)).isTrue();
+    AssayProcess run = assay("run --server true --client ./client.sh --cluster virtual");
     assertThat(run.exitCode()).isEqualTo(64);
-    assertThat(run.err()).contains("--cluster virtual cannot host sql", "--cluster namespace");
+    assertThat(run.err()).contains("--cluster virtual cannot host own", "--cluster namespace");
   }
 }

@@ -48,6 +48,11 @@ public final class NotDoneException extends IOException {
     return answered != null ? answered : refusals.contains(String.valueOf(getMessage()));
   }
 
+  /** What the constructor was given as {@code answered}; null if nothing. */
+  @Nullable Boolean statedAnswer() {
+    return answered;
+  }
+
   boolean is(String word) {
     return word.equals(getMessage());
   }

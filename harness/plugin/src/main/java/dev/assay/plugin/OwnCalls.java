@@ -217,11 +217,14 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
     }
   }
 
+  static OperationClient withOperations(OwnClient client) {
+    return client instanceof OperationClient all
+        ? all
+        : (f, key, value) -> register(client, f, key, value);
+  }
+
   private Outcome outcome(OwnClient opened, Operation operation) throws Exception {
-    OperationClient asked =
-        opened instanceof OperationClient all
-            ? all
-            : (f, key, value) -> register(opened, f, key, value);
+    OperationClient asked = withOperations(opened);
     try {
       if (setUp != null && operation.equals(Operation.SET_UP)) {
         var _ = asked.call(OperationClient.SET_UP, setUp.scope(), setUp.workload());
@@ -304,7 +307,7 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
   }
 
   @SuppressWarnings("CatchingUnchecked")
-  private static void close(OwnClient client) {
+  static void close(OwnClient client) {
     try {
       client.close();
     } catch (Exception e) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,6 +71,10 @@ public abstract class ProtocolSystem implements SystemProvider, Launcher, Status
   public final void locate(RunningCluster cluster) {
     Map<String, String> all = new TreeMap<>();
     cluster.nodes().forEach((node, at) -> all.put(node, address(at.getHostString(), at.getPort())));
+    locate(all);
+  }
+
+  final void locate(Map<String, String> all) {
     addresses = all;
   }
 
@@ -111,11 +116,14 @@ public abstract class ProtocolSystem implements SystemProvider, Launcher, Status
   public final Client.Factory clients(
       Workload workload, Function<String, String> address, String scope, long timeoutMillis) {
     return (process, node) ->
-        new OwnCalls(
-                () -> "",
-                () -> open(node, address.apply(node)),
-                WorkloadCalls.of(workload.name(), scope, process),
-                new OwnCalls.SetUp(scope, workload.name()))
-            .onPlatformThread();
+        calls(workload, scope, process, () -> open(node, address.apply(node))).onPlatformThread();
+  }
+
+  static OwnCalls calls(Workload workload, String scope, int process, Callable<OwnClient> opener) {
+    return new OwnCalls(
+        () -> "",
+        opener,
+        WorkloadCalls.of(workload.name(), scope, process),
+        new OwnCalls.SetUp(scope, workload.name()));
   }
 }

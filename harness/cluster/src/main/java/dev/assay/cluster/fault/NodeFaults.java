@@ -61,6 +61,7 @@ public final class NodeFaults implements FaultFamily {
   private final Map<String, FaultyNode> nodes;
   private final ProcessControl control;
   private final Duration patience;
+  private final OutageGate outage = new OutageGate(this);
 
   // By node, the faults that hold it down or pause it. Guarded by this.
   private final Map<String, Set<Integer>> killed = new HashMap<>();
@@ -156,6 +157,7 @@ public final class NodeFaults implements FaultFamily {
     Map<FaultyNode, Life> victims;
     Map<FaultyNode, Boolean> down;
     synchronized (this) {
+      outage.awaitEnd();
       victims = running(action);
       down = joined(action, victims.keySet());
       victims.values().forEach(life -> life.provoked().set(true));
@@ -256,6 +258,7 @@ public final class NodeFaults implements FaultFamily {
     FaultyNode node = node(name);
     Life life;
     synchronized (this) {
+      outage.awaitEnd();
       if (!ended(node)) {
         return Tried.DOES_NOT_ANSWER;
       }
@@ -296,7 +299,7 @@ public final class NodeFaults implements FaultFamily {
 
   /** Starts a node, with retries: a brief shortage on the host is not the node's fault. */
   private Life begin(FaultyNode node) throws IOException, InterruptedException {
-    NodeHealth.prepareRestart(node.groupAmong(nodes.values()));
+    outage.prepareRestart(node.groupAmong(nodes.values()));
     Deadline deadline = Deadline.in(patience);
     node.settle();
     restartListeners.forEach(each -> each.accept(node.name()));
@@ -355,6 +358,7 @@ public final class NodeFaults implements FaultFamily {
   private synchronized Map<FaultyNode, Life> begin(
       FaultAction action, List<String> seen, Map<String, Object> details)
       throws InterruptedException {
+    outage.awaitEnd();
     Map<FaultyNode, Life> started = new LinkedHashMap<>();
     for (FaultyNode node : named(action)) {
       Set<Integer> others = holders(node.name(), action.id());
@@ -416,6 +420,7 @@ public final class NodeFaults implements FaultFamily {
     var _ = awaitRunning(action);
     Map<FaultyNode, Life> victims;
     synchronized (this) {
+      outage.awaitEnd();
       victims = running(action);
       victims.keySet().forEach(node -> faults(paused, node.name()).add(action.id()));
       control.signal(Signal.STOP, victims.values());

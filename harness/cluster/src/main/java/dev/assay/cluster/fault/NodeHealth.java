@@ -80,10 +80,19 @@ public final class NodeHealth {
   /** Call before a restart. If no node of the group runs, lets the server prepare for that. */
   public static void prepareRestart(List<? extends FaultyNode> group)
       throws IOException, InterruptedException {
-    Optional<Abilities.Outage> outage = group.getFirst().server().ability(Abilities.Outage.class);
-    if (outage.isPresent() && group.stream().allMatch(node -> node.running().isEmpty())) {
+    Optional<Abilities.Outage> outage = outage(group);
+    if (outage.isPresent()) {
       outage.get().prepareRestart(group.getFirst().statusPlan());
     }
+  }
+
+  /** The preparation that a restart in this group needs now. */
+  static Optional<Abilities.Outage> outage(List<? extends FaultyNode> group) {
+    return group
+        .getFirst()
+        .server()
+        .ability(Abilities.Outage.class)
+        .filter(_ -> group.stream().allMatch(node -> node.running().isEmpty()));
   }
 
   private static Optional<String> exited(List<FaultyNode> nodes) {

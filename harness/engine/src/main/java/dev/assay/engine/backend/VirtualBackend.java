@@ -22,6 +22,7 @@ import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.Variation;
+import dev.assay.engine.workload.PluginJar;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.virtual.cluster.Layout;
 import dev.assay.virtual.cluster.Support;
@@ -114,8 +115,8 @@ final class VirtualBackend extends RealBackend {
     for (NodeGroup group : topology.groups()) {
       UsageException.refuse(
           group.server().ability(Abilities.VirtualTime.class).isEmpty(),
-          ("--cluster virtual cannot host %s: it supports client programs and the protocols etcd,"
-                  + " zookeeper, redis and nats, without an outage hook; use --cluster namespace")
+          ("--cluster virtual cannot host %s: it supports descriptions, built-in servers and"
+                  + " plugins that implement OwnServer; use --cluster namespace")
               .formatted(group.server().name()));
     }
     return Support.platform().isEmpty() ? topology.missing() : Support.platform();
@@ -185,7 +186,7 @@ final class VirtualBackend extends RealBackend {
             StartDate.FIRST,
             environment(),
             namedPaths(test),
-            Optional.of(test.spec().own().file()).filter(it -> !it.isEmpty()).map(Path::of),
+            systemFile(test.spec().own()),
             fingerprint);
     VirtualStage stage = VirtualStage.record(recording, setting, variation);
     Map<String, String> hosted = stage.executed().stored();
@@ -241,14 +242,23 @@ final class VirtualBackend extends RealBackend {
         .formatted(own, now.difference().isEmpty() ? "" : ", first at " + now.difference());
   }
 
+  /** The description or the plugin that defines the system. Its folder gets a fixed path. */
+  private static Optional<Path> systemFile(RunSpec.Own own) {
+    String file =
+        own.file().isEmpty() && PluginJar.hasSystem(own.plugin()) ? own.plugin() : own.file();
+    return Optional.of(file).filter(it -> !it.isEmpty()).map(Path::of);
+  }
+
   /** The texts that may name files in the machine's {@code /tmp}, which guests do not share. */
   private static List<String> namedPaths(TestDefinition test) throws IOException {
     List<String> texts = new ArrayList<>(test.spec().settings().values());
     texts.addAll(List.of(System.getProperty("java.home"), System.getProperty("java.class.path")));
+    for (Path source : systemFile(test.spec().own()).stream().toList()) {
+      texts.add(source.toAbsolutePath().toString());
+      texts.add(source.toRealPath().toString());
+    }
     String file = test.spec().own().file();
     if (!file.isEmpty()) {
-      texts.add(Path.of(file).toAbsolutePath().toString());
-      texts.add(Path.of(file).toRealPath().toString());
       texts.add(Files.readString(Path.of(file)));
     }
     return texts;

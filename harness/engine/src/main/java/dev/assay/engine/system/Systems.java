@@ -8,6 +8,7 @@ import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.workload.PluginJar;
+import dev.assay.plugin.HostedPlugin;
 import dev.assay.plugin.OwnServer;
 import dev.assay.plugin.OwnSystem;
 import java.io.File;
@@ -175,17 +176,19 @@ public final class Systems {
   /** The system of a user's jar; {@code name} picks one of several. */
   private static SystemProvider plugin(Path jar, @Nullable String name) {
 
-    List<SystemUnderTest> found = new ArrayList<>();
+    List<SystemProvider> found = new ArrayList<>();
     try {
       ClassLoader loader = PluginJar.loader(jar.toString());
-      ServiceLoader.load(OwnServer.class, loader).forEach(own -> found.add(new OwnSystem(own)));
-      ServiceLoader.load(SystemUnderTest.class, loader).forEach(found::add);
+      ServiceLoader.load(OwnServer.class, loader)
+          .forEach(own -> found.add(new HostedPlugin(own, jar)));
+      ServiceLoader.load(SystemUnderTest.class, loader)
+          .forEach(own -> found.add(new SystemAdapter(own)));
     } catch (ServiceConfigurationError | LinkageError | IllegalArgumentException broken) {
       String why =
           broken.getMessage() + (broken.getCause() == null ? "" : " (" + broken.getCause() + ")");
       throw new UsageException("the plugin " + jar + " cannot be loaded: " + why);
     }
-    List<String> names = found.stream().map(SystemUnderTest::name).toList();
+    List<String> names = found.stream().map(SystemProvider::name).toList();
     String all = String.join(", ", names);
     String services = "META-INF/services/" + OwnServer.class.getName();
     refuse(
@@ -196,6 +199,6 @@ public final class Systems {
     refuse(
         name != null && !names.contains(name),
         "the plugin has no system " + name + "; it has " + all);
-    return new SystemAdapter(found.get(name == null ? 0 : names.indexOf(name)));
+    return found.get(name == null ? 0 : names.indexOf(name));
   }
 }

@@ -3,6 +3,7 @@ package dev.assay.plugin.description;
 import dev.assay.core.run.Secrets;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
+import dev.assay.plugin.HostedProtocol;
 import dev.assay.plugin.ProtocolSystem;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,9 @@ final class ClientChoice {
                 "the secret was removed from this copy: use the original description"));
     follows.ifPresent(word -> values.put(ProtocolSystem.FOLLOWS, word));
     try {
-      return provider.define(values);
+      return provider instanceof ProtocolSystem own
+          ? HostedProtocol.define(own, values)
+          : provider.define(values);
     } catch (IllegalArgumentException wrong) {
       throw client.wrong(String.valueOf(wrong.getMessage()));
     }

@@ -11,8 +11,8 @@ import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Clients;
 import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemDefinition;
+import dev.assay.plugin.HostedProtocol;
 import dev.assay.plugin.OwnSystem;
-import dev.assay.plugin.ProtocolSystem;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -78,7 +78,7 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
     }
     SystemDefinition builtIn = protocol;
     RunningCluster cluster = new RunningCluster(addresses, ClientSecurity.NONE, false);
-    if (builtIn != null && builtIn.clients() instanceof ProtocolSystem clients) {
+    if (builtIn != null && builtIn.clients() instanceof HostedProtocol clients) {
       // A server that is starting may not have its accounts yet.
       clients.locate(cluster);
     } else if (builtIn != null) {

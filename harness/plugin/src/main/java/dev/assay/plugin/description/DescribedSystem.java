@@ -59,7 +59,7 @@ public record DescribedSystem(
             .with(Abilities.CheckedFiles.class, program.logFiles().isEmpty() ? null : checked)
             .with(Membership.class, description.changesMembers() ? hooks : null)
             .with(Abilities.Outage.class, hooks.has("outage") ? hooks : null)
-            .with(Abilities.VirtualTime.class, virtualTime(builtIn, hooks))
+            .with(Abilities.VirtualTime.class, virtualTime(builtIn))
             .with(Bounds.class, description.bounds)
             .with(Abilities.User.class, description.user.orElse(null)),
         clients,
@@ -68,12 +68,10 @@ public record DescribedSystem(
             .toList());
   }
 
-  /** An outage hook would wait while all restarts wait for it, which stops virtual time. */
-  private static Abilities.@Nullable VirtualTime virtualTime(
-      @Nullable SystemDefinition builtIn, NodeHooks hooks) {
+  private static Abilities.@Nullable VirtualTime virtualTime(@Nullable SystemDefinition builtIn) {
     boolean clients =
         builtIn == null || builtIn.server().ability(Abilities.VirtualTime.class).isPresent();
-    return clients && !hooks.has("outage") ? new Abilities.VirtualTime(true) : null;
+    return clients ? new Abilities.VirtualTime(true) : null;
   }
 
   private ServerDefinition withClaims(ServerDefinition server) {

@@ -5,9 +5,9 @@ import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.StatusProbe;
+import dev.assay.plugin.HostedProtocol;
 import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.ProgramClient;
-import dev.assay.plugin.ProtocolSystem;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -141,7 +141,7 @@ final class NodeProbes implements StatusProbe {
 
   /** A built-in server's own probe may expect files that only its launcher writes. */
   private static NodeStatus ask(StatusProbe protocol, NodePlan node) {
-    return protocol instanceof ProtocolSystem
+    return protocol instanceof HostedProtocol
         ? protocol.status(node)
         : protocol.statusOf("127.0.0.1", node.clientPort());
   }

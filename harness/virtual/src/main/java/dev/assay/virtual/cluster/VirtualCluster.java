@@ -123,6 +123,9 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
     Guest helpers =
         kernel.add(Layout.HELPERS, Layout.ip(1), Bounds.of(planned.getFirst().server()));
     machine.attach(helpers, layout);
+    machine.support(
+        root.temporary().resolve(Layout.HELPERS).resolve("tmp"),
+        reason -> halted(new Kernel.Halt(helpers, reason)));
     var shared = new VirtualNode.Shared(machine, kernel, layout, actions, this::tell);
     for (PlannedNode each : planned) {
       int ip = Layout.ip(Layout.FIRST_HOST + nodes.size() + 1);

@@ -1,6 +1,6 @@
 package dev.assay.virtual.cluster;
 
-import dev.assay.core.machine.Machine;
+import dev.assay.core.machine.EmulatedMachine;
 import dev.assay.core.run.HelperMark;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.virtual.io.Pipe;
@@ -13,6 +13,9 @@ import dev.assay.virtual.time.Fibers;
 import dev.assay.virtual.time.Timeline;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,15 +26,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The machine of the harness's blocking code in a run on virtual time. */
-public final class VirtualMachine implements Machine, AutoCloseable {
+public final class VirtualMachine implements EmulatedMachine, AutoCloseable {
+  /** The folder in {@code /tmp} for the files of {@link #copyIn}. */
+  private static final String COPIES = ".assay-copies";
+
   public final Timeline timeline = new Timeline();
   final Fibers fibers = new Fibers(timeline, this::enter);
   private final Instant began;
   private final long beganNanos;
   private long names;
+  private int copies;
+  private @Nullable Path temporary;
+  private Consumer<String> abandon = _ -> {};
   private @Nullable Guest guest;
   private @Nullable Layout layout;
 
@@ -51,9 +62,28 @@ public final class VirtualMachine implements Machine, AutoCloseable {
     return began;
   }
 
+  /** Sets the real folder that is its guest's {@code /tmp}, and the way to end the run. */
+  void support(Path ownTemporary, Consumer<String> ending) {
+    temporary = ownTemporary;
+    abandon = ending;
+  }
+
   @Override
-  public boolean isVirtual() {
-    return true;
+  public String copyIn(Path original) throws IOException {
+    String name = COPIES + "/" + ++copies + "-" + original.getFileName();
+    Path copy = Objects.requireNonNull(temporary).resolve(name);
+    Files.createDirectories(copy.resolveSibling(""));
+    try (Stream<Path> tree = Files.walk(original, FileVisitOption.FOLLOW_LINKS)) {
+      for (Path each : tree.toList()) {
+        Files.copy(each, copy.resolve(original.relativize(each)));
+      }
+    }
+    return "/tmp/" + name;
+  }
+
+  @Override
+  public void abandon(String reason) {
+    abandon.accept(reason);
   }
 
   @Override
