@@ -34,9 +34,6 @@ public final class DirectDisk {
   /** Stands for the name of an open file that has none left. */
   public static final String DELETED = ".fuse_hidden";
 
-  /** {@code O_DSYNC}. */
-  public static final int SYNCED_WRITES = 0x1000;
-
   private static final int EPERM = -1;
   private static final int ENOENT = -2;
   private static final int EBUSY = -16;
@@ -130,24 +127,21 @@ public final class DirectDisk {
       }
     }
 
-    /** {@code flags} are added to those with which the file was opened. */
+    /** {@code flags} are those of {@code open}, and say whether the write is synced. */
     public int write(String name, byte[] bytes, long offset, int flags) {
-      Opened once = new Opened(file.flags | flags, file.number);
+      Opened once = new Opened((flags & ~3) | READ_WRITE, file.number);
       return using(
           () -> calls.write("/" + name, ByteBuffer.wrap(bytes), bytes.length, offset, once));
     }
 
+    /** Call {@link #noteStores} first, if the file is mapped. */
     public int sync(String name, boolean dataOnly) {
-      int noted = noteStores(name, 0, Long.MAX_VALUE);
-      return noted < 0 ? noted : using(() -> calls.fsync("/" + name, dataOnly ? 1 : 0, file));
+      return using(() -> calls.fsync("/" + name, dataOnly ? 1 : 0, file));
     }
 
     /** {@code msync}, of a range of whole pages. */
     public int syncRange(String name, long from, long to) {
-      int noted = noteStores(name, from, to);
-      return noted < 0
-          ? noted
-          : using(() -> calls.fsync("/" + name, file, it -> DiskCall.syncOf(name, it, from, to)));
+      return using(() -> calls.fsync("/" + name, file, it -> DiskCall.syncOf(name, it, from, to)));
     }
 
     private BackedFile backed() throws IOException {
@@ -356,6 +350,11 @@ public final class DirectDisk {
 
   public int truncate(String name, long size) {
     return isFolder(name) ? EISDIR : calls.truncate("/" + name, size, null);
+  }
+
+  /** Whether a fault has taken all free space. */
+  public boolean isFull() {
+    return disk.troubles().refusing(DiskTroubles.Call.WRITE) == DiskTroubles.ENOSPC;
   }
 
   public int syncFolder(String name) {

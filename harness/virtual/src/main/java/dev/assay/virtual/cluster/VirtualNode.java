@@ -225,6 +225,7 @@ final class VirtualNode implements FaultyNode {
     if (disk != null) {
       disk.adopt(written);
     }
+    shared.kernel.files.starting(guest, written);
 
     Map<String, String> variables = new TreeMap<>(command.environment());
     variables.put("ASSAY_NODE", name());

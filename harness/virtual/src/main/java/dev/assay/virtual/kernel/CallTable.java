@@ -3,6 +3,7 @@ package dev.assay.virtual.kernel;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.Sys;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -23,7 +24,7 @@ final class CallTable {
           prlimit64 ioprio_get ioprio_set sched_getparam sched_setparam
           sched_getscheduler sched_get_priority_max sched_get_priority_min umask lseek pread64
           preadv readahead fadvise64 access faccessat faccessat2 readlink readlinkat getcwd chdir
-          fchdir chown fchown lchown fchownat utime utimes utimensat futimesat getxattr lgetxattr
+          fchdir getxattr lgetxattr
           fgetxattr listxattr llistxattr flistxattr restart_syscall
           """);
 
@@ -33,10 +34,10 @@ final class CallTable {
   private static final List<Integer> ABSENT =
       Sys.numbers(
           """
-          rseq clone3 statx openat2 fchmodat2 epoll_pwait2 preadv2 pwritev2 copy_file_range pidfd_open
+          rseq clone3 openat2 fchmodat2 epoll_pwait2 pidfd_open
           pidfd_send_signal io_uring_setup futex_waitv cachestat map_shadow_stack mseal pkey_alloc
           name_to_handle_at get_mempolicy set_mempolicy mbind perf_event_open userfaultfd bpf
-          landlock_create_ruleset sched_getattr sched_setattr io_pgetevents
+          landlock_create_ruleset sched_getattr sched_setattr
           """);
 
   private final @Nullable Handler[] handlers = new @Nullable Handler[Sys.COUNT];
@@ -58,14 +59,26 @@ final class CallTable {
     TransferCalls.addTo(this);
     SocketCalls.addTo(this);
     PollCalls.addTo(this);
+    OpenCalls.addTo(this);
     PathCalls.addTo(this);
+    AttributeCalls.addTo(this);
     MetadataCalls.addTo(this);
     FileCalls.addTo(this);
+    Allocation.addTo(this);
+    MappingCalls.addTo(this);
+    CopyCalls.addTo(this);
+    LockCalls.addTo(this);
+    InotifyCalls.addTo(this);
     AioCalls.addTo(this);
   }
 
   void on(String names, Handler handler) {
     Sys.numbers(names).forEach(number -> handlers[number] = handler);
+  }
+
+  /** The handler that was added for a call. */
+  Handler handler(String name) {
+    return Objects.requireNonNull(handlers[Sys.number(name)]);
   }
 
   Set<String> names(boolean onlyUsed) {

@@ -18,7 +18,7 @@ final class Descriptors {
   /** Null for a file that the real kernel reads. */
   @Nullable VirtualFile emulated(int descriptor) {
     VirtualFile file = files.get(descriptor);
-    return file instanceof DiskFile ? null : file;
+    return file instanceof RealFile ? null : file;
   }
 
   /** Closes what the descriptor was before. With null, it is then not followed. */
@@ -30,6 +30,13 @@ final class Descriptors {
     if (old != null) {
       old.release();
     }
+  }
+
+  /** The descriptors of one real file. */
+  List<Integer> of(FileState state) {
+    return files.keySet().stream()
+        .filter(each -> files.get(each) instanceof RealFile file && file.state.equals(state))
+        .toList();
   }
 
   void closeIf(IntPredicate closed) {

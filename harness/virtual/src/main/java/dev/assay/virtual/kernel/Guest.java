@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +42,6 @@ public final class Guest {
 
   final List<GuestThread> threads = new ArrayList<>();
   final List<GuestThread> ready = new ArrayList<>();
-
-  /** The inode numbers that the guest sees, by real device and inode. */
-  final Map<List<Long>, Long> inodes = new HashMap<>();
 
   private final Bounds bounds;
   long lastInode;
@@ -141,7 +137,6 @@ public final class Guest {
       Seed own = seed.fork(jobs++);
       choices = own.fork("threads").random();
       entropy = own.fork("entropy").random();
-      inodes.clear();
     }
     boolean helper = !kernel.isNode(name);
     Template template = helper ? kernel.templates.find(command).orElse(null) : null;

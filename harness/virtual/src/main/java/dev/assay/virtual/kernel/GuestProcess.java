@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +31,7 @@ final class GuestProcess {
   /** The completed requests of each context for asynchronous I/O. */
   final Map<Long, ByteQueue> aioEvents = new TreeMap<>();
 
-  /** By address. */
-  final NavigableMap<Long, FileCalls.Mapping> mappings = new TreeMap<>();
+  final Map<FileState, Mapping> mappings = new LinkedHashMap<>();
 
   boolean ended;
   boolean hasSharedMemory;
@@ -54,7 +53,7 @@ final class GuestProcess {
     this.innerPid = new GuestThread(this, pid).innerTid;
     if (parent != null) {
       mappings.putAll(parent.mappings);
-      mappings.values().forEach(mapping -> mapping.file().retain());
+      mappings.values().forEach(Mapping::retain);
     }
     job.add(this);
     guest.processes.add(this);
@@ -89,8 +88,9 @@ final class GuestProcess {
   /** Call when its memory is gone. */
   void unmap() {
     hasSharedMemory = false;
-    mappings.values().forEach(FileCalls.Mapping::release);
+    mappings.values().forEach(Mapping::release);
     mappings.clear();
+    aioEvents.clear();
   }
 
   /** Waits until the dying process is gone, and closes its files. */

@@ -44,13 +44,15 @@ public final class Kernel implements AutoCloseable {
   public final EventTrace trace;
   public final Gaps gaps;
   public final Observation observation = new Observation(this);
+  public final FileChanges files;
+  final Fifos fifos = new Fifos();
   final Fibers fibers;
   final Tracer tracer = new Tracer();
   final Templates templates = new Templates();
   final Fingerprint fingerprint;
   final RootFolder root;
 
-  /** Files that were changed after this real time get a fixed timestamp. */
+  /** The real time at which the run began. */
   final Instant began;
 
   /** The guests' wall clock at time 0, in nanoseconds since 1970. */
@@ -89,6 +91,7 @@ public final class Kernel implements AutoCloseable {
     this.began = began;
     this.epochNanos = Instant.EPOCH.until(startDate, ChronoUnit.NANOS);
     this.network = new Network(timeline, seed.fork("network"));
+    this.files = new FileChanges(new FileTable(began, epochNanos));
     this.trace = new EventTrace(timeline);
     this.gaps = new Gaps(timeline);
     network.onSend(observation::sends);

@@ -1,21 +1,24 @@
 package dev.assay.virtual.kernel;
 
 import dev.assay.cluster.disk.DirectDisk;
+import dev.assay.cluster.disk.FileNames;
+import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
+import dev.assay.virtual.linux.RealStat;
 import dev.assay.virtual.linux.Sys;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -32,6 +35,8 @@ final class Listings {
   /** A folder that has changed this recently may change again within one timestamp. */
   private static final Duration SETTLED = Duration.ofMinutes(1);
 
+  private static final RealStat UNKNOWN = new RealStat(new RealStat.Key(0, 0), 0, 1, 0, 0);
+
   /** Guarded by itself. */
   private static final Map<Version, SortedMap<Long, List<Name>>> KEPT = new HashMap<>();
 
@@ -39,24 +44,18 @@ final class Listings {
 
   private Listings() {}
 
-  /** {@code kind} is the file type of {@code getdents64}. */
-  record Name(String text, byte kind) {}
+  /** {@code text} ends in a zero. */
+  record Name(byte[] text, RealStat file) {}
 
-  private record Version(Object folder, FileTime changed) {}
+  private record Version(RealStat.Key folder, long changed) {}
 
   /** {@code began} is the real time at which the run began. */
-  static SortedMap<Long, List<Name>> of(Path folder, Instant began) {
-    BasicFileAttributes now;
-    try {
-      now = Files.readAttributes(folder, BasicFileAttributes.class);
-    } catch (IOException _) {
-      return read(folder);
-    }
-    if (now.lastModifiedTime().toInstant().isAfter(began.minus(SETTLED)) || now.size() == 0) {
+  static SortedMap<Long, List<Name>> of(Path folder, RealStat now, Instant began) {
+    if (now.modified() > began.minus(SETTLED).getEpochSecond() || now.size() == 0) {
       // The folders of /proc have no size, and change without a timestamp.
       return read(folder);
     }
-    Version version = new Version(now.fileKey(), now.lastModifiedTime());
+    Version version = new Version(now.key(), now.modified());
     synchronized (KEPT) {
       SortedMap<Long, List<Name>> names = KEPT.get(version);
       if (names == null) {
@@ -71,30 +70,24 @@ final class Listings {
   }
 
   private static SortedMap<Long, List<Name>> read(Path folder) {
-    String[] listed = folder.toFile().list();
-    if (listed == null) {
-      throw new Errno(Files.isDirectory(folder) ? Errno.ENOENT : Errno.ENOTDIR);
+    List<String> listed = new ArrayList<>(List.of(".", ".."));
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
+      entries.forEach(entry -> listed.add(GuestPaths.name(FileNames.of(entry))));
+    } catch (IOException | DirectoryIteratorException _) {
+      throw new Errno(Errno.ENOENT);
     }
-    SortedMap<Long, List<Name>> names =
-        new TreeMap<>(Map.of(0L, List.of(name(folder, "."), name(folder, ".."))));
-    Arrays.sort(listed);
+    SortedMap<Long, List<Name>> names = new TreeMap<>();
+    Collections.sort(listed);
     for (String each : listed) {
+      // A folder that may be read but not searched shows nothing but the names.
+      RealStat file = Objects.requireNonNullElse(RealStat.of(folder + "/" + each), UNKNOWN);
       if (!each.equals(DirectDisk.PROBE)) {
-        long hash = 1L + ((each.hashCode() * 0x9e3779b1) >>> 2);
-        names.computeIfAbsent(hash, _ -> new ArrayList<>()).add(name(folder, each));
+        boolean dots = each.equals(".") || each.equals("..");
+        long hash = dots ? 0 : 1L + ((each.hashCode() * 0x9e3779b1) >>> 2);
+        names.computeIfAbsent(hash, _ -> new ArrayList<>()).add(new Name(Bytes.ofText(each), file));
       }
     }
     return names;
-  }
-
-  private static Name name(Path folder, String text) {
-    try {
-      int mode =
-          (int) Files.getAttribute(folder.resolve(text), "unix:mode", LinkOption.NOFOLLOW_LINKS);
-      return new Name(text, (byte) (mode >> 12));
-    } catch (IOException _) {
-      return new Name(text, (byte) 0);
-    }
   }
 
   /** A description's folder may have other files elsewhere, which is no difference between runs. */

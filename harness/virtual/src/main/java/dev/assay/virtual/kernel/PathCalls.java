@@ -1,200 +1,218 @@
 package dev.assay.virtual.kernel;
 
-import dev.assay.cluster.disk.DirectDisk;
+import static dev.assay.virtual.kernel.GuestPaths.CWD;
+
 import dev.assay.core.fault.Activity;
+import dev.assay.virtual.kernel.GuestPaths.OnDisk;
+import dev.assay.virtual.kernel.GuestPaths.Place;
 import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.ProcStatus;
+import dev.assay.virtual.linux.RealStat;
 import dev.assay.virtual.linux.Sys;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntSupplier;
+import java.util.function.ToIntFunction;
 
-/** Opening files and changing names. On a disk with a crash model, the harness makes the change. */
+/** Changing names. On a disk with a crash model, the harness makes the change. */
 final class PathCalls {
-  private static final int CWD = GuestPaths.CWD;
-  private static final int WRITING = 0x3;
-  private static final int CREATE = 0x40;
-  private static final int EXCLUSIVE = 0x80;
-  private static final int TRUNCATE = 0x200;
-  private static final int FOLDER = 0x10000;
-  private static final int NO_FOLLOW = 0x20000;
-  private static final int PATH_ONLY = 0x200000;
-  private static final int UNNAMED = 0x400000;
-  private static final int REMOVE_FOLDER = 0x200;
-  private static final int OPENAT = Sys.number("openat");
+  private static final int MKNOD = Sys.number("mknod");
+  private static final int PERMISSIONS = 07777;
+  private static final int CHARACTER_DEVICE = 0x2000;
+  private static final int BLOCK_DEVICE = 0x6000;
+  private static final int NO_REPLACE = 1;
+  private static final int EXCHANGE = 2;
 
   private PathCalls() {}
 
-  private interface Change {
-    int of(DirectDisk disk, String name);
-  }
-
-  private interface Move {
-    int of(DirectDisk disk, String from, String to);
-  }
-
   static void addTo(CallTable table) {
-    table.on("open", call -> open(call, CWD, call.arg(0), call.intArg(1), call.intArg(2)));
-    table.on("creat", call -> open(call, CWD, call.arg(0), CREATE | TRUNCATE | 1, call.intArg(1)));
-    table.on(
-        "openat", call -> open(call, call.intArg(0), call.arg(1), call.intArg(2), call.intArg(3)));
-    table.on("mkdir", call -> makeFolder(call, path(call, 0), call.intArg(1)));
-    table.on("mkdirat", call -> makeFolder(call, pathAt(call, 0), call.intArg(2)));
-    table.on("unlink", call -> remove(call, path(call, 0), false));
-    table.on("rmdir", call -> remove(call, path(call, 0), true));
-    table.on("unlinkat", call -> remove(call, pathAt(call, 0), call.intArg(2) == REMOVE_FOLDER));
-    table.on("rename", call -> rename(call, path(call, 0), path(call, 1), 0));
-    table.on("renameat", call -> rename(call, pathAt(call, 0), pathAt(call, 2), 0));
-    table.on("renameat2", call -> rename(call, pathAt(call, 0), pathAt(call, 2), call.intArg(4)));
-    table.on("link", call -> move(call, path(call, 0), path(call, 1), DirectDisk::link));
-    table.on("linkat", call -> move(call, pathAt(call, 0), pathAt(call, 2), DirectDisk::link));
-    table.on("symlink", call -> symlink(call, path(call, 1)));
-    table.on("symlinkat", call -> symlink(call, pathAt(call, 1)));
-    table.on("chmod", call -> setMode(call, path(call, 0), call.intArg(1)));
-    table.on("fchmodat", call -> setMode(call, pathAt(call, 0), call.intArg(2)));
-    table.on("fchmod", call -> setMode(call, GuestPaths.of(call, call.intArg(0)), call.intArg(1)));
-    table.on("truncate", PathCalls::truncate);
-    table.on(
-        "setxattr lsetxattr fsetxattr removexattr lremovexattr fremovexattr",
-        _ -> -Errno.EOPNOTSUPP);
+    DiskWork.on(table, "mkdir", call -> makeFolder(call, path(call, 0), call.intArg(1)));
+    DiskWork.on(table, "mkdirat", call -> makeFolder(call, pathAt(call, 0), call.intArg(2)));
+    DiskWork.on(table, "mknod", call -> makeNode(call, path(call, 0), call.intArg(1)));
+    DiskWork.on(table, "mknodat", call -> makeNode(call, pathAt(call, 0), call.intArg(2)));
+    DiskWork.on(table, "unlink", call -> remove(call, path(call, 0), 0));
+    DiskWork.on(table, "rmdir", call -> remove(call, path(call, 0), OpenFlags.AT_REMOVE_FOLDER));
+    DiskWork.on(table, "unlinkat", call -> remove(call, pathAt(call, 0), call.intArg(2)));
+    DiskWork.on(table, "rename", call -> rename(call, path(call, 0), path(call, 1), 0));
+    DiskWork.on(table, "renameat", call -> rename(call, pathAt(call, 0), pathAt(call, 2), 0));
+    DiskWork.on(
+        table, "renameat2", call -> rename(call, pathAt(call, 0), pathAt(call, 2), call.intArg(4)));
+    DiskWork.on(table, "link", call -> link(call, path(call, 0), path(call, 1)));
+    DiskWork.on(table, "linkat", PathCalls::linkAt);
+    DiskWork.on(table, "symlink", call -> symlink(call, path(call, 1)));
+    DiskWork.on(table, "symlinkat", call -> symlink(call, pathAt(call, 1)));
   }
 
-  private static String path(Call call, int index) {
-    return GuestPaths.absolute(call, CWD, call.text(call.arg(index)));
+  private static Place path(Call call, int index) {
+    return GuestPaths.locate(call, CWD, call.text(call.arg(index)), false, true);
   }
 
-  private static String pathAt(Call call, int index) {
-    return GuestPaths.absolute(call, call.intArg(index), call.text(call.arg(index + 1)));
+  private static Place pathAt(Call call, int index) {
+    return GuestPaths.locate(call, call.intArg(index), call.text(call.arg(index + 1)), false, true);
   }
 
-  private static long open(Call call, int folder, long name, int flags, int mode) {
-    String path = GuestPaths.resolve(call, folder, call.text(name), (flags & NO_FOLLOW) == 0);
-    GuestPaths.OnDisk place = GuestPaths.onDisk(call, path);
-    int quick = flags & ~DescriptorCalls.SLOW_FLAGS;
-    if (place != null && ((flags & (FOLDER | PATH_ONLY)) == 0 || (flags & UNNAMED) != 0)) {
-      long result = openOnDisk(call, place, flags, mode);
-      if (result < 0) {
-        return result;
-      }
-      long descriptor =
-          call.executeAs(OPENAT, folder, name, quick & ~(CREATE | EXCLUSIVE | TRUNCATE));
-      if (call.memo instanceof AtomicReference<?> opened
-          && opened.get() instanceof DirectDisk.Handle it) {
-        var _ = DescriptorCalls.add(call, descriptor, new DiskFile(it, flags), false);
-      }
-      return descriptor;
-    }
-    long special = SpecialFiles.open(call, path, flags);
-    if (special != SpecialFiles.ORDINARY) {
-      return special;
-    }
-    if ((flags & (WRITING | CREATE | DescriptorCalls.SLOW_FLAGS)) == 0) {
-      call.kernel.trace.opened(path);
-      return Call.PASS;
-    }
-    return writable(path, call.executeAs(OPENAT, folder, name, quick, mode));
+  /** The permissions of a new file. */
+  static int masked(Call call, int mode) {
+    String mask = ProcStatus.of(call.thread.tid).field("Umask");
+    return mode & PERMISSIONS & ~Integer.parseInt("0" + mask, 8);
   }
 
-  /** A server that fails for this would fail only here. */
-  private static long writable(String path, long result) {
-    if (result == -Errno.EROFS) {
-      throw new Gap("tried to change %.200s, outside the nodes' folders and /tmp".formatted(path));
+  /** Lets the real kernel make a change, and runs {@code done} if it succeeds. */
+  static long execute(Call call, Place place, Runnable done) {
+    return then((int) GuestPaths.writable(place.path(), call.execute()), done);
+  }
+
+  /** The same for a disk. */
+  static long offload(Call call, IntSupplier change, Runnable done) {
+    return DiskWork.start(call, () -> then(change.getAsInt(), done));
+  }
+
+  private static int then(int result, Runnable done) {
+    if (result == 0) {
+      done.run();
     }
     return result;
   }
 
-  private static long openOnDisk(Call call, GuestPaths.OnDisk place, int flags, int mode) {
-    Errno.require((flags & UNNAMED) == 0, Errno.EOPNOTSUPP);
-    AtomicReference<DirectDisk.Handle> opened = new AtomicReference<>();
-    call.memo = call.first ? opened : call.memo;
-    int masked = (flags & CREATE) == 0 ? 0 : masked(call, mode);
-    return call.offload(() -> {
-      int result = place.disk().open(place.name(), flags, masked, opened::set);
-      return (flags & TRUNCATE) == 0
-          ? result
-          : call.kernel.trace.truncated(result, call.guest, place.name(), 0);
-    });
+  private static void requireVacant(Call call, Place place, boolean folder) {
+    Errno.require(place.found() == null, Errno.EEXIST);
+    Errno.require(folder || !place.slash(), Errno.ENOENT);
+    GuestPaths.requireChangeable(call.guest, place.path());
   }
 
-  private static int masked(Call call, int mode) {
-    return mode & 07777 & ~Integer.parseInt("0" + ProcStatus.of(call.thread.tid).field("Umask"), 8);
-  }
-
-  private static long change(Call call, String path, Change change) {
-    GuestPaths.OnDisk place = GuestPaths.onDisk(call, path);
-    return place == null
-        ? writable(path, call.execute())
-        : call.offload(() -> change.of(place.disk(), place.name()));
-  }
-
-  /** As with a mounted disk, no name can move into or out of one. */
-  private static long move(Call call, String from, String to, Move move) {
-    GuestPaths.OnDisk source = GuestPaths.onDisk(call, from);
-    GuestPaths.OnDisk target = GuestPaths.onDisk(call, to);
-    if (source == null && target == null) {
-      return writable(to, call.execute());
+  private static long create(Call call, Place place, boolean folder, ToIntFunction<OnDisk> make) {
+    OnDisk disk = GuestPaths.onDisk(call, place.path());
+    Runnable done = () -> call.kernel.files.created(call.guest, place.path());
+    if (disk == null) {
+      return execute(call, place, done);
     }
-    if (source == null || target == null || !source.disk().equals(target.disk())) {
-      return -Errno.EXDEV;
+    requireVacant(call, place, folder);
+    return offload(call, () -> make.applyAsInt(disk), done);
+  }
+
+  private static long makeFolder(Call call, Place place, int mode) {
+    int masked = masked(call, mode);
+    return create(call, place, true, at -> at.disk().makeFolder(at.name(), masked));
+  }
+
+  private static long makeNode(Call call, Place place, int mode) {
+    int type = mode & RealStat.TYPE;
+    switch (type) {
+      case 0, RealStat.REGULAR, RealStat.FIFO, RealStat.SOCKET -> {}
+      case RealStat.FOLDER -> throw new Errno(Errno.EPERM);
+      case CHARACTER_DEVICE, BLOCK_DEVICE -> {
+        requireVacant(call, place, false);
+        return call.refuse("tried to create a device file", Errno.EPERM);
+      }
+      default -> throw new Errno(Errno.EINVAL);
     }
-    return call.offload(() -> move.of(source.disk(), source.name(), target.name()));
+    int masked = type | masked(call, mode);
+    return create(call, place, false, at -> at.disk().makeNode(at.name(), masked));
   }
 
   /**
    * Creates the file of a Unix socket. Returns 0, {@link Call#BLOCKED} or the negated errno, which
-   * is {@code EEXIST} if the name is taken. The real kernel may have executed a call afterwards.
+   * is {@code EEXIST} if the name is taken. It leaves the call's memo alone.
    */
   static long makeSocketFile(Call call, String path) {
-    GuestPaths.OnDisk place = GuestPaths.onDisk(call, path);
-    int mode = 0xc000 | masked(call, 0777);
-    return place == null
-        ? writable(
-            path, call.executeAs(Sys.number("mknod"), call.scratch(Bytes.ofText(path)), mode, 0))
-        : call.offload(() -> place.disk().makeNode(place.name(), mode));
+    OnDisk disk = GuestPaths.onDisk(call, path);
+    int mode = RealStat.SOCKET | masked(call, 0777);
+    Runnable done = () -> call.kernel.files.created(call.guest, path);
+    if (disk == null) {
+      long result = call.executeAs(MKNOD, call.scratch(Bytes.ofText(path)), mode, 0);
+      return then((int) GuestPaths.writable(path, result), done);
+    }
+    RealStat folder = GuestPaths.stat(call.guest, GuestPaths.parent(path));
+    boolean denied = folder != null && !folder.allows(RealStat.WRITE);
+    return call.offload(
+        () -> denied ? -Errno.EACCES : then(disk.disk().makeNode(disk.name(), mode), done));
   }
 
-  private static long makeFolder(Call call, String path, int mode) {
-    int masked = masked(call, mode);
-    return change(call, path, (disk, name) -> disk.makeFolder(name, masked));
-  }
-
-  private static long remove(Call call, String path, boolean folder) {
-    call.kernel.observation.called(call, Activity.Kind.REPLACEMENT, () -> path);
-    MetadataCalls.forgetInode(call, path);
-    return change(
-        call,
-        path,
-        (disk, name) -> call.kernel.trace.deleted(disk.remove(name, folder), call.guest, name));
-  }
-
-  private static long rename(Call call, String from, String to, int flags) {
-    call.kernel.observation.called(call, Activity.Kind.REPLACEMENT, () -> from);
-    MetadataCalls.forgetInode(call, to);
-    return move(
-        call,
-        from,
-        to,
-        (disk, source, target) ->
-            call.kernel.trace.renamed(
-                disk.rename(source, target, flags), call.guest, source, target));
-  }
-
-  private static long symlink(Call call, String path) {
+  private static long symlink(Call call, Place place) {
     String target = call.text(call.arg(0));
-    return change(call, path, (disk, name) -> disk.symlink(target, name));
+    Errno.require(!target.isEmpty(), Errno.ENOENT);
+    return create(call, place, false, at -> at.disk().symlink(target, at.name()));
   }
 
-  private static long setMode(Call call, String path, int mode) {
-    return change(call, path, (disk, name) -> disk.setMode(name, mode & 07777));
+  private static long remove(Call call, Place place, int flags) {
+    Errno.require((flags & ~OpenFlags.AT_REMOVE_FOLDER) == 0, Errno.EINVAL);
+    call.kernel.observation.called(call, Activity.Kind.REPLACEMENT, place::path);
+    OnDisk disk = GuestPaths.onDisk(call, place.path());
+    Runnable done = () -> call.kernel.files.removed(call.guest, place.path(), place.existing());
+    if (disk == null) {
+      return execute(call, place, done);
+    }
+    boolean folder = flags != 0;
+    if (place.endsInDots()) {
+      return !folder ? -Errno.EISDIR : place.last().equals(".") ? -Errno.EINVAL : -Errno.ENOTEMPTY;
+    }
+    Errno.require(place.existing().is(RealStat.FOLDER) || !place.slash(), Errno.ENOTDIR);
+    GuestPaths.requireChangeable(call.guest, place.path());
+    IntSupplier remove = () -> disk.disk().remove(disk.name(), folder);
+    return offload(
+        call, () -> call.kernel.trace.deleted(remove.getAsInt(), call.guest, disk.name()), done);
   }
 
-  private static long truncate(Call call) {
-    long size = call.arg(1);
-    Errno.require(size >= 0, Errno.EINVAL);
-    String path = GuestPaths.resolve(call, CWD, call.text(call.arg(0)), true);
-    return change(
+  private static long rename(Call call, Place from, Place to, int flags) {
+    call.kernel.observation.called(call, Activity.Kind.REPLACEMENT, from::path);
+    OnDisk source = GuestPaths.onDisk(call, from.path());
+    OnDisk target = GuestPaths.onDisk(call, to.path());
+    Runnable done =
+        () ->
+            call.kernel.files.renamed(
+                call.guest, from.path(), to.path(), from.existing(), to.found(), flags == EXCHANGE);
+    if (source == null && target == null) {
+      return execute(call, to, done);
+    }
+    if (source == null || target == null || !source.disk().equals(target.disk())) {
+      return acrossDisks(call);
+    }
+    Errno.require(!from.endsInDots() && !to.endsInDots(), Errno.EBUSY);
+    boolean slash = from.slash() || to.slash();
+    Errno.require(from.existing().is(RealStat.FOLDER) || !slash, Errno.ENOTDIR);
+    if ((flags & ~NO_REPLACE) != 0) {
+      return call.refuse("renamed a file in its data folder with the flags " + flags, Errno.EINVAL);
+    }
+    Errno.require(flags == 0 || to.found() == null, Errno.EEXIST);
+    if (to.found() != null && to.existing().key().equals(from.existing().key())) {
+      return 0;
+    }
+    GuestPaths.requireChangeable(call.guest, from.path());
+    GuestPaths.requireChangeable(call.guest, to.path());
+    IntSupplier move = () -> source.disk().rename(source.name(), target.name(), flags);
+    return offload(
         call,
-        path,
-        (disk, name) ->
-            call.kernel.trace.truncated(disk.truncate(name, size), call.guest, name, size));
+        () -> call.kernel.trace.renamed(move.getAsInt(), call.guest, source.name(), target.name()),
+        done);
+  }
+
+  /** As with a mounted disk, no name can move into or out of one. */
+  private static long acrossDisks(Call call) {
+    return call.refuse("moved or linked a file into or out of its data folder", Errno.EXDEV);
+  }
+
+  private static long linkAt(Call call) {
+    int flags = call.intArg(4);
+    Errno.require((flags & ~(OpenFlags.AT_FOLLOW | OpenFlags.AT_EMPTY_PATH)) == 0, Errno.EINVAL);
+    String path = call.text(call.arg(1));
+    // Linux 5.10 lets only a privileged process link a descriptor, by an empty path.
+    boolean follows = (flags & OpenFlags.AT_FOLLOW) != 0;
+    return link(
+        call, GuestPaths.locate(call, call.intArg(0), path, follows, true), pathAt(call, 2));
+  }
+
+  private static long link(Call call, Place from, Place to) {
+    OnDisk source = GuestPaths.onDisk(call, from.path());
+    OnDisk target = GuestPaths.onDisk(call, to.path());
+    Runnable done = () -> call.kernel.files.linked(call.guest, to.path());
+    if (source == null && target == null) {
+      return execute(call, to, done);
+    }
+    Errno.require(from.existing().is(RealStat.FOLDER) || !from.slash(), Errno.ENOTDIR);
+    requireVacant(call, to, false);
+    if (source == null || target == null || !source.disk().equals(target.disk())) {
+      return acrossDisks(call);
+    }
+    Errno.require(from.unlinked() == null, Errno.ENOENT);
+    return offload(call, () -> source.disk().link(source.name(), target.name()), done);
   }
 }

@@ -37,9 +37,9 @@ final class Startup {
           "nanosleep clock_nanosleep poll ppoll select pselect6 epoll_wait epoll_pwait kill");
   private static final List<Integer> TRANSFERS = Sys.numbers("read readv write writev");
   private static final List<Integer> PATH_FIRST =
-      Sys.numbers("open creat stat lstat mkdir unlink rename");
+      Sys.numbers("open creat stat lstat mkdir mknod unlink rename");
   private static final List<Integer> PATH_SECOND =
-      Sys.numbers("openat newfstatat mkdirat unlinkat renameat renameat2");
+      Sys.numbers("openat newfstatat statx mknodat mkdirat unlinkat renameat renameat2");
   private static final int SOCKET = Sys.number("socket");
   private static final int RANDOM = Sys.number("getrandom");
   private static final int OPEN = Sys.number("openat");

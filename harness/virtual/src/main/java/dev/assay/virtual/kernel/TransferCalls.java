@@ -2,7 +2,6 @@ package dev.assay.virtual.kernel;
 
 import dev.assay.virtual.io.Counter;
 import dev.assay.virtual.io.VirtualFile;
-import dev.assay.virtual.linux.BorrowedFile;
 import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.Native;
@@ -51,9 +50,6 @@ final class TransferCalls {
     table.on("sendmsg", emulated((call, file) -> sendMessage(call, file, call.intArg(2))));
     table.on(
         "sendmmsg", emulated((call, file) -> one(call, sendMessage(call, file, call.intArg(3)))));
-    table.on("sendfile", TransferCalls::sendFile);
-    // The answer for a kind of file that cannot be spliced. Callers then copy the data.
-    table.on("splice tee vmsplice", _ -> -Errno.EINVAL);
   }
 
   static Buffers plain(Call call) {
@@ -203,30 +199,6 @@ final class TransferCalls {
         call.thread.signalled();
       }
       throw refused;
-    }
-  }
-
-  private static long sendFile(Call call) {
-    VirtualFile file = file(call);
-    Descriptors descriptors = call.process.descriptors;
-    if (descriptors.emulated(call.intArg(1)) != null) {
-      return -Errno.EINVAL;
-    }
-    if (file == null) {
-      return descriptors.get(call.intArg(0)) == null ? Call.PASS : -Errno.EINVAL;
-    }
-    try (BorrowedFile source = new BorrowedFile(call.process.pid, call.intArg(1))) {
-      long offset = call.arg(2) == 0 ? source.offset() : call.struct(call.arg(2), 8).getLong();
-      byte[] bytes = source.read(offset, Math.clamp(call.arg(3), 0, CHUNK_BYTES));
-      int count = offer(call, file, bytes, 0, null);
-      if (count == VirtualFile.FULL) {
-        return await(call, file, VirtualFile.OUT, 0);
-      }
-      if (call.arg(2) == 0) {
-        source.seek(offset + count);
-      }
-      call.putUnlessNull(call.arg(2), Bytes.ofLongs(offset + count));
-      return count;
     }
   }
 }

@@ -13,6 +13,8 @@ public final class BorrowedFile implements AutoCloseable {
   private static final int OPEN_PROCESS = Sys.number("pidfd_open");
   private static final int BORROW = Sys.number("pidfd_getfd");
 
+  private static final int GET_FLAGS = 3;
+
   private final long descriptor;
 
   public BorrowedFile(int pid, int theirs) {
@@ -20,6 +22,20 @@ public final class BorrowedFile implements AutoCloseable {
     long copy = Native.call(BORROW, process, theirs, 0, 0);
     var _ = Native.call(CLOSE, process, 0, 0, 0);
     descriptor = Errno.checked(copy);
+  }
+
+  private BorrowedFile(long descriptor) {
+    this.descriptor = descriptor;
+  }
+
+  /** Opens a file for the harness itself. */
+  public static BorrowedFile open(String path, int flags) {
+    return new BorrowedFile(Errno.checked(RealPaths.call(Sys.number("open"), path, flags, 0)));
+  }
+
+  /** As {@code F_GETFL} returns them. */
+  public int flags() {
+    return (int) Errno.checked(call("fcntl", GET_FLAGS));
   }
 
   public long offset() {

@@ -1,8 +1,8 @@
 package dev.assay.virtual.linux;
 
+import dev.assay.cluster.disk.FileNames;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 
 /** Builds and reads the kernel's little-endian structures. */
 public final class Bytes {
@@ -36,6 +36,6 @@ public final class Bytes {
 
   /** With its terminating zero. */
   public static byte[] ofText(String text) {
-    return (text + "\0").getBytes(StandardCharsets.UTF_8);
+    return FileNames.bytes(text + "\0");
   }
 }

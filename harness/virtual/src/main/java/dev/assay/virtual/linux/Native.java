@@ -30,6 +30,10 @@ public final class Native {
               JAVA_INT, ADDRESS, ADDRESS, JAVA_LONG, JAVA_LONG, ADDRESS, ADDRESS));
   private static final ThreadLocal<MemorySegment> STATE =
       ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(Linker.Option.captureStateLayout()));
+  private static final ThreadLocal<MemorySegment> LIMITS =
+      ThreadLocal.withInitial(() -> Arena.ofAuto().allocate(JAVA_LONG, 2));
+  private static final int PRLIMIT = Sys.number("prlimit64");
+  private static final int FILE_SIZE = 1;
   private static final int KILL = Sys.number("kill");
   private static final int TGKILL = Sys.number("tgkill");
 
@@ -53,6 +57,13 @@ public final class Native {
   /** The process must be an unreaped child or tracee, or its number may be another's by now. */
   public static void kill(int pid, int signal) {
     var _ = call(KILL, pid, signal, 0, 0);
+  }
+
+  /** The soft {@code RLIMIT_FSIZE} of a process. */
+  public static long fileSizeLimit(int pid) {
+    MemorySegment limits = LIMITS.get();
+    boolean known = call(PRLIMIT, pid, FILE_SIZE, 0, limits.address()) == 0;
+    return known && limits.get(JAVA_LONG, 0) >= 0 ? limits.get(JAVA_LONG, 0) : Long.MAX_VALUE;
   }
 
   public static void killThread(int pid, int tid, int signal) {

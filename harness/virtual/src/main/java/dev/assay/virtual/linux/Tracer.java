@@ -4,10 +4,10 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import dev.assay.cluster.disk.FileNames;
 import java.io.ByteArrayOutputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -205,19 +205,20 @@ public final class Tracer {
     Errno.require(result == length, Errno.EFAULT);
   }
 
-  /** A path or other C string, decoded as UTF-8. */
+  /** A path or other C string, decoded by {@link FileNames}. */
   public String text(int tid, long address) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    for (long at = address; text.size() <= PAGE; ) {
-      byte[] part = read(tid, at, Math.min(256, PAGE - Math.floorMod(at, PAGE)));
+    for (long at = address; text.size() < PAGE; ) {
+      byte[] part =
+          read(tid, at, Math.min(256, PAGE - Math.max(text.size(), Math.floorMod(at, PAGE))));
       for (byte each : part) {
         if (each == 0) {
-          return text.toString(StandardCharsets.UTF_8);
+          return FileNames.text(text.toByteArray());
         }
         text.write(each);
       }
       at += part.length;
     }
-    throw new Errno(Errno.EINVAL);
+    throw new Errno(Errno.ENAMETOOLONG);
   }
 }
