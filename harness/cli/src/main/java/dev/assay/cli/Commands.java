@@ -23,12 +23,14 @@ import dev.assay.cli.shrink.ShrinkCommand;
 import dev.assay.commands.ServerCommand;
 import dev.assay.commands.backup.BackupCommands;
 import dev.assay.commands.ring.RingCommand;
+import dev.assay.core.run.StartDate;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.TimeSpan;
 import dev.assay.lab.Shard;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -144,6 +146,7 @@ public final class Commands implements Runnable {
       ITypeConverter<Double> doubles = text -> number(text, Double::valueOf, "a number");
       return command
           .registerConverter(Duration.class, checked(TimeSpan::parse))
+          .registerConverter(Instant.class, checked(StartDate::parse))
           .registerConverter(TimeRange.class, checked(TimeSpan::range))
           .registerConverter(Shard.class, checked(text -> Shard.of(text, System.getenv())))
           .registerConverter(Long.class, longs)

@@ -96,6 +96,16 @@ public interface Backend {
     return usual;
   }
 
+  /** This backend, for other runs in the environment of an earlier one. */
+  default Backend resembling(RunDescription run) {
+    return this;
+  }
+
+  /** Whether a replay draws the run's faults from its seed again, instead of reading its plan. */
+  default boolean drawsAgain(RunDescription run) {
+    return false;
+  }
+
   /** This backend, for the repetition of an earlier run with the same settings. */
   default Backend replaying(RunDescription run, RunFiles files) throws IOException {
     return this;

@@ -52,7 +52,8 @@ public final class KnownCauses {
         judgement.faultsAskedFor(),
         judgement.faults(),
         judgement.leaders(),
-        judgement.worth());
+        judgement.worth(),
+        judgement.gaps());
   }
 
   private static Set<String> faultsBefore(Guarantee violated, List<Entry> history) {

@@ -3,6 +3,7 @@ package dev.assay.engine;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.StartDate;
 import dev.assay.core.run.TimeRange;
 import java.util.List;
 
@@ -50,6 +51,7 @@ public final class RepeatCommand {
             "--system",
             own.client().isEmpty() && own.file().isEmpty() ? spec.system() : "",
             DEFAULT_SYSTEM)
-        .option("--cluster", started ? spec.cluster() : "", "process");
+        .option("--cluster", started ? spec.cluster() : "", "process")
+        .option(StartDate.OPTION, spec.startDate());
   }
 }

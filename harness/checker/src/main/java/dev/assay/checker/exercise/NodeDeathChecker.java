@@ -30,13 +30,22 @@ public final class NodeDeathChecker implements Checker {
           Guarantee.valid(
               NAME, "No node died unexpectedly.", Map.of("deaths", (long) deaths.size())));
     }
+    GapExcuses gaps = new GapExcuses(history);
+    List<Entry> unexplained = unprovoked.stream().filter(it -> !gaps.explainsExit(it)).toList();
+    return List.of(
+        unexplained.isEmpty()
+            ? gaps.exit(violation(unprovoked), unprovoked.getFirst())
+            : violation(unexplained));
+  }
+
+  private static Guarantee violation(List<Entry> unprovoked) {
     List<String> story = unprovoked.stream().limit(20).map(NodeDeathChecker::sentence).toList();
     String reason =
         unprovoked.size() == 1
             ? story.getFirst()
             : "%d node processes died unexpectedly. The first: %s"
                 .formatted(unprovoked.size(), story.getFirst());
-    return List.of(Guarantee.invalid(NAME, "unprovoked-death", reason, story, unprovoked));
+    return Guarantee.invalid(NAME, "unprovoked-death", reason, story, unprovoked);
   }
 
   private static String sentence(Entry death) {

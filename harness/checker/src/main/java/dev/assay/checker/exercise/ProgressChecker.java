@@ -73,7 +73,7 @@ public final class ProgressChecker implements Checker {
         return core;
       }
       Guarantee others = MajorityProgress.judge(history, faults, failover);
-      return others.verdict() == Verdict.INVALID ? others : core;
+      return others.verdict() == Verdict.VALID ? core : others;
     }
     if (failover == 0) {
       return Guarantee.valid(
@@ -87,6 +87,14 @@ public final class ProgressChecker implements Checker {
             "Not tested: the history records no time limit for a majority to serve after a fault.",
             Map.of())
         : MajorityProgress.judge(history, faults, failover);
+  }
+
+  /** The first stall that no gap excuses, or else the first. */
+  private static Guarantee gravest(List<Guarantee> stalls) {
+    return stalls.stream()
+        .filter(each -> each.verdict() == Verdict.INVALID)
+        .findFirst()
+        .orElse(stalls.getFirst());
   }
 
   /**
@@ -124,6 +132,7 @@ public final class ProgressChecker implements Checker {
       long slowest = -1;
       long judged = 0;
       String why = "none was started";
+      List<Guarantee> stalls = new ArrayList<>();
       for (RecordedFault core : cores) {
         List<OperationRecord> onCore =
             operations.stream()
@@ -131,15 +140,16 @@ public final class ProgressChecker implements Checker {
                 .filter(each -> !core.nodes.contains(whereabouts.node(each.invoke())))
                 .toList();
         switch (say(core, faults, onCore, history)) {
-          case Said.Stuck(Guarantee guarantee) -> {
-            return guarantee;
-          }
+          case Said.Stuck(Guarantee guarantee) -> stalls.add(guarantee);
           case Said.Nothing(String reason) -> why = reason;
           case Said.Served(long millis) -> {
             judged++;
             slowest = Math.max(slowest, millis);
           }
         }
+      }
+      if (!stalls.isEmpty()) {
+        return gravest(stalls);
       }
       if (judged == 0) {
         return Guarantee.unknown(
@@ -182,7 +192,8 @@ public final class ProgressChecker implements Checker {
       }
       String excuse = excuse(core, all, asked, history, proven, deadline);
       return excuse.isEmpty()
-          ? new Said.Stuck(stuck(core, proven, asked))
+          ? new Said.Stuck(
+              new GapExcuses(history).stall(stuck(core, proven, asked), proven.time(), deadline))
           : new Said.Nothing(excuse);
     }
 
@@ -251,6 +262,7 @@ public final class ProgressChecker implements Checker {
 
     private final long failoverNanos;
     private final AnsweredOperations answers;
+    private final GapExcuses gaps;
 
     /** The start indexes of the windows in which the majority served. */
     private final Set<Long> served = new HashSet<>();
@@ -260,7 +272,8 @@ public final class ProgressChecker implements Checker {
     /** The duration of each window, by start index. */
     private final Map<Long, Long> lengths = new HashMap<>();
 
-    private MajorityProgress(long failoverMillis, AnsweredOperations answers) {
+    private MajorityProgress(long failoverMillis, AnsweredOperations answers, GapExcuses gaps) {
+      this.gaps = gaps;
       this.failoverNanos = failoverMillis * NANOS_PER_MILLI;
       this.answers = answers;
     }
@@ -271,12 +284,13 @@ public final class ProgressChecker implements Checker {
     static Guarantee judge(List<Entry> history, List<RecordedFault> faults, long failoverMillis) {
       AnsweredOperations answers = AnsweredOperations.of(history);
       MajorityWindows.Found found = MajorityWindows.of(history, faults, answers);
-      Guarantee result = new MajorityProgress(failoverMillis, answers).judge(found.windows());
+      GapExcuses gaps = new GapExcuses(history);
+      Guarantee result = new MajorityProgress(failoverMillis, answers, gaps).judge(found.windows());
       long unchecked = found.unrecoveredNanos() / NANOS_PER_MILLI;
       if (result.verdict() != Verdict.VALID) {
         return result;
       }
-      return new MajorityProgress(failoverMillis, answers)
+      return new MajorityProgress(failoverMillis, answers, gaps)
           .withPartial(
               unchecked > failoverMillis ? withUnchecked(result, unchecked) : result,
               PartialPartitions.windows(history, faults, answers),
@@ -293,7 +307,7 @@ public final class ProgressChecker implements Checker {
                       + " declared failover time")
                   .formatted(window.faults().getFirst().kind, failoverNanos / NANOS_PER_MILLI);
           return claimed
-              ? stalled(silence, stall)
+              ? excused(stalled(silence, stall), silence)
               : followedBy(
                   valid,
                   "Note: " + stall + "; the system does not claim partial-partitions.",
@@ -354,11 +368,15 @@ public final class ProgressChecker implements Checker {
     }
 
     private Guarantee judge(List<Window> windows) {
+      List<Guarantee> stalls = new ArrayList<>();
       for (Window window : windows) {
         Silence silence = silence(window);
         if (silence != null) {
-          return stuck(silence);
+          stalls.add(excused(stuck(silence), silence));
         }
+      }
+      if (!stalls.isEmpty()) {
+        return gravest(stalls);
       }
       if (lengths.isEmpty()) {
         return Guarantee.valid(NAME, NOTHING_TO_LOOK_AT, Map.of());
@@ -370,6 +388,10 @@ public final class ProgressChecker implements Checker {
       details.put("faults", (long) lengths.size());
       details.put("longestMillis", Collections.max(lengths.values()) / NANOS_PER_MILLI);
       return Guarantee.valid(NAME, reason(declared), details);
+    }
+
+    private Guarantee excused(Guarantee stall, Silence silence) {
+      return gaps.stall(stall, silence.fromNanos(), silence.fromNanos() + failoverNanos);
     }
 
     private String reason(long declared) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Checks the {@code recovers} guarantee: once all faults are healed, the system serves again within
@@ -40,14 +41,10 @@ public final class RecoveryChecker implements Checker {
       Entry serving =
           servings.stream().filter(each -> each.index() > healed.index()).findFirst().orElse(null);
       if (serving == null) {
-        return List.of(
-            complete
-                ? blamed(history, neverServed(history, healed).followedBy(errors(history, healed)))
-                : cutOff());
+        return List.of(complete ? failed(history, healed, neverServed(history, healed)) : cutOff());
       }
       if (millis(serving) > deadlineMillis(healed)) {
-        return List.of(
-            blamed(history, late(history, healed, serving).followedBy(errors(history, healed))));
+        return List.of(failed(history, healed, late(history, healed, serving)));
       }
     }
     if (!complete) {
@@ -86,6 +83,18 @@ public final class RecoveryChecker implements Checker {
   private static Guarantee cutOff() {
     return Guarantee.unknown(
         NAME, "The history ends early (the harness was killed or interrupted).");
+  }
+
+  private static Guarantee failed(List<Entry> history, Entry healed, Guarantee invalid) {
+    Guarantee result = blamed(history, invalid.followedBy(errors(history, healed)));
+    // The wait ends at the deadline, or earlier if a node has exited.
+    long gaveUp =
+        Events.of(history, Events.NOT_SERVING).mapToLong(Entry::time).min().orElse(Long.MAX_VALUE);
+    long allowed = TimeUnit.MILLISECONDS.toNanos(deadlineMillis(healed));
+    long deadline = healed.time() + Math.min(allowed, gaveUp - Math.max(0, healed.time()));
+    return result.verdict() == Verdict.INVALID
+        ? new GapExcuses(history).recovery(result, healed, deadline)
+        : result;
   }
 
   /** Downgrades a violation to unknown if the harness failed or a fault may still be active. */

@@ -4,8 +4,11 @@ import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.exercise.Circumstance;
 import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.exercise.GapExcuses;
+import dev.assay.checker.exercise.MetGap;
 import dev.assay.checker.history.Disconnection;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Overrun;
 import dev.assay.checker.history.ReadHistory;
@@ -49,6 +52,7 @@ public final class Judge {
       guarantees.removeIf(each -> LIVENESS.contains(each.name()));
       guarantees.addFirst(Guarantee.unknown("connected", lost.reason()));
     }
+    addLimitsOfEmulation(history, guarantees);
     Verdict verdict = Verdict.merge(guarantees.stream().map(Guarantee::verdict).toList());
     List<OperationTally> operations = OperationTally.of(history);
     return new Judgement(
@@ -59,7 +63,22 @@ public final class Judge {
         FaultTally.kindsAskedFor(history),
         FaultTally.of(history),
         LeaderSeen.of(history),
-        Worth.of(history, verdict, operations));
+        Worth.of(history, verdict, operations),
+        MetGap.all(history));
+  }
+
+  private static void addLimitsOfEmulation(List<Entry> history, List<Guarantee> guarantees) {
+    new GapExcuses(history)
+        .failedStart()
+        .ifPresent(excused -> {
+          guarantees.removeIf(
+              each -> each.verdict() != Verdict.INVALID || LIVENESS.contains(each.name()));
+          guarantees.addFirst(excused);
+        });
+    Events.of(history, Events.REPLAY_DIFFERS)
+        .map(event -> String.valueOf(Events.fields(event).get("detail")))
+        .findFirst()
+        .ifPresent(how -> guarantees.add(Guarantee.unknown("repeats", how)));
   }
 
   /** A checker may be third-party code, so its failures are caught and reported. */

@@ -1,6 +1,7 @@
 package dev.assay.checker.judge;
 
 import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.exercise.MetGap;
 import dev.assay.checker.verdict.FailureGraph;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param faults the fault counts by kind
  * @param leaders each observed pair of a leader and its epoch once, in order
  * @param worth the estimated bug-finding power of a valid run; empty if there is no estimate
+ * @param gaps on virtual time, where the emulation answered differently from Linux
  */
 public record Judgement(
     Verdict verdict,
@@ -26,13 +28,29 @@ public record Judgement(
     List<String> faultsAskedFor,
     List<FaultTally> faults,
     List<LeaderSeen> leaders,
-    Optional<Worth> worth) {
+    Optional<Worth> worth,
+    List<MetGap> gaps) {
   public Judgement {
+    gaps = List.copyOf(gaps);
     guarantees = List.copyOf(guarantees);
     operations = List.copyOf(operations);
     faultsAskedFor = List.copyOf(faultsAskedFor);
     faults = List.copyOf(faults);
     leaders = List.copyOf(leaders);
+  }
+
+  /** A judgement without gaps. */
+  public Judgement(
+      Verdict verdict,
+      String reason,
+      List<Guarantee> guarantees,
+      List<OperationTally> operations,
+      List<String> faultsAskedFor,
+      List<FaultTally> faults,
+      List<LeaderSeen> leaders,
+      Optional<Worth> worth) {
+    this(
+        verdict, reason, guarantees, operations, faultsAskedFor, faults, leaders, worth, List.of());
   }
 
   /** A judgement without a {@code worth}. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.exercise.MetGap;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.judge.OperationTally.Outcomes;
 import dev.assay.checker.verdict.FailureGraph;
@@ -45,7 +46,8 @@ public final class JudgementJson {
       Faults faults,
       int leaders,
       List<Leader> leadersSeen,
-      @Nullable Verbatim worth) {}
+      @Nullable Verbatim worth,
+      @JsonInclude(Include.NON_EMPTY) List<MetGap> gaps) {}
 
   private record Checked(
       String name,
@@ -136,7 +138,8 @@ public final class JudgementJson {
             judgement.leaders().stream()
                 .map(each -> new Leader(each.timeNanos(), each.node(), each.epoch()))
                 .toList(),
-            judgement.worth().map(worth -> new Verbatim(worth.json())).orElse(null));
+            judgement.worth().map(worth -> new Verbatim(worth.json())).orElse(null),
+            judgement.gaps());
     return MAPPER.convertValue(file, new TypeReference<>() {});
   }
 

@@ -1,6 +1,7 @@
 package dev.assay.checker.judge;
 
 import dev.assay.checker.exercise.Circumstance;
+import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.exercise.StretchSteps;
 import dev.assay.checker.verdict.Earliest;
@@ -23,6 +24,8 @@ public final class ReportOrder {
     SAFETY,
     LIVENESS,
     NO_COUNTEREXAMPLE,
+    /** What a gap of the emulation has broken explains the other unknown verdicts. */
+    GAP,
     /** Faults that missed the servers' traffic explain the other unknown verdicts. */
     MISSED_TRAFFIC,
     UNKNOWN,
@@ -54,6 +57,9 @@ public final class ReportOrder {
       return Rank.VALID;
     }
     if (guarantee.verdict() == Verdict.UNKNOWN) {
+      if (guarantee.details().containsKey(GapExcuses.DETAIL)) {
+        return Rank.GAP;
+      }
       return guarantee.details().containsKey(MissedTraffic.DETAIL)
           ? Rank.MISSED_TRAFFIC
           : Rank.UNKNOWN;

@@ -70,6 +70,26 @@ class MajorityProgressTest {
     assertThat(guarantee.details()).containsEntry("judged", 0L);
   }
 
+  private static Guarantee stallWith(String... events) {
+    return judge(
+        5_000,
+        asked("n2", 5_000, 10_000, "ok"),
+        KILLED,
+        asked("n2", 10_200, 17_900, "info"),
+        String.join("\n", events));
+  }
+
+  @Test
+  void onlyARunningNodesGapBeforeTheDeadlineExcusesAStall() {
+    String gap = "@%d %s - event gap - {'detail':'ioctl','alsoOnLinux':false}";
+    Guarantee excused = stallWith(gap.formatted(12_000, "n3"));
+    assertThat(excused.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(excused.reason()).contains("answered none", "n3 ioctl");
+    assertThat(stallWith(gap.formatted(16_000, "n3")).anomaly()).isEqualTo("no-progress");
+    String died = "@10050 n1 - event died - {'provoked':true}";
+    assertThat(stallWith(gap.formatted(2_000, "n1"), died).anomaly()).isEqualTo("no-progress");
+  }
+
   @Test
   void nodesThatOnlyForwardToADeadOneMakeNoProgress() {
     Guarantee guarantee =

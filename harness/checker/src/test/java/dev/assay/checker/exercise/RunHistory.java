@@ -38,6 +38,11 @@ public final class RunHistory {
     return line(EntryType.EVENT, new Actor.Node(node), Overrun.EVENT, -1, Map.of("detail", detail));
   }
 
+  public RunHistory gap(String node, String what, boolean alsoOnLinux) {
+    Map<String, Object> value = Map.of("detail", what, "alsoOnLinux", alsoOnLinux);
+    return line(EntryType.EVENT, new Actor.Node(node), "gap", -1, value);
+  }
+
   public RunHistory started(String node) {
     Map<String, Object> value = Map.of("provoked", true, "detail", "pid 1");
     return line(EntryType.EVENT, new Actor.Node(node), "started", -1, value);

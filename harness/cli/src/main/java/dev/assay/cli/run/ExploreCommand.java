@@ -5,6 +5,7 @@ import dev.assay.cli.output.ExploreProgress;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.StartDate;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -91,7 +93,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     Shard.requireSeed(shard, seed);
     Long earlier = resume == null ? null : ExploreFiles.seed(resume);
     long from = givenOrRandom(seed == null ? earlier : seed);
-    RunSpec place = target.request(system).place().withSeed(from);
+    RunSpec place = request(target.cluster).place().withSeed(from);
     Waivers waivers =
         waiverFile == null
             ? Waivers.NONE
@@ -119,6 +121,18 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         parallel != null || target.sharesMachines() ? Lanes.exactly(atOnce) : usual);
   }
 
+  /** Without {@code --cluster}, the start date is meant for a move to virtual time. */
+  private RunRequest request(@Nullable String cluster) {
+    RunRequest request = target.request(system);
+    request.cluster = cluster;
+    if (cluster == null) {
+      request.startDate = null;
+    } else if (request.startDate == null && resume != null && cluster.equals(StartDate.CLUSTER)) {
+      request.startDate = ExploreFiles.startDate(resume);
+    }
+    return request;
+  }
+
   private Target adjusted(Target explored) {
     Target chosen = noChains ? explored.withoutChains() : explored;
     return target.nodes == null ? chosen.withFreeSize() : chosen;
@@ -130,9 +144,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     }
     HostingChoice.Move move =
         () -> {
-          RunRequest request = target.request(system);
-          request.cluster = Backends.VIRTUAL.name();
-          RunSpec place = request.place().withSeed(asked.place().seed());
+          RunSpec place = request(Backends.VIRTUAL.name()).place().withSeed(asked.place().seed());
           return adjusted(Target.of(place, asked.workloads(), faults));
         };
     return resume == null
@@ -149,8 +161,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         .words(noChains ? List.of("--no-chains") : List.of());
   }
 
-  /** Shards may choose different hostings, so their parts name the target that was asked for. */
-  private PartFile part(Target asked) {
+  /** Shards may choose different hostings and dates, so their parts name what was asked for. */
+  private PartFile part(Target dated) {
+    Target asked = dated.withStartDate(Objects.toString(target.startDate, ""));
     return new PartFile(
         out,
         shard,

@@ -7,6 +7,7 @@ import dev.assay.cli.output.VerdictText;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.StartDate;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.DataLimit;
@@ -114,7 +115,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
             : Waivers.read(waiverFile, WorkloadCatalog.of(request.base().own().plugin()).names());
     notes.addAll(waivers.expiredNotes(waiverFile));
     notes.forEach(System.err::println);
-    String again = again(from).option("--waivers", waiverFile).toString();
+    String again = again(request).option("--waivers", waiverFile).toString();
     Suite suite = new Suite(request, waivers, out, shard, again);
     System.err.printf("suite %s: %d runs, seed %d%n", suite.folder(), suite.size(), from);
     Trials trials = new Trials(atOnce, budget());
@@ -179,7 +180,9 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
   }
 
   /** The command that repeats the suite. */
-  private PastedCommand again(long seed) {
+  private PastedCommand again(SuiteRequest request) {
+    // The commands of shards must be equal, whenever they start.
+    Object startDate = shard == null ? request.base().startDate() : target.startDate;
     return new PastedCommand("suite")
         .option("--cluster", target.cluster, Backends.PROCESS.name())
         .option("--system", String.join(",", systems), RunRequest.DEFAULTS.system())
@@ -197,7 +200,8 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
         .option("--bug", target.bug)
         .settings(target.settings)
         .option("--parallel", parallel)
-        .option("--seed", seed);
+        .option(StartDate.OPTION, startDate)
+        .option("--seed", request.base().seed());
   }
 
   private void progress(SuiteRun run, Suite suite) {

@@ -3,11 +3,13 @@ package dev.assay.cli.run;
 import dev.assay.cluster.command.FaultCommands;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.StartDate;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,9 @@ final class TargetOptions {
 
   @Option(names = "--set")
   Map<String, String> settings = Map.of();
+
+  @Option(names = StartDate.OPTION, paramLabel = "DATE")
+  @Nullable Instant startDate;
 
   @Option(names = "--fault-duration", paramLabel = "TIME")
   private TimeRange faultDuration = TimeRange.NONE;
@@ -108,6 +113,7 @@ final class TargetOptions {
     request.cluster = cluster;
     request.nodes = nodes;
     request.bug = bug;
+    request.startDate = startDate;
     request.settings = settings;
     request.own = own();
     return request;

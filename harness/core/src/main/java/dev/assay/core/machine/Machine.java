@@ -3,6 +3,7 @@ package dev.assay.core.machine;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -81,6 +82,9 @@ public interface Machine {
 
   /** A name of letters, digits and dashes that no other client of the cluster uses. */
   String uniqueName();
+
+  /** Notes that a program which was just launched changes these nodes. */
+  default void actsOn(Process program, List<String> nodes) {}
 
   /** A new, unconnected socket. */
   Socket socket() throws IOException;

@@ -35,6 +35,9 @@ public record RunDescription(
 
   public static final String SYSTEM_CALLS = "systemCalls";
 
+  /** The entry of {@code hosted} with the version of the emulation; without it, that is 1. */
+  public static final String EMULATION = "emulation";
+
   public RunDescription {
     hosted = new TreeMap<>(hosted);
     faultWords = List.copyOf(faultWords);

@@ -173,6 +173,11 @@ public record RunFiles(Path folder) {
     return folder.resolve("programs.txt");
   }
 
+  /** On virtual time: the checksums with which a replay finds the programs that have changed. */
+  public Path checksums() {
+    return folder.resolve("checksums.txt");
+  }
+
   /** The changes in the nodes' roles and named values, as {@link TracedEvent}s. */
   public Path states() {
     return folder.resolve("states.jsonl");

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
  * @param bug a seeded server bug, or empty
  * @param settings the server's settings
  * @param own the user-supplied parts; {@link Own#NONE} if everything is built in
+ * @param startDate on virtual time, the wall clock at time 0 as an ISO 8601 instant; else empty
  */
 public record RunSpec(
     String system,
@@ -34,10 +35,43 @@ public record RunSpec(
     String bug,
     Map<String, String> settings,
     Own own,
-    FaultPolicy faultPolicy) {
+    FaultPolicy faultPolicy,
+    String startDate) {
   public RunSpec {
     faults = List.copyOf(faults);
     settings = new TreeMap<>(settings);
+  }
+
+  /** A run without a start date. */
+  public RunSpec(
+      String system,
+      String cluster,
+      int nodes,
+      String workload,
+      List<String> faults,
+      int concurrency,
+      double rate,
+      long timeLimitMillis,
+      long seed,
+      String bug,
+      Map<String, String> settings,
+      Own own,
+      FaultPolicy faultPolicy) {
+    this(
+        system,
+        cluster,
+        nodes,
+        workload,
+        faults,
+        concurrency,
+        rate,
+        timeLimitMillis,
+        seed,
+        bug,
+        settings,
+        own,
+        faultPolicy,
+        "");
   }
 
   /** A run with the default fault policy. */
@@ -240,6 +274,10 @@ public record RunSpec(
 
   public RunSpec withSeed(long other) {
     return with("seed", other);
+  }
+
+  public RunSpec withStartDate(String other) {
+    return with("startDate", other);
   }
 
   public RunSpec withOwn(Own other) {

@@ -85,6 +85,7 @@ public final class RunSpecJson {
       @Omissible String file,
       @Omissible String compose,
       @Omissible List<String> hosts,
+      @Omissible String startDate,
       String started,
       Map<String, String> versions,
       @Omissible Map<String, String> virtual,
@@ -125,6 +126,7 @@ public final class RunSpecJson {
           own.file(),
           own.compose(),
           own.hosts(),
+          spec.startDate(),
           run.started(),
           run.versions(),
           run.hosted(),
@@ -169,7 +171,14 @@ public final class RunSpecJson {
       Map<String, String> unavailable = new TreeMap<>();
       faultsUnavailable.forEach(each -> unavailable.put(each.fault(), each.why()));
       plan.forEach(fault -> requirePlain(List.copyOf(fault.parameters().values())));
-      return new RunDescription(spec, faultWords, started, versions, plan, unavailable, virtual);
+      return new RunDescription(
+          dated(spec), faultWords, started, versions, plan, unavailable, virtual);
+    }
+
+    private RunSpec dated(RunSpec spec) {
+      return cluster.equals(StartDate.CLUSTER)
+          ? spec.withStartDate(StartDate.of(spec.withStartDate(startDate)).toString())
+          : spec;
     }
   }
 
@@ -200,10 +209,17 @@ public final class RunSpecJson {
     try {
       JsonNode json = MAPPER.readTree(text);
       Arguments.refuse(!json.isObject(), "not a JSON object");
+      refuseNul(json);
       return bound(json);
     } catch (JacksonException e) {
       throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
     }
+  }
+
+  /** No path, argument or variable can hold one. */
+  private static void refuseNul(JsonNode json) {
+    Arguments.refuse(json.isString() && json.asString().contains("\0"), "a value contains a NUL");
+    json.forEach(RunSpecJson::refuseNul);
   }
 
   private static RunDescription bound(JsonNode json) {

@@ -53,7 +53,7 @@ public final class Secrets {
   }
 
   /** The settings, with a mask for each value that {@link #hide} has hidden. */
-  static Map<String, String> shown(Map<String, String> settings) {
+  public static Map<String, String> shown(Map<String, String> settings) {
     Map<String, String> shown = new TreeMap<>(settings);
     shown.replaceAll((key, value) -> value.equals(VALUES.get(key)) ? MASK : value);
     return shown;

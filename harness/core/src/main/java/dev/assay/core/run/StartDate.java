@@ -10,6 +10,9 @@ import java.time.format.DateTimeParseException;
 public final class StartDate {
   public static final String OPTION = "--start-date";
 
+  /** The only kind of cluster that has one. */
+  public static final String CLUSTER = "virtual";
+
   /** The start of the stored runs that name none. */
   public static final Instant FIRST = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -25,6 +28,11 @@ public final class StartDate {
   private static final Instant LATEST = Instant.parse("2200-01-01T00:00:00Z");
 
   private StartDate() {}
+
+  /** The start of a run on virtual time. */
+  public static Instant of(RunSpec spec) {
+    return spec.startDate().isEmpty() ? FIRST : parse(spec.startDate());
+  }
 
   /** The next noon or midnight in UTC. */
   public static Instant after(Instant now) {

@@ -90,6 +90,11 @@ public final class CrashRecovery implements Execution {
     turns.post(() -> end("interrupted", new RunCompletion.Interrupted()));
   }
 
+  @Override
+  public void note(Actor actor, String event, Map<String, Object> value) {
+    turns.post(() -> journal.event(actor, event, value));
+  }
+
   private void begin() {
     before.forEach(journal::copy);
     parts.cluster().listen(event -> turns.post(() -> nodeEvent(event)));

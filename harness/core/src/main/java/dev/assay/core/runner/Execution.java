@@ -1,6 +1,8 @@
 package dev.assay.core.runner;
 
+import dev.assay.checker.history.Actor;
 import dev.assay.core.runner.Runner.RunCompletion;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** A run that a stage executes: a {@link Runner} or a {@link CrashRecovery}. */
@@ -13,6 +15,9 @@ public interface Execution {
 
   /** Aborts the run, leaving a complete history up to this point. Thread-safe. */
   void cancel();
+
+  /** Records an event that only the stage can observe. Thread-safe. */
+  void note(Actor actor, String event, Map<String, Object> value);
 
   /** Ends the main phase now, if it is running, as if its time were up. Thread-safe. */
   default void enough() {}

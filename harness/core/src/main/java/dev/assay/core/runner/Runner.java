@@ -192,6 +192,11 @@ public final class Runner implements Execution {
     turns.post(this::stopMain);
   }
 
+  @Override
+  public void note(Actor actor, String event, Map<String, Object> value) {
+    turns.post(() -> journal.event(actor, event, value));
+  }
+
   private void begin() {
     stage = Stage.STARTING;
     journal.event("run", description());

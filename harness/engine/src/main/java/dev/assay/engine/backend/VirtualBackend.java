@@ -1,6 +1,12 @@
 package dev.assay.engine.backend;
 
+import dev.assay.checker.exercise.GapExcuses;
+import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryJson;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.history.History;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.ActionKind;
@@ -18,6 +24,9 @@ import dev.assay.core.system.ServerDefinition;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.Topology;
 import dev.assay.engine.Backend;
+import dev.assay.engine.CrashState;
+import dev.assay.engine.NotStartedException;
+import dev.assay.engine.ProgramChecksums;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
@@ -33,6 +42,7 @@ import dev.assay.virtual.linux.DescriptionFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,20 +58,24 @@ final class VirtualBackend extends RealBackend {
   /** Operations per second without {@code --rate}. Each costs real time, but waiting does not. */
   static final double USUAL_RATE = 50;
 
-  private final @Nullable Earlier earlier;
+  /** The hosted programs' variables, unless they are this process's. */
+  private final @Nullable Map<String, String> environment;
+
+  private final @Nullable ReplayedRun earlier;
   private final Variation variation;
 
-  /** The run that this one repeats. */
-  private record Earlier(Map<String, String> hosted, byte[] trail) {}
-
   VirtualBackend() {
-    this(null, Variation.NONE);
+    this(null, null, Variation.NONE);
   }
 
-  private VirtualBackend(@Nullable Earlier earlier, Variation variation) {
-    super("virtual", "");
-    this.variation = variation;
+  private VirtualBackend(
+      @Nullable Map<String, String> environment,
+      @Nullable ReplayedRun earlier,
+      Variation variation) {
+    super(StartDate.CLUSTER, "");
+    this.environment = environment;
     this.earlier = earlier;
+    this.variation = variation;
   }
 
   @Override
@@ -142,15 +156,26 @@ final class VirtualBackend extends RealBackend {
 
   @Override
   public Backend with(Variation other) {
-    return new VirtualBackend(earlier, other);
+    return new VirtualBackend(environment, earlier, other);
+  }
+
+  @Override
+  public Backend resembling(RunDescription run) {
+    return new VirtualBackend(environment(run), null, variation);
   }
 
   @Override
   public Backend replaying(RunDescription run, RunFiles files) throws IOException {
-    byte[] trail = Files.exists(files.trail()) ? Files.readAllBytes(files.trail()) : new byte[0];
-    return run.hosted().containsKey(RunDescription.HASH)
-        ? new VirtualBackend(new Earlier(run.hosted(), trail), Variation.of(run.hosted()))
-        : this;
+    return ReplayedRun.of(run, files)
+        .<Backend>map(it -> new VirtualBackend(environment(run), it, Variation.of(run.hosted())))
+        .orElse(this);
+  }
+
+  /** Drawing reacts to the run, so it gives the same faults only on the same emulation. */
+  @Override
+  public boolean drawsAgain(RunDescription run) {
+    return RunDescription.DRAWN.equals(run.hosted().get(RunDescription.PLAN))
+        && ReplayedRun.emulation(run).equals(ReplayedRun.PRESENT_EMULATION);
   }
 
   @Override
@@ -158,49 +183,51 @@ final class VirtualBackend extends RealBackend {
     throw new UnsupportedOperationException("a VirtualStage opens the cluster");
   }
 
-  /** A replay takes the variables of the earlier run, whose {@code PATH} may have been another. */
-  private Map<String, String> environment() {
-    if (earlier == null) {
-      return Layout.environment();
+  /**
+   * The variables of an earlier run, whose {@code PATH} may have been another. The fixed ones
+   * belong to the emulation.
+   */
+  private static Map<String, String> environment(RunDescription run) {
+    Map<String, String> stored = new TreeMap<>();
+    run.hosted()
+        .forEach((key, value) -> {
+          if (key.startsWith(RunDescription.VARIABLE)) {
+            stored.put(key.substring(RunDescription.VARIABLE.length()), value);
+          }
+        });
+    if (ReplayedRun.emulation(run).equals(ReplayedRun.PRESENT_EMULATION)) {
+      return stored;
     }
-    Map<String, String> all = new TreeMap<>();
-    earlier.hosted.forEach((key, value) -> {
-      if (key.startsWith(RunDescription.VARIABLE)) {
-        all.put(key.substring(RunDescription.VARIABLE.length()), value);
-      }
-    });
+    Map<String, String> all = Layout.environment();
+    stored.keySet().retainAll(Layout.INHERITED);
+    all.putAll(stored);
     return all;
+  }
+
+  /** After a crash, the programs must not draw the random bytes of their earlier starts again. */
+  private static Seed seed(TestDefinition test) {
+    Seed seed = new Seed(test.spec().seed());
+    CrashState state = test.state();
+    return state == null ? seed : seed.fork("crash").fork(state.history().size());
   }
 
   @Override
   Sequel recordHistory(Recording recording) throws IOException, InterruptedException {
     TestDefinition test = recording.test();
+    RunFiles files = recording.files();
     UsageException.refuse(
         recording.listener().keep(), "nothing can reach a virtual cluster: omit --keep");
-    Fingerprint fingerprint = new Fingerprint(earlier == null ? new byte[0] : earlier.trail);
-    var setting =
-        new VirtualCluster.Setting(
-            recording.files().folder(),
-            planned(test),
-            new Seed(test.spec().seed()),
-            StartDate.FIRST,
-            environment(),
-            namedPaths(test),
-            systemFile(test.spec().own()),
-            fingerprint);
+    VirtualCluster.Setting setting = setting(test, files);
     VirtualStage stage = VirtualStage.record(recording, setting, variation);
-    Map<String, String> hosted = stage.executed().stored();
-    setting
-        .environment()
-        .forEach((name, value) -> hosted.put(RunDescription.VARIABLE + name, value));
-    hosted.put(RunDescription.HASH, fingerprint.hash());
-    hosted.put(RunDescription.SYSTEM_CALLS, Long.toString(fingerprint.calls()));
-    hosted.put(RunDescription.PLAN, test.faults().fixed() ? "fixed" : RunDescription.DRAWN);
-    RunFiles files = recording.files();
-    RunSpecJson.write(files.run(), RunSpecJson.read(files.run()).withHosted(hosted));
-    OutputException.unlessWritten(
-        files.trail(), () -> Files.write(files.trail(), fingerprint.trail()));
-    recording.listener().notice(comparison(fingerprint));
+    store(recording, setting, stage.executed());
+    if (stage.notStarted().isPresent()) {
+      requireExcuse(recording, stage.notStarted().get());
+    }
+    Path description = setting.description().orElse(Path.of("")).toAbsolutePath();
+    var checksums = ProgramChecksums.of(programs(stage.trace()), description.resolveSibling(""));
+    checksums.add(description);
+    checksums.write(files.checksums());
+    recording.listener().notice(compare(setting.fingerprint(), checksums, files));
     if (stops() && Files.notExists(files.stopped())) {
       recording.listener().notice("the run ended before the time of --stop-at");
     }
@@ -214,6 +241,74 @@ final class VirtualBackend extends RealBackend {
     };
   }
 
+  private VirtualCluster.Setting setting(TestDefinition test, RunFiles files) throws IOException {
+    return new VirtualCluster.Setting(
+        files.folder(),
+        planned(test),
+        seed(test),
+        StartDate.of(test.spec()),
+        environment == null ? Layout.environment() : environment,
+        namedPaths(test),
+        systemFile(test.spec().own()),
+        new Fingerprint(earlier == null ? new byte[0] : earlier.trail()));
+  }
+
+  private static void store(Recording recording, VirtualCluster.Setting setting, Variation executed)
+      throws IOException {
+    Fingerprint fingerprint = setting.fingerprint();
+    Map<String, String> hosted = executed.stored();
+    setting
+        .environment()
+        .forEach((name, value) -> hosted.put(RunDescription.VARIABLE + name, value));
+    hosted.put(RunDescription.EMULATION, ReplayedRun.PRESENT_EMULATION);
+    hosted.put(RunDescription.HASH, fingerprint.hash());
+    hosted.put(RunDescription.SYSTEM_CALLS, Long.toString(fingerprint.calls()));
+    hosted.put(
+        RunDescription.PLAN, recording.test().faults().fixed() ? "fixed" : RunDescription.DRAWN);
+    RunFiles files = recording.files();
+    RunSpecJson.write(files.run(), RunSpecJson.read(files.run()).withHosted(hosted));
+    OutputException.unlessWritten(
+        files.trail(), () -> Files.write(files.trail(), fingerprint.trail()));
+  }
+
+  /** A cluster that did not start gets a verdict only if a gap could explain that. */
+  private void requireExcuse(Recording recording, String reason) throws IOException {
+    RunFiles files = recording.files();
+    // The history must not depend on the run's folder.
+    String relative =
+        reason
+            .replace(files.folder().toAbsolutePath().normalize() + "/", "")
+            .replace(files.folder() + "/", "");
+    if (new GapExcuses(append(files, Events.NOT_STARTED, relative)).failedStart().isEmpty()) {
+      throw new NotStartedException(notStarted(recording.test().spec(), reason, files));
+    }
+  }
+
+  /** Adds an event to the finished history, so that any later check sees it, and returns both. */
+  private static List<Entry> append(RunFiles files, String event, String detail)
+      throws IOException {
+    List<Entry> history = new ArrayList<>(History.read(files.history()).entries());
+    Entry entry =
+        Entry.line(
+                history.size(),
+                EntryType.EVENT,
+                new Actor.Nemesis(),
+                event,
+                Map.of("detail", detail))
+            .withTime(history.getLast().time());
+    OutputException.unlessWritten(
+        files.history(),
+        () ->
+            Files.writeString(
+                files.history(), EntryJson.toLine(entry) + "\n", StandardOpenOption.APPEND));
+    history.add(entry);
+    return history;
+  }
+
+  private static List<String> programs(EventTrace trace) {
+    return trace.programs().stream().map(DescriptionFolder::relative).toList();
+  }
+
   private boolean stops() {
     return variation.stopNanos() != Variation.NEVER;
   }
@@ -223,23 +318,32 @@ final class VirtualBackend extends RealBackend {
     TracedEvent.write(
         trace.events().stream().map(each -> each.withBytes(mask.apply(each.bytes()))).toList(),
         files.events());
-    List<String> programs = trace.programs().stream().map(DescriptionFolder::relative).toList();
-    OutputException.unlessWritten(files.programs(), () -> Files.write(files.programs(), programs));
+    OutputException.unlessWritten(
+        files.programs(), () -> Files.write(files.programs(), programs(trace)));
   }
 
-  private String comparison(Fingerprint now) {
+  /** Records if a replay differs, and returns a line for the user. */
+  private String compare(Fingerprint now, ProgramChecksums programs, RunFiles files)
+      throws IOException {
     String own = String.format(Locale.ROOT, "hash %s of %,d system calls", now.hash(), now.calls());
     if (earlier == null) {
       return own;
     }
-    if (now.hash().equals(earlier.hosted.get(RunDescription.HASH))) {
+    if (!earlier.isComparable()) {
+      return own + "; " + earlier.changedEmulation();
+    }
+    if (now.hash().equals(earlier.hash())) {
       return own + ", equal to the replayed run's";
     }
     if (stops() && now.difference().isEmpty()) {
       return own + ", like the replayed run until the stop";
     }
-    return "%s; THE REPLAY DIFFERS%s; a replay needs the same programs (docs/virtual-time.md)"
-        .formatted(own, now.difference().isEmpty() ? "" : ", first at " + now.difference());
+    String how =
+        (now.difference().isEmpty() ? "" : ", first at " + now.difference())
+            + ". "
+            + earlier.cause(programs);
+    var _ = append(files, Events.REPLAY_DIFFERS, "The replay differs from the earlier run" + how);
+    return own + "; THE REPLAY DIFFERS" + how;
   }
 
   /** The description or the plugin that defines the system. Its folder gets a fixed path. */

@@ -1,5 +1,7 @@
 package dev.assay.engine.backend;
 
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Events;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.HistorySink;
@@ -18,7 +20,6 @@ import dev.assay.core.view.StateLog;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
-import dev.assay.engine.NotStartedException;
 import dev.assay.engine.Sharding;
 import dev.assay.engine.StalledRunException;
 import dev.assay.engine.Stopwatch;
@@ -28,16 +29,21 @@ import dev.assay.engine.Variation;
 import dev.assay.virtual.cluster.VirtualCluster;
 import dev.assay.virtual.cluster.VirtualMachine;
 import dev.assay.virtual.kernel.EventTrace;
+import dev.assay.virtual.kernel.Gaps;
 import dev.assay.virtual.linux.Affinity;
 import dev.assay.virtual.time.Timeline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +61,7 @@ final class VirtualStage implements Stage {
   private final BooleanSupplier cancelled;
   private final Variation variation;
   private final @Nullable OperationChoice choice;
+  private @Nullable String notStarted;
   private volatile long now;
 
   private VirtualStage(
@@ -211,13 +218,40 @@ final class VirtualStage implements Stage {
     return cluster.trace();
   }
 
+  /** Why the cluster did not start; empty if it did. */
+  Optional<String> notStarted() {
+    return Optional.ofNullable(notStarted);
+  }
+
   private void run(Execution runner) throws IOException {
+    if (variation.stopNanos() != Variation.NEVER) {
+      cluster.stopAt(
+          variation.stopNanos(), recording.files().stopped(), recording.listener()::notice);
+    }
+    UnaryOperator<String> mask = recording.test().secretsMask();
+    cluster.gaps().onMet(gap -> note(gap, mask, runner));
+    RunCompletion end = complete(runner);
+    if (end instanceof RunCompletion.NotStarted(String reason)) {
+      notStarted = mask.apply(reason);
+    }
+    if (end instanceof RunCompletion.Interrupted) {
+      throw new InterruptedRunException();
+    }
+  }
+
+  private void note(Gaps.Met gap, UnaryOperator<String> mask, Execution runner) {
+    Map<String, Object> value = new TreeMap<>(Map.of("detail", mask.apply(gap.what())));
+    value.put(Events.ALSO_ON_LINUX, gap.alsoOnLinux());
+    if (!gap.actsOn().isEmpty()) {
+      value.put(Events.ACTS_ON, gap.actsOn());
+    }
+    boolean ofNode = NodeGroups.of(cluster).all().contains(gap.guest());
+    runner.note(ofNode ? new Actor.Node(gap.guest()) : new Actor.Nemesis(), Events.GAP, value);
+  }
+
+  private RunCompletion complete(Execution runner) throws IOException {
     Timeline timeline = machine.timeline;
     RunFiles files = recording.files();
-    if (variation.stopNanos() != Variation.NEVER) {
-      cluster.stopAt(variation.stopNanos(), files.stopped(), recording.listener()::notice);
-    }
-    RunCompletion end;
     try (var _ = LogTimesRecorder.on(timeline, files, NodeGroups.of(cluster).all(), LOG::warn);
         ProgressLines.Ticker _ = progress.tick()) {
       CompletableFuture<RunCompletion> ended = runner.start();
@@ -241,14 +275,7 @@ final class VirtualStage implements Stage {
       if (ended.isCompletedExceptionally()) {
         throw RealStage.failure(ended.exceptionNow());
       }
-      end = ended.resultNow();
-    }
-    if (end instanceof RunCompletion.NotStarted(String reason)) {
-      throw new NotStartedException(
-          new VirtualBackend().notStarted(recording.test().spec(), reason, files));
-    }
-    if (end instanceof RunCompletion.Interrupted) {
-      throw new InterruptedRunException();
+      return ended.resultNow();
     }
   }
 

@@ -9,12 +9,15 @@ import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Secrets;
+import dev.assay.core.run.StartDate;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.Sharding;
+import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
@@ -109,15 +112,18 @@ final class RequestResolver {
       TestSetup setup, RunSpec spec, List<String> words, @Nullable RunDescription earlier)
       throws IOException {
     Path from = request.from;
-    if (from == null || earlier == null || !spec.equals(earlier.spec())) {
+    if (from == null || earlier == null || !spec.equals(masked(earlier.spec()))) {
       return setup.test(spec, words, null);
     }
     RunFiles files = new RunFiles(Files.isDirectory(from) ? from : from.resolveSibling(""));
     Backend hosting = setup.hosting().replaying(earlier, files);
-    // Drawing faults reacts to the run, so an exact replay must draw them again.
-    boolean drawn = RunDescription.DRAWN.equals(earlier.hosted().get(RunDescription.PLAN));
     return new TestSetup(setup.system(), hosting, setup.workloads(), setup.rerun())
-        .test(spec, words, drawn ? null : earlier.plan());
+        .test(spec, words, hosting.drawsAgain(earlier) ? null : earlier.plan());
+  }
+
+  /** An earlier version may have stored a setting that is a secret today. */
+  private static RunSpec masked(RunSpec stored) {
+    return stored.withSettings(Secrets.shown(stored.settings()));
   }
 
   RunSpec place() throws IOException {
@@ -172,7 +178,12 @@ final class RequestResolver {
     int nodes = nodes(base, own, others);
     String name =
         supplied == null ? requireNonNullElse(request.system, base.system()) : supplied.name();
-    RunSpec spec = base.withSystem(name).withCluster(hosting.name()).withNodes(nodes).withOwn(own);
+    RunSpec spec =
+        base.withSystem(name)
+            .withCluster(hosting.name())
+            .withNodes(nodes)
+            .withOwn(own)
+            .withStartDate(startDate(base, hosting));
     SystemProvider provider = TestSetup.provider(spec, supplied, hosting);
     boolean usersServers = request.containers != null || !own.compose().isEmpty();
     Map<String, String> settings =
@@ -189,6 +200,19 @@ final class RequestResolver {
         spec.withSettings(TestSetup.hidden(provider, settings))
             .withBug(requireNonNullElse(request.bug, base.bug()));
     return new Placed(spec, loaded(spec, provider, supplied == null, hosting));
+  }
+
+  private String startDate(RunSpec base, Backend hosting) {
+    if (!hosting.name().equals(StartDate.CLUSTER)) {
+      refuse(request.startDate != null, StartDate.OPTION + " needs --cluster virtual");
+      return "";
+    }
+    if (request.startDate != null) {
+      return request.startDate.toString();
+    }
+    return base.startDate().isEmpty()
+        ? StartDate.after(new Stopwatch().began()).toString()
+        : base.startDate();
   }
 
   /** Loads the system, and rejects a bug, settings or a hosting that it does not support. */

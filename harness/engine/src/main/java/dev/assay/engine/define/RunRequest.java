@@ -10,6 +10,7 @@ import dev.assay.plugin.OwnServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ public final class RunRequest {
   public @Nullable Double rate;
   public @Nullable Duration timeLimit;
   public @Nullable Long seed;
+  public @Nullable Instant startDate;
   public List<String> faults = List.of();
   public FaultPolicy faultTimes = FaultPolicy.DEFAULT;
 

@@ -115,6 +115,25 @@ public final class Events {
   /** After {@link #CRASH}, the nodes that started first have served without the others. */
   public static final String QUORUM_SERVED = "quorum-served";
 
+  /**
+   * On virtual time, the emulation has answered a program differently from a usual Linux. The actor
+   * is a node, or the harness for a client program or hook. Value: {@code detail}, {@link
+   * #ALSO_ON_LINUX} and {@link #ACTS_ON}.
+   */
+  public static final String GAP = "gap";
+
+  /** A field of {@link #GAP}: whether some Linux systems give the same answer. */
+  public static final String ALSO_ON_LINUX = "alsoOnLinux";
+
+  /** A field of {@link #GAP}: the nodes that the hook was changing, if any. */
+  public static final String ACTS_ON = "actsOn";
+
+  /** On virtual time, the cluster did not start; value: {@code detail}. */
+  public static final String NOT_STARTED = "not-started";
+
+  /** An exact replay has left the course of the earlier run; value: {@code detail}. */
+  public static final String REPLAY_DIFFERS = "replay-differs";
+
   /** A leader was seen; value: {@code node}, {@code epoch}. */
   public static final String LEADER = "leader";
 

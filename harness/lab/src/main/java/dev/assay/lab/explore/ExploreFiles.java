@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunFiles;
+import dev.assay.core.run.StartDate;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.RepeatCommand;
@@ -19,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -60,9 +64,12 @@ public final class ExploreFiles {
       long seed,
       String command,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean virtualTime) {
-    /** Older journals never name this hosting, and differ in whether they name this size. */
+    /** Older journals never name this hosting or this date, and may omit this size. */
     private Head plain() {
-      String plain = command.replaceAll(" --cluster process| --nodes 3(?!\\d)", "");
+      String plain =
+          command
+              .replaceAll(" --cluster process| --nodes 3(?!\\d)", "")
+              .replace(" " + StartDate.OPTION + " " + StartDate.FIRST, "");
       return new Head(format, seed, plain, null);
     }
   }
@@ -87,6 +94,14 @@ public final class ExploreFiles {
   /** The seed of the search in a folder. */
   public static long seed(Path folder) {
     return head(folder).seed();
+  }
+
+  /** The start date of the search in a folder, if it uses virtual time. */
+  public static Instant startDate(Path folder) {
+    Matcher date = Pattern.compile(StartDate.OPTION + " (\\S+)").matcher(head(folder).command());
+    return date.find()
+        ? NoInputException.unlessRead(folder.resolve(JOURNAL), () -> StartDate.parse(date.group(1)))
+        : StartDate.FIRST;
   }
 
   /** Whether the search in a folder ran in namespaces. */
@@ -217,6 +232,7 @@ public final class ExploreFiles {
     List<String> notes = new ArrayList<>(sources.states.notes());
     sources.learning.note().ifPresent(notes::add);
     sources.deviations.note().ifPresent(notes::add);
+    sources.gaps.note().ifPresent(notes::add);
     if (!hasRoom()) {
       notes.add(
           "The recordings have reached %d GiB, so no further ones were kept."

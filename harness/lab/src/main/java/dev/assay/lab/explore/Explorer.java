@@ -162,7 +162,7 @@ public final class Explorer {
   private @Nullable Numbered next(TimeBudget budget, Lanes lanes, int mostFindings) {
     Seed own = seed.fork(started);
     Job job =
-        started >= MOST_TRIALS
+        started >= MOST_TRIALS || sources.gaps.preventSearch()
             ? null
             : scheduler.next(budget, lanes, mostFindings, own.fork("choice").random());
     if (job == null) {

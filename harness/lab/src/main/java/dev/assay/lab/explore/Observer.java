@@ -1,5 +1,6 @@
 package dev.assay.lab.explore;
 
+import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.fault.FaultKind;
@@ -192,7 +193,9 @@ final class Observer {
   /** A node that exited by itself, or whose last process is gone. */
   private Optional<String> exited() {
     List<Entry> starts = Events.of(history, Events.STARTED).toList();
+    GapExcuses gaps = new GapExcuses(history);
     return Events.of(history, Events.DIED)
+        .filter(death -> !gaps.explainsExit(death))
         .filter(death ->
             !Boolean.TRUE.equals(Events.fields(death).get("provoked"))
                 || starts.stream()

@@ -40,6 +40,7 @@ final class Sources {
   final StretchTrials stretches;
   final DeviationTrials deviations;
   final Coverage coverage;
+  final GapTrials gaps = new GapTrials();
   final LearningTrials learning;
   final CrashTrials crashes;
 
@@ -82,6 +83,7 @@ final class Sources {
   /** Records a finished trial, and returns its new coverage. */
   Seen ended(Outcome outcome) {
     Seen news = learning.discards(outcome) ? Seen.NOTHING : coverage.add(outcome);
+    gaps.add(outcome);
     table.forEach(row -> row.source().ended(outcome));
     return news.traced(deviations.add(outcome));
   }

@@ -121,6 +121,11 @@ public record Target(
     return with(kinds, reach.withoutChains());
   }
 
+  public Target withStartDate(String date) {
+    return new Target(
+        place.withStartDate(date), workloads, kinds, namesLeader, states, catalog, reach);
+  }
+
   private Target with(List<String> otherKinds, Reach other) {
     return new Target(place, workloads, otherKinds, namesLeader, states, catalog, other);
   }

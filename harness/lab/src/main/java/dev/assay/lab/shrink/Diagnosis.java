@@ -75,8 +75,7 @@ public record Diagnosis(Trials trials, Path out, RunListener listener, Consumer<
             original,
             stored.operations() == null ? stored.sending(List.of(OperationChoice.ALL)) : stored);
     String guarantee = RunFindings.violations(recorded.judgement()).getFirst().name();
-    try (ExactRuns runs =
-        new ExactRuns(recorded.hosting(), run, recorded.files(), guarantee, out, listener)) {
+    try (ExactRuns runs = new ExactRuns(recorded.hosting(), run, guarantee, out, listener)) {
       Optional<Attempt> again = firstViolation(runs, first);
       if (again.isEmpty()) {
         return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.assay.lab.shrink;
 
+import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.RunDescription;
@@ -22,7 +23,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 /**
  * Executes variants of one run on virtual time, in a scratch folder that closing deletes.
@@ -33,6 +36,8 @@ final class ExactRuns implements AutoCloseable {
   private final String guarantee;
   private final Path scratch;
   private final RunListener listener;
+  private final RunListener outer;
+  private final AtomicBoolean metGap = new AtomicBoolean();
   private final AtomicInteger count = new AtomicInteger();
 
   /** All that determines a run. */
@@ -70,16 +75,11 @@ final class ExactRuns implements AutoCloseable {
    * The variants get the environment of {@code run}, and fail if they violate this guarantee, or
    * any if that is empty.
    */
-  ExactRuns(
-      Backend hosting,
-      RunDescription run,
-      RunFiles files,
-      String guarantee,
-      Path out,
-      RunListener outer)
+  ExactRuns(Backend hosting, RunDescription run, String guarantee, Path out, RunListener outer)
       throws IOException {
-    this.hosting = hosting.replaying(run, files);
+    this.hosting = hosting.resembling(run);
     this.guarantee = guarantee;
+    this.outer = outer;
     this.scratch = Files.createTempDirectory(Files.createDirectories(out), ".shrinking");
     this.listener = new Quiet(outer.dataLimit(), outer.yields());
   }
@@ -106,6 +106,12 @@ final class ExactRuns implements AutoCloseable {
       RunFiles.delete(out);
       return Optional.empty();
     }
+    run.result().judgement().guarantees().stream()
+        .flatMap(each -> Stream.ofNullable(each.details().get(GapExcuses.DETAIL)))
+        .findFirst()
+        .filter(_ -> !metGap.getAndSet(true))
+        .ifPresent(gap ->
+            outer.notice("a run has no verdict because of a gap of --cluster virtual: " + gap));
     Variation executed = Variation.of(RunSpecJson.read(run.result().files().run()).hosted());
     Optional<Guarantee> violation =
         RunFindings.violations(run.result().judgement()).stream()

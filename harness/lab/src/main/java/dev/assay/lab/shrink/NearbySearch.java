@@ -77,7 +77,7 @@ public final class NearbySearch {
     List<Variant> variants = variants(Diagnosis.candidate(run), MOST_RUNS);
     List<RunResult> done = new ArrayList<>();
     try (ExactRuns runs =
-        new ExactRuns(Backends.named(run.spec().cluster()), run, finding, "", out, listener)) {
+        new ExactRuns(Backends.named(run.spec().cluster()), run, "", out, listener)) {
       Optional<Attempt> hit =
           trials
               .<Optional<Attempt>>first(

@@ -1,6 +1,7 @@
 package dev.assay.lab.shrink;
 
 import dev.assay.core.run.RunFiles;
+import dev.assay.engine.ProgramChecksums;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,11 +63,11 @@ record ProgramList(String description, List<Program> programs) {
     return SYSTEM.matcher(path).matches();
   }
 
-  /** The files in a run's {@code programs.txt} that exist. Python's cache stands for its source. */
+  /** The files in a run's {@code programs.txt} that exist. */
   static List<Program> of(RunFiles run, Path here, List<String> path) throws IOException {
     List<Program> all = new ArrayList<>();
     for (String line : Files.readAllLines(run.programs())) {
-      String name = line.replaceFirst("__pycache__/([^/.]+)\\.[^/]*\\.pyc$", "$1.py");
+      String name = ProgramChecksums.source(line);
       Path file = here.resolve(name);
       if (Files.isRegularFile(file) && Files.isReadable(file)) {
         Place place =

@@ -2,6 +2,7 @@ package dev.assay.lab.shrink;
 
 import static dev.assay.lab.RunFindings.violations;
 
+import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
@@ -107,8 +108,10 @@ public final class ShrinkRuns {
   public static String anomaly(RecordedRun recorded) {
     List<Guarantee> violations = violations(recorded.judgement());
     String is = recorded.files().folder() + " is " + recorded.judgement().verdict().word();
+    String reason = recorded.judgement().reason();
+    String gap = reason.contains(GapExcuses.EXCUSE) ? ". " + reason : "";
     UsageException.refuse(
-        violations.isEmpty(), "the run " + is + ": only an invalid run can be shrunk");
+        violations.isEmpty(), "the run " + is + ": only an invalid run can be shrunk" + gap);
     return RunFindings.classOf(violations.getFirst());
   }
 

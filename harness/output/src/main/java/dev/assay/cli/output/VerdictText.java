@@ -1,5 +1,6 @@
 package dev.assay.cli.output;
 
+import dev.assay.checker.exercise.MetGap;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.JudgementJson;
 import dev.assay.checker.judge.LeaderSeen;
@@ -77,6 +78,7 @@ public final class VerdictText {
   private static void printNotes(RunResult checked, PrintStream out) {
     checked.pace().ifPresent(pace -> out.println("  pace: " + TerminalText.line(pace.text())));
     checked.leftOut().forEach(line -> out.println("  left out: " + TerminalText.line(line)));
+    gaps(checked.judgement(), out);
     out.println("  report: " + checked.files().report());
     out.println(
         "  again:  " + TerminalText.line(checked.replayCommand().orElse(checked.repeatCommand())));
@@ -84,6 +86,15 @@ public final class VerdictText {
       out.println("  or:     " + TerminalText.line(checked.repeatCommand()));
     }
     stillBroken(checked.stillBroken(), out);
+  }
+
+  private static void gaps(Judgement judgement, PrintStream out) {
+    List<MetGap> gaps = judgement.gaps().stream().filter(gap -> !gap.alsoOnLinux()).toList();
+    if (!gaps.isEmpty()) {
+      String more =
+          gaps.size() == 1 ? "" : " (and %d more in the report)".formatted(gaps.size() - 1);
+      out.println("  not emulated: " + TerminalText.line(gaps.getFirst().text()) + more);
+    }
   }
 
   /** Prints the faults that a run could not heal. This should be the last output. */

@@ -10,11 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** A shell command with a timeout. */
 record Hook(String name, String script, Duration timeout) {
   private static final int KEPT_CHARACTERS = 64 << 10;
   private static final int SHOWN_CHARACTERS = 300;
+
+  /** The other hooks only ask. */
+  private static final Set<String> CHANGING = Set.of("init", "leave", "join");
 
   /** A process that the hook has started may keep the output open. */
   private static final Duration OUTPUT_LIMIT = Duration.ofSeconds(1);
@@ -51,6 +56,11 @@ record Hook(String name, String script, Duration timeout) {
     words.addAll(Placeholders.words(script, values));
     HelperMark mark = HelperMark.ofHook(values.getOrDefault("address", ""));
     Process process = machine.launch(mark.on(new ProcessBuilder(words)).redirectErrorStream(true));
+    if (CHANGING.contains(name)) {
+      machine.actsOn(
+          process,
+          Stream.of("name", "member.name").filter(values::containsKey).map(values::get).toList());
+    }
     long began = MonotonicClock.nanos();
     try {
       process.getOutputStream().close();

@@ -1,5 +1,6 @@
 package dev.assay.report.page;
 
+import dev.assay.checker.exercise.MetGap;
 import dev.assay.checker.judge.OperationTally;
 import dev.assay.checker.judge.OperationTally.Outcomes;
 import dev.assay.report.history.FaultEpisode;
@@ -26,6 +27,22 @@ record ExercisedSection(PageModel model) {
       html.close();
     }
     html.close();
+    gaps(html, MetGap.all(model.input().history()));
+  }
+
+  private static void gaps(Html html, List<MetGap> gaps) {
+    if (gaps.isEmpty()) {
+      return;
+    }
+    html.open("div", "class", "scroll", "id", "gaps").open("table", "class", "events");
+    html.leaf("caption", "Gaps in the emulation of virtual time");
+    html.headings("First met", "By", "Gap", "Also on some Linux systems");
+    for (MetGap gap : gaps) {
+      html.open("tr").leaf("td", Wording.at(gap.time()), "class", "number");
+      html.leaf("td", String.join(", ", gap.by())).leaf("td", gap.what());
+      html.leaf("td", gap.alsoOnLinux() ? "yes" : "no").close();
+    }
+    html.close(3);
   }
 
   private void operations(Html html) {

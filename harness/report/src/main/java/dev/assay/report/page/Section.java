@@ -216,7 +216,7 @@ public record Section(String id, String title, Consumer<Html> content) {
               .toList();
       List<Entry> events =
           Stream.concat(model.history().events().stream(), ofEvidence.stream())
-              .filter(event -> !event.f().equals("run"))
+              .filter(event -> !event.f().equals("run") && !event.f().equals(Events.GAP))
               .sorted(Comparator.comparingLong(Entry::index))
               .toList();
       NearestInTime nearest = model.nearest();
@@ -271,7 +271,8 @@ public record Section(String id, String title, Consumer<Html> content) {
         case "leader" -> "observed as leader" + epoch(event);
         case "died" -> (unprovoked(event) ? "died unexpectedly" : "died") + after;
         case "started" -> "started" + after;
-        case Overrun.EVENT -> detail;
+        case Overrun.EVENT, Events.REPLAY_DIFFERS -> detail;
+        case Events.NOT_STARTED -> "the cluster did not start" + after;
         case "healed" -> "all faults healed";
         case "serving" -> "serving again" + lasting(event, " after ");
         case Events.NOT_SERVING ->

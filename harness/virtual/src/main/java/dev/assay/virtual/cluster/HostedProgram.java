@@ -14,7 +14,7 @@ final class HostedProgram extends Process {
   private static final int SIGKILL = 9;
 
   private final Fibers fibers;
-  private final Job job;
+  final Job job;
   private final List<VirtualFile> streams;
 
   HostedProgram(Fibers fibers, Job job, VirtualFile input, VirtualFile output, VirtualFile errors) {

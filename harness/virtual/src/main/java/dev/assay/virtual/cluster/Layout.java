@@ -32,7 +32,7 @@ public final class Layout {
   static final int FIRST_HOST = 10;
 
   /** The variables of the harness that programs need to find their files. */
-  private static final List<String> INHERITED = List.of("PATH", "JAVA_HOME", "LD_LIBRARY_PATH");
+  public static final List<String> INHERITED = List.of("PATH", "JAVA_HOME", "LD_LIBRARY_PATH");
 
   private static final Pattern TEMPORARY = Pattern.compile("(?<![\\w./-])/tmp/([\\w.@+-]+)");
 

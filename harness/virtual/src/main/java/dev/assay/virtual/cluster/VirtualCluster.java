@@ -24,6 +24,7 @@ import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Topology;
 import dev.assay.virtual.kernel.EventTrace;
 import dev.assay.virtual.kernel.Fingerprint;
+import dev.assay.virtual.kernel.Gaps;
 import dev.assay.virtual.kernel.Guest;
 import dev.assay.virtual.kernel.Kernel;
 import dev.assay.virtual.linux.RootFolder;
@@ -162,6 +163,10 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
                 .collect(
                     Collectors.toMap(
                         kind -> kind, _ -> "it needs a mounted disk; use --cluster namespace")));
+  }
+
+  public Gaps gaps() {
+    return kernel.gaps;
   }
 
   public EventTrace trace() {

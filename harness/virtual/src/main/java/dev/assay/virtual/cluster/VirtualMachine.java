@@ -183,8 +183,14 @@ public final class VirtualMachine implements EmulatedMachine, AutoCloseable {
   }
 
   @Override
+  public void actsOn(Process program, List<String> nodes) {
+    ((HostedProgram) program).job.actOn(nodes);
+  }
+
+  /** The time keeps apart the names before and after a computed crash. */
+  @Override
   public String uniqueName() {
-    return Long.toString(++names);
+    return timeline.now() + "-" + ++names;
   }
 
   @Override

@@ -142,12 +142,12 @@ final class Call implements IntConsumer {
    * count against the server. {@code what} follows the guest's name, as in {@link Gaps.Met}.
    */
   void noteGap(String what) {
-    kernel.gaps.note(guest, what, false);
+    kernel.gaps.note(process.job, what, false);
   }
 
   /** Records a refusal that some Linux systems give too, and returns that error as the result. */
   long refuse(String what, int errno) {
-    kernel.gaps.note(guest, what, true);
+    kernel.gaps.note(process.job, what, true);
     return -errno;
   }
 

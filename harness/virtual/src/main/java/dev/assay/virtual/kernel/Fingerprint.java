@@ -13,6 +13,9 @@ import java.util.zip.CRC32C;
  * in which a replay finds its first difference.
  */
 public final class Fingerprint {
+  /** Raise it with each release in which a program can get other answers or another timing. */
+  public static final int EMULATION_VERSION = 2;
+
   /** A longer run's trail ends here. */
   private static final int MOST_CALLS = 16 << 20;
 

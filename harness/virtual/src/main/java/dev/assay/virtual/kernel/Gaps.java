@@ -26,8 +26,10 @@ public final class Gaps {
    * @param what what the guest did and got, such as "read /proc/vmstat, which is hidden"
    * @param alsoOnLinux whether some Linux systems give the same answer, so that a correct program
    *     must cope with it
+   * @param actsOn the nodes that the program changes, if it is a hook
    */
-  public record Met(String guest, long nanos, String what, boolean alsoOnLinux) {}
+  public record Met(
+      String guest, long nanos, String what, boolean alsoOnLinux, List<String> actsOn) {}
 
   Gaps(Timeline timeline) {
     this.timeline = timeline;
@@ -38,14 +40,15 @@ public final class Gaps {
     listener = someone;
   }
 
-  void note(Guest guest, String what, boolean alsoOnLinux) {
+  void note(Job job, String what, boolean alsoOnLinux) {
+    Guest guest = job.guest;
     String text = what.substring(0, Math.min(what.length(), LONGEST_TEXT));
-    List<Object> key = List.of(guest.name, guest.starts(), text);
+    List<Object> key = List.of(guest.name, guest.starts(), job.actsOn, text);
     if (!met.containsKey(key) && met.size() >= MOST * guest.starts()) {
       text = "met further gaps, which are not listed";
-      key = List.of(guest.name, guest.starts(), alsoOnLinux);
+      key = List.of(guest.name, guest.starts(), job.actsOn, alsoOnLinux);
     }
-    Met gap = new Met(guest.name, timeline.now(), text, alsoOnLinux);
+    Met gap = new Met(guest.name, timeline.now(), text, alsoOnLinux, job.actsOn);
     if (met.putIfAbsent(key, gap) == null) {
       listener.accept(gap);
     }

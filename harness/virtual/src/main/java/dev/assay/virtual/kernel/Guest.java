@@ -64,8 +64,8 @@ public final class Guest {
     this.clock =
         new GuestClock(
             kernel.timeline, kernel.epochNanos, () -> threads.forEach(GuestThread::wake));
-    this.choices = seed.random();
-    this.entropy = seed.random();
+    this.choices = seed.fork("threads").random();
+    this.entropy = seed.fork("entropy").random();
   }
 
   void reseed(Seed other) {
@@ -142,13 +142,19 @@ public final class Guest {
     Template template = helper ? kernel.templates.find(command).orElse(null) : null;
     Job job = new Job(this);
     GuestProcess process =
-        new GuestProcess(job, template == null ? execute(command, folder) : template.fork(), null);
+        new GuestProcess(job, template == null ? execute(command, folder) : copy(template), null);
 
     job.startup = helper ? new Startup(command, process, streams) : null;
     for (int descriptor = 0; descriptor < streams.size(); descriptor++) {
       process.descriptors.put(descriptor, streams.get(descriptor));
     }
     return job;
+  }
+
+  private int copy(Template template) {
+    int pid = template.fork();
+    nursery.replaceRandom(pid, randomBytes(16));
+    return pid;
   }
 
   private int execute(Command command, String folder) throws IOException {

@@ -15,6 +15,9 @@ public final class Job {
   /** Null unless it is a client program or a hook that is still starting. */
   @Nullable Startup startup;
 
+  /** The nodes whose exits its gaps could explain, if it is a hook. */
+  List<String> actsOn = List.of();
+
   private final List<Runnable> listeners = new ArrayList<>();
   private @Nullable GuestProcess first;
   private boolean outlived;
@@ -36,6 +39,11 @@ public final class Job {
       outlived = !processes.isEmpty();
     }
     listeners.forEach(guest.kernel.timeline::post);
+  }
+
+  /** Marks it as a hook that changes these nodes. */
+  public void actOn(List<String> nodes) {
+    actsOn = List.copyOf(nodes);
   }
 
   /** Runs the listener in a task of its own after each exit of a process. */

@@ -149,11 +149,28 @@ final class Startup {
 
   private boolean isLoading(Call call, String path) {
     // The C library draws eight bytes for its allocator, without blocking.
-    if (call.number == RANDOM && call.arg(1) == 8 && call.arg(2) == 1 && !seededMalloc) {
+    if (call.number == RANDOM
+        && call.arg(1) == 8
+        && call.arg(2) == 1
+        && !seededMalloc
+        && isInCLibrary(call.arg(0))) {
       seededMalloc = true;
       return true;
     }
     return LOADING.contains(call.number) && !path.startsWith("/dev/") && !path.startsWith("/proc/");
+  }
+
+  /** Whether an address is in the C library's data, or in its zeroed part, which has no name. */
+  private boolean isInCLibrary(long address) {
+    String previous = "";
+    for (String line : ProcStatus.read(main.pid, "maps").lines().toList()) {
+      String[] fields = line.strip().split("[- ]", 3);
+      if (Long.compareUnsigned(address, Long.parseUnsignedLong(fields[1], 16)) < 0) {
+        return (line.contains("/") || line.contains("[") ? line : previous).contains("/libc.so");
+      }
+      previous = line;
+    }
+    return false;
   }
 
   /** Apart from the clock's page. */

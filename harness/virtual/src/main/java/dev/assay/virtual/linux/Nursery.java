@@ -2,6 +2,7 @@ package dev.assay.virtual.linux;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,6 +115,22 @@ public final class Nursery {
       } else if (word(pid, at) == AT_SYSINFO_EHDR) {
         tracer.write(pid, at + 8, Bytes.ofLongs(ClockPage.ADDRESS + ClockPage.BYTES));
       }
+    }
+  }
+
+  /** Gives a copy of a process its own {@code AT_RANDOM}, from which Go seeds its generator. */
+  public void replaceRandom(int pid, byte[] random) {
+    try {
+      ByteBuffer vector = Bytes.wrap(Files.readAllBytes(Path.of("/proc/" + pid + "/auxv")));
+      while (vector.hasRemaining()) {
+        long type = vector.getLong();
+        long value = vector.getLong();
+        if (type == AT_RANDOM) {
+          tracer.write(pid, value, random);
+        }
+      }
+    } catch (IOException _) {
+      throw new Tracer.LostException("cannot read the auxiliary vector of a process");
     }
   }
 

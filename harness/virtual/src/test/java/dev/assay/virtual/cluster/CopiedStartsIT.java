@@ -50,6 +50,11 @@ final class CopiedStartsIT {
       strings = {
         PYTHON + "'import os; id = os.getpid(); import json; print(id)'",
         PYTHON + "'import os; id = os.urandom(8); import json; print(id.hex())'",
+        PYTHON
+            + "'import os; id = os.getrandom(8, os.GRND_NONBLOCK); import json; print(id.hex())'",
+        PYTHON
+            + "'import ctypes as c, json; get = c.CDLL(None).getauxval; get.restype = c.c_void_p;"
+            + " print(c.string_at(get(25), 16).hex())'",
         PYTHON + "'import random, json; print(random.random())'",
         PYTHON + "'import time; id = time.time_ns(); import json; print(id)'",
         PYTHON + "'import json, time; id = time.monotonic_ns(); print(id)'",

@@ -1,0 +1,143 @@
+package dev.assay.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.assay.cluster.linux.Program;
+import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.run.StartDate;
+import dev.assay.engine.backend.Backends;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the emulation, a replay and the start date mean for a verdict on virtual time. */
+@Tag("runs")
+final class VirtualVerdictsIT {
+  private static final Path ROOT = SourceTree.ofProject().root();
+  private static final Path STORED =
+      ROOT.resolve("harness/cli/src/test/resources/compatibility/stored/f36d91ba");
+  private static final String RUN =
+      "run --file assay.yaml --cluster virtual --nodes 1 --workload set --faults none --time-limit"
+          + " 1s --seed 1";
+
+  @TempDir private Path folder;
+
+  @BeforeAll
+  static void needsNamespaces() {
+    assumeTrue(Backends.VIRTUAL.unavailable().isEmpty(), Backends.VIRTUAL.unavailable());
+    assumeTrue(Program.isThere("python3"), "python3 is not installed");
+  }
+
+  @BeforeEach
+  void copyStore() throws IOException {
+    for (String name : List.of("store.py", "client.py")) {
+      Files.copy(ROOT.resolve("examples/tutorial").resolve(name), folder.resolve(name));
+    }
+  }
+
+  private void describe(String before, String more) throws IOException {
+    String text = Files.readString(STORED.resolve("assay.yaml"));
+    Files.writeString(
+        folder.resolve("assay.yaml"),
+        text.replace("command: ", "command: >-\n  " + before + " ")
+            .replace("hooks: {", "hooks: {" + more));
+  }
+
+  private AssayProcess assay(int code, String words) throws IOException, InterruptedException {
+    AssayProcess run = AssayProcess.run(folder, words.split(" ", -1));
+    assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(code);
+    return run;
+  }
+
+  private Path latest() throws IOException {
+    return folder.resolve("results/latest").toRealPath();
+  }
+
+  @Test
+  void anExitAfterAGapIsUnknownInEveryCheck() throws IOException, InterruptedException {
+    describe("(sleep 1; cat /proc/vmstat || kill $$) &", "");
+    assertThat(assay(2, RUN.replace("1s", "2s")).out())
+        .containsPattern("unknown: Node n1 died .* could explain that: n1 .*/proc/vmstat")
+        .containsPattern("not emulated: n1 .*/proc/vmstat");
+    assertThat(latest().resolve("verdict.json")).content().contains("\"gaps\":[");
+    assertThat(latest().resolve("report.html")).content().contains("Gaps in the emulation");
+    assertThat(assay(2, "check " + latest()).out()).contains("/proc/vmstat");
+    assertThat(assay(64, "shrink " + latest()).err()).contains("/proc/vmstat");
+  }
+
+  @Test
+  void aFailedStartIsUnknownOnlyAfterAGap() throws IOException, InterruptedException {
+    describe("", "init: {run: cat /proc/vmstat, timeout: 1s}, ");
+    assertThat(assay(2, RUN).out())
+        .containsPattern("unknown: The cluster did not start.*/proc/vmstat");
+    describe("exit 3;", "");
+    assay(75, RUN);
+  }
+
+  @Test
+  void aReplayThatDiffersIsUnknownAndBlamesOnlyChangedFiles()
+      throws IOException, InterruptedException {
+    // No description's folder has it, so it is not among the programs.
+    Path input = Files.createTempFile("assay", "input");
+    try {
+      describe("cat " + input + ";", "");
+      assay(0, RUN);
+      Path first = latest();
+      Files.writeString(input, "other");
+      assertThat(assay(2, "run --replay " + first).out()).contains("checksums are equal");
+      assay(2, "check " + latest());
+      Files.writeString(
+          folder.resolve("store.py"), "\n" + Files.readString(folder.resolve("store.py")));
+      assertThat(assay(2, "run --replay " + first).out()).contains("have changed: store.py.");
+    } finally {
+      Files.delete(input);
+    }
+  }
+
+  @Test
+  void theClockStartsSoonAfterNowAndThePrintedCommandKeepsThat()
+      throws IOException, InterruptedException {
+    describe("date -u +%FT%TZ;", "");
+    Instant before = Instant.now();
+    String printed = assay(0, RUN).out();
+    Instant start = StartDate.of(RunSpecJson.read(latest().resolve("run.json")).spec());
+    assertThat(start).isBetween(before, Instant.now().plus(Duration.ofHours(12)));
+    assertThat(printed).contains("--start-date " + start);
+    assay(0, RUN + " --start-date 2040-02-03");
+    assertThat(assay(0, "run --replay " + latest()).err()).contains("equal to the replayed run's");
+    assertThat(latest().resolve("nodes/n1/server.log")).content().contains("2040-02-03T00:00:00Z");
+  }
+
+  @Test
+  void aRunOfTheFirstEmulationReplaysItsFaults() throws IOException, InterruptedException {
+    describe("", "");
+    Path old = Files.createDirectory(folder.resolve("old"));
+    Files.copy(STORED.resolve("run/hashes.bin"), old.resolve("hashes.bin"));
+    Files.writeString(
+        old.resolve("run.json"),
+        Files.readString(STORED.resolve("run/run.json")).replace("/stored", "" + folder));
+    AssayProcess again = assay(0, "run --replay old");
+    assertThat(again.err()).contains("the emulation has changed").doesNotContain("DIFFERS");
+    var replay = RunSpecJson.read(latest().resolve("run.json"));
+    assertThat(replay.plan())
+        .hasSize(3)
+        .isEqualTo(RunSpecJson.read(old.resolve("run.json")).plan());
+    assertThat(StartDate.of(replay.spec())).isEqualTo(StartDate.FIRST);
+  }
+
+  @Test
+  void anArchiveOfTheFirstEmulationShowsItsViolation() throws IOException, InterruptedException {
+    AssayProcess again = assay(1, "run --replay " + STORED.resolve("finding.zip"));
+    assertThat(again.err()).contains("the emulation has changed").doesNotContain("DIFFERS");
+    assertThat(again.out()).contains("is missing from the read");
+  }
+}
