@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -151,16 +152,20 @@ final class BackedFile {
     inode.data.synced().retain(loaded);
   }
 
-  /** Gives the real file this content of the model. */
+  /** Gives the real file this content of the model, and keeps its modification time. */
   void store(Path path, SparseFile content) throws IOException {
     if (loaded.isEmpty() && Files.size(path) == content.size()) {
       return;
     }
+    FileTime modified = Files.getLastModifiedTime(path);
     try (FileChannel file = FileAttributes.open(path)) {
       for (long page : loaded.headSet(content.size())) {
         write(file, content.page(page), page);
       }
       setLength(file, content.size());
+    }
+    if (Files.isReadable(path)) {
+      Files.setLastModifiedTime(path, modified);
     }
   }
 

@@ -229,9 +229,8 @@ final class FaultyDisk implements FuseOperations {
     return attempt(
         done(() -> {
           justHidden.remove(path);
-          FileAttributes.read(file(path), stat);
+          FileAttributes.read(file(path), stat, links -> names.shownLinks(name(path), links));
           stat.setSize(names.shownSize(name(path), stat.getSize()));
-          stat.setNLink((short) names.shownLinks(name(path), (int) stat.getNLink()));
         }));
   }
 

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntUnaryOperator;
 import org.cryptomator.jfuse.api.Stat;
 import org.cryptomator.jfuse.api.Statvfs;
 
@@ -21,6 +22,9 @@ import org.cryptomator.jfuse.api.Statvfs;
 final class FileAttributes {
   /** Without setuid and setgid, since the backing files may be root's. */
   private static final int PERMISSIONS = 01777;
+
+  /** On a folder they grant nothing. */
+  private static final int SET_IDS = 06000;
 
   /** Not {@code unix:*}, which also looks up the names of the owner and the group. */
   private static final String NAMES =
@@ -32,12 +36,13 @@ final class FileAttributes {
 
   private FileAttributes() {}
 
-  static void read(Path file, Stat stat) throws IOException {
+  /** {@code links} turns the real number of links into the one that the node sees. */
+  static void read(Path file, Stat stat, IntUnaryOperator links) throws IOException {
     Map<String, Object> found = Files.readAttributes(file, NAMES, LinkOption.NOFOLLOW_LINKS);
     stat.setMode(number(found, "mode"));
     stat.setUid(number(found, "uid"));
     stat.setGid(number(found, "gid"));
-    stat.setNLink((short) number(found, "nlink"));
+    stat.setNLink((short) links.applyAsInt(number(found, "nlink")));
     stat.setSize((long) Objects.requireNonNull(found.get("size")));
     stat.aTime().set(time(found, "lastAccessTime"));
     stat.mTime().set(time(found, "lastModifiedTime"));
@@ -54,7 +59,8 @@ final class FileAttributes {
 
   static void mode(Path file, int mode) throws IOException {
     if (!Files.isSymbolicLink(file)) {
-      Files.setAttribute(file, "unix:mode", mode & PERMISSIONS);
+      Files.setAttribute(
+          file, "unix:mode", mode & (PERMISSIONS | (Files.isDirectory(file) ? SET_IDS : 0)));
     }
   }
 

@@ -46,6 +46,9 @@ final class FileData {
       if (start >= stop) {
         return Optional.empty();
       }
+      if (stop - start == call.data().length) {
+        return Optional.of(this);
+      }
       int skipped = (int) (start - call.number());
       byte[] data = Arrays.copyOfRange(call.data(), skipped, skipped + (int) (stop - start));
       return Optional.of(

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The partial states of a power loss, and the files in which states are stored. */
@@ -123,6 +126,39 @@ final class DiskModelTest {
       }
     }
     assertThat(states).containsExactly("create:b(a 0)", "rename:b(a 0)(b 0)", "sync:a(a 0)");
+  }
+
+  @Test
+  void aSyncOfARangeKeepsOnlyItsPages() {
+    write(0, 3 * PAGE, 'x');
+    model.apply(DiskCall.of(Kind.RESIZE, "a", 1, 2 * PAGE + 512));
+    model.apply(DiskCall.syncOf("a", 1, PAGE, 2 * PAGE));
+    assertThat(text(model.after(DiskLoss.UNSYNCED, 0))).isEqualTo("x".repeat(8) + "(a 8704)");
+    sync();
+    assertThat(text(model.after(DiskLoss.UNSYNCED, 0))).isEqualTo("x".repeat(17) + "(a 8704)");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"KILL", "DATA"})
+  void aStoredStateKeepsTheAgesAndKindsOfItsFiles(DiskLoss loss) throws IOException {
+    String odd = FileNames.text(new byte[] {(byte) 0xff});
+    model.apply(DiskCall.of(Kind.CREATE, "dated", 2, 0600));
+    model.apply(DiskCall.of(Kind.DATE, "dated", 0, 7));
+    model.apply(DiskCall.of(Kind.CREATE, odd, 3, 0600));
+    model.apply(DiskCall.of(Kind.MAKE_FIFO, "fifo", 0, 0640));
+    model.now = Duration.ofSeconds(5).toNanos();
+    write(0, 1, 'x');
+    model.now *= 2;
+    DiskJournal.create(folder.resolve("image"), model.after(loss, 0), 0);
+    Path data = folder.resolve("data");
+    DiskImage.read(folder.resolve("image")).writeTo(data);
+    Instant older = Files.getLastModifiedTime(FileNames.resolve(data, odd)).toInstant();
+    assertThat(Files.getLastModifiedTime(data.resolve("a")).toInstant())
+        .isEqualTo(older.plusSeconds(5));
+    assertThat(Files.getLastModifiedTime(data.resolve("dated")).toInstant())
+        .isEqualTo(Instant.EPOCH.plusNanos(7));
+    assertThat(Files.getAttribute(data.resolve("fifo"), "unix:mode"))
+        .isEqualTo(NativeFiles.FIFO | 0640);
   }
 
   @Test

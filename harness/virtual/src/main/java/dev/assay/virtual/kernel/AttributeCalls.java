@@ -15,7 +15,6 @@ import java.nio.ByteBuffer;
 /** Changing a file's mode, owner, times and extended attributes, and its size by its path. */
 final class AttributeCalls {
   private static final int PERMISSIONS = 07777;
-  private static final int SET_IDS = 06000;
   private static final long UTIME_NOW = (1 << 30) - 1;
   private static final long UTIME_OMIT = (1 << 30) - 2;
 
@@ -99,9 +98,7 @@ final class AttributeCalls {
     if (disk == null || place.unlinked() != null) {
       return PathCalls.execute(call, place, done);
     }
-    if ((mode & SET_IDS) != 0 && !place.existing().is(RealStat.FOLDER)) {
-      call.noteGap("set the setuid or setgid bit of a file in its data folder, which drops them");
-    }
+    PathCalls.noteDroppedBits(call, place.existing().is(RealStat.FOLDER) ? 0 : mode);
     return PathCalls.offload(
         call, () -> disk.disk().setMode(disk.name(), mode & PERMISSIONS), done);
   }

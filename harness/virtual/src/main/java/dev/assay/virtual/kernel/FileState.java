@@ -20,6 +20,9 @@ final class FileState {
   /** Whether it was created or changed during the run. */
   boolean ofRun;
 
+  /** Whether it has a number from a listing, and no times yet. */
+  boolean onlyListed;
+
   /** Whether its last name is gone. */
   boolean removed;
 

@@ -36,16 +36,25 @@ final class FileTable {
   }
 
   FileState of(RealStat real) {
-    return of(real, 0);
+    FileState state = listed(real, 0);
+    if (state.onlyListed) {
+      state.onlyListed = false;
+      state.ofRun = real.modified() >= beganSeconds;
+      setTimes(state.status, state.ofRun ? epochNanos : real.modified() * Call.SECOND);
+    }
+    return state;
   }
 
-  /** A file that is met for the first time gets this number, or with 0 the next one. */
-  FileState of(RealStat real, long number) {
+  /**
+   * Takes no times from {@code real}, which may come from an old listing. A file that is met for
+   * the first time gets this number, or with 0 the next one.
+   */
+  FileState listed(RealStat real, long number) {
     FileState state = find(real.key());
     if (state == null) {
       state = new FileState(real, new FileStatus(), false);
-      state.ofRun = real.modified() >= beganSeconds;
-      fill(state.status, number, state.ofRun ? epochNanos : real.modified() * Call.SECOND);
+      state.onlyListed = true;
+      state.status.number = number != 0 ? number : ++lastNumber;
       seen.put(real.key(), state);
       if (seen.size() > MOST_SEEN) {
         seen.pollFirstEntry();
@@ -67,7 +76,8 @@ final class FileTable {
   FileState replace(RealStat real, @Nullable FileStatus onDisk, long now) {
     FileStatus status = onDisk == null ? new FileStatus() : onDisk;
     if (status.number == 0) {
-      fill(status, 0, status.restoredTime(now));
+      status.number = ++lastNumber;
+      setTimes(status, status.restoredTime(now));
     }
     FileState state = new FileState(real, status, onDisk != null);
     state.ofRun = true;
@@ -76,8 +86,7 @@ final class FileTable {
     return state;
   }
 
-  private void fill(FileStatus status, long number, long time) {
-    status.number = number != 0 ? number : ++lastNumber;
+  private static void setTimes(FileStatus status, long time) {
     status.born = time;
     status.accessed = time;
     status.modified = time;

@@ -35,7 +35,7 @@ final class Listings {
   /** A folder that has changed this recently may change again within one timestamp. */
   private static final Duration SETTLED = Duration.ofMinutes(1);
 
-  private static final RealStat UNKNOWN = new RealStat(new RealStat.Key(0, 0), 0, 1, 0, 0);
+  private static final RealStat UNKNOWN = new RealStat(new RealStat.Key(0, 0), 0, 1, 0, 0, 0);
 
   /** Guarded by itself. */
   private static final Map<Version, SortedMap<Long, List<Name>>> KEPT = new HashMap<>();
@@ -51,11 +51,11 @@ final class Listings {
 
   /** {@code began} is the real time at which the run began. */
   static SortedMap<Long, List<Name>> of(Path folder, RealStat now, Instant began) {
-    if (now.modified() > began.minus(SETTLED).getEpochSecond() || now.size() == 0) {
+    if (now.changed() > began.minus(SETTLED).getEpochSecond() || now.size() == 0) {
       // The folders of /proc have no size, and change without a timestamp.
       return read(folder);
     }
-    Version version = new Version(now.key(), now.modified());
+    Version version = new Version(now.key(), now.changed());
     synchronized (KEPT) {
       SortedMap<Long, List<Name>> names = KEPT.get(version);
       if (names == null) {

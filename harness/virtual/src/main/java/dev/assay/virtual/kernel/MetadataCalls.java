@@ -183,7 +183,7 @@ final class MetadataCalls {
     for (byte each : name.text()) {
       hash = Long.rotateLeft((hash + each) * 0x9e37_79b9_7f4a_7c15L, Integer.SIZE);
     }
-    return call.kernel.files.table.of(name.file(), LISTED + Math.floorMod(hash, LISTED))
+    return call.kernel.files.table.listed(name.file(), LISTED + Math.floorMod(hash, LISTED))
         .status
         .number;
   }

@@ -138,6 +138,7 @@ final class OpenCalls {
       return finish(0);
     }
     int masked = found == null ? PathCalls.masked(call, mode) : 0;
+    PathCalls.noteDroppedBits(call, masked);
     LongSupplier work = () -> openHandle(disk, masked);
     // Only a change can block.
     return found == null || has(TRUNCATE)

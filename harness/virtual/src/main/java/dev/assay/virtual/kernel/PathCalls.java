@@ -9,6 +9,7 @@ import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.ProcStatus;
 import dev.assay.virtual.linux.RealStat;
+import dev.assay.virtual.linux.RootFolder;
 import dev.assay.virtual.linux.Sys;
 import java.util.function.IntSupplier;
 import java.util.function.ToIntFunction;
@@ -17,6 +18,7 @@ import java.util.function.ToIntFunction;
 final class PathCalls {
   private static final int MKNOD = Sys.number("mknod");
   private static final int PERMISSIONS = 07777;
+  private static final int SET_IDS = 06000;
   private static final int CHARACTER_DEVICE = 0x2000;
   private static final int BLOCK_DEVICE = 0x6000;
   private static final int NO_REPLACE = 1;
@@ -56,6 +58,13 @@ final class PathCalls {
     return mode & PERMISSIONS & ~Integer.parseInt("0" + mask, 8);
   }
 
+  /** A disk drops the setuid and setgid bits of a file, which may really belong to root. */
+  static void noteDroppedBits(Call call, int mode) {
+    if ((mode & SET_IDS) != 0) {
+      call.noteGap("set the setuid or setgid bit of a file in its data folder, which drops them");
+    }
+  }
+
   /** Lets the real kernel make a change, and runs {@code done} if it succeeds. */
   static long execute(Call call, Place place, Runnable done) {
     return then((int) GuestPaths.writable(place.path(), call.execute()), done);
@@ -90,7 +99,7 @@ final class PathCalls {
   }
 
   private static long makeFolder(Call call, Place place, int mode) {
-    int masked = masked(call, mode);
+    int masked = masked(call, mode) & ~SET_IDS;
     return create(call, place, true, at -> at.disk().makeFolder(at.name(), masked));
   }
 
@@ -164,7 +173,7 @@ final class PathCalls {
       return execute(call, to, done);
     }
     if (source == null || target == null || !source.disk().equals(target.disk())) {
-      return acrossDisks(call);
+      return acrossDisks(call, from, to);
     }
     Errno.require(!from.endsInDots() && !to.endsInDots(), Errno.EBUSY);
     boolean slash = from.slash() || to.slash();
@@ -185,9 +194,15 @@ final class PathCalls {
         done);
   }
 
-  /** As with a mounted disk, no name can move into or out of one. */
-  private static long acrossDisks(Call call) {
-    return call.refuse("moved or linked a file into or out of its data folder", Errno.EXDEV);
+  /** No name can move into or out of a disk. On Linux, {@code /tmp} may be another mount too. */
+  private static long acrossDisks(Call call, Place from, Place to) {
+    String what = "moved or linked a file into or out of its data folder, which is a mount here";
+    if (GuestPaths.isIn(from.path(), RootFolder.NODES)
+        && GuestPaths.isIn(to.path(), RootFolder.NODES)) {
+      call.noteGap(what);
+      return -Errno.EXDEV;
+    }
+    return call.refuse(what, Errno.EXDEV);
   }
 
   private static long linkAt(Call call) {
@@ -210,7 +225,7 @@ final class PathCalls {
     Errno.require(from.existing().is(RealStat.FOLDER) || !from.slash(), Errno.ENOTDIR);
     requireVacant(call, to, false);
     if (source == null || target == null || !source.disk().equals(target.disk())) {
-      return acrossDisks(call);
+      return acrossDisks(call, from, to);
     }
     Errno.require(from.unlinked() == null, Errno.ENOENT);
     return offload(call, () -> source.disk().link(source.name(), target.name()), done);

@@ -7,8 +7,8 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What the real kernel reports on a file. {@code modified} is in seconds. */
-public record RealStat(Key key, int mode, long links, long size, long modified) {
+/** What the real kernel reports on a file. Its times are in seconds. */
+public record RealStat(Key key, int mode, long links, long size, long modified, long changed) {
   /** The size of {@code struct stat}, and the offsets of its fields. */
   public static final int BYTES = 144;
 
@@ -46,7 +46,8 @@ public record RealStat(Key key, int mode, long links, long size, long modified) 
         stat.getInt(MODE_AT),
         stat.getLong(LINKS_AT),
         stat.getLong(SIZE_AT),
-        stat.getLong(TIMES_AT + 2 * Long.BYTES));
+        stat.getLong(TIMES_AT + 2 * Long.BYTES),
+        stat.getLong(TIMES_AT + 4 * Long.BYTES));
   }
 
   /** Of a path of the harness, without following a link at its end. Null after any error. */

@@ -103,7 +103,7 @@ class HostedProgramsIT {
       delimiter = '|',
       textBlock =
           """
-          import ctypes; ctypes.CDLL(None).inotify_init()   | made the system call inotify_init,
+          import ctypes; ctypes.CDLL(None).fanotify_init()   | made the system call fanotify_init,
           import ctypes; ctypes.CDLL(None).unshare(1 << 28) | made the system call unshare,
           import os; os.kill(os.getpid(), 19)               | kill with SIGSTOP
           import os; os.mkdir("/usr/assay-test")            | tried to change /usr/assay-test

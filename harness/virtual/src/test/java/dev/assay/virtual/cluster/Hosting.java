@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.cluster.disk.DirectDisk;
 import dev.assay.cluster.disk.NodeDisks;
+import dev.assay.cluster.disk.PowerSwitch;
 import dev.assay.cluster.linux.Program;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Seed;
@@ -46,6 +47,9 @@ final class Hosting {
 
   /** If positive, the script runs this often in turn, as a client program. */
   int clients;
+
+  /** Unless empty, the disk loses its unsynced changes after the script, and this one runs. */
+  String afterPowerLoss = "";
 
   byte[] expected = {};
 
@@ -122,6 +126,14 @@ final class Hosting {
                 "/assay/n1/data",
                 List.of(new Pipe().reader, output, output));
         status = await(machine, kernel, job, halt);
+      }
+      if (!afterPowerLoss.isEmpty()) {
+        PowerSwitch.cut(Objects.requireNonNull(direct.get("n1")));
+        kernel.files.starting(guest, List.of());
+        Command again = layout.hosted(List.of("sh", "-c", afterPowerLoss), Map.of());
+        List<VirtualFile> streams = List.of(new Pipe().reader, output, output);
+        status =
+            await(machine, kernel, machine.start(guest, again, "/assay/n1/data", streams), halt);
       }
       String text = output.bytes.toString(StandardCharsets.UTF_8);
       return new Result(
