@@ -129,6 +129,34 @@ final class ComputedStatesIT {
     return contents(root);
   }
 
+  @Test
+  void aMountedDiskHasSocketsFifosLinkCountsAndTimes() throws Exception {
+    String script =
+        """
+        import errno, os, socket, stat
+        os.mkfifo('fifo'), socket.socket(socket.AF_UNIX).bind('socket')
+        assert stat.S_ISFIFO(os.stat('fifo').st_mode) and stat.S_ISSOCK(os.stat('socket').st_mode)
+        os.close(os.open('a', os.O_CREAT | os.O_WRONLY, 0o444))
+        os.link('a', 'b'), os.link('a', 'c'), os.rename('b', 'c'), os.unlink('c')
+        assert os.stat('b').st_nlink == 2
+        os.utime('fifo', ns=(1, 2))
+        assert (os.stat('fifo').st_atime_ns, os.stat('fifo').st_mtime_ns) == (1, 2)
+        os.utime('fifo')
+        assert os.stat('fifo').st_mtime >= os.stat('a').st_mtime
+        os.symlink('d//', 'link')
+        assert os.readlink('link') == 'd//'
+        try:
+            os.mkdir('n' * 256)
+        except OSError as error:
+            assert error.errno == errno.ENAMETOOLONG
+            os.kill(os.getpid(), 9)
+        """;
+    Path node = fresh();
+    try (NodeDisk _ = mount(node, DiskImage.EMPTY)) {
+      runAndKill(node.resolve(NodeDisk.DATA), script, SEED, 0);
+    }
+  }
+
   /** Every second sequence starts on the state that the one before has left. */
   @Test
   void randomCallsLeaveWhatARealKillAndThePowerLossFaultLeave() throws Exception {
