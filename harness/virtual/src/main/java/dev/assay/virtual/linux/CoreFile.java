@@ -32,9 +32,17 @@ public final class CoreFile {
   private static final int LOAD = 1;
   private static final int NOTES = 4;
   private static final int THREAD_STATUS = 1;
+  private static final int FLOATING_POINT = 2;
   private static final int PROCESS_INFO = 3;
   private static final int AUXILIARY_VECTOR = 6;
+  private static final int EXTENDED_STATE = 0x202;
   private static final int MAPPED_FILES = 0x46494c45;
+
+  // The size of a thread's status note, and positions in it.
+  private static final int STATUS_BYTES = 336;
+  private static final int STATUS_TID = 32;
+  private static final int STATUS_REGISTERS = 112;
+  private static final int STATUS_HAS_FLOATING_POINT = 328;
 
   private final Tracer tracer;
   private final List<Integer> threads;
@@ -151,11 +159,8 @@ public final class CoreFile {
 
   private byte[] notes() {
     ByteArrayOutputStream notes = new ByteArrayOutputStream();
-    for (int tid : threads) {
-      ByteBuffer status = Bytes.buffer(336).putInt(32, tid).position(112);
-      note(notes, THREAD_STATUS, Bytes.of(status.put(Bytes.ofLongs(tracer.registers(tid).values))));
-    }
-    ByteBuffer info = Bytes.buffer(136).putInt(24, pid);
+    threads.forEach(tid -> threadNotes(notes, tid));
+    ByteBuffer info = Bytes.buffer(136).putInt(24, ProcStatus.of(pid).innermost("NStgid"));
     info.put(40, latin("%.15s".formatted(ProcStatus.read(pid, "comm").strip())));
     info.put(56, latin("%.79s".formatted(ProcStatus.read(pid, "cmdline").replace('\0', ' '))));
     note(notes, PROCESS_INFO, Bytes.of(info));
@@ -169,13 +174,30 @@ public final class CoreFile {
     return notes.toByteArray();
   }
 
+  /** A debugger matches the id with the C library's, which is that in the process's namespace. */
+  private void threadNotes(ByteArrayOutputStream notes, int tid) {
+    ByteBuffer status =
+        Bytes.buffer(STATUS_BYTES)
+            .putInt(STATUS_TID, ProcStatus.of(tid).innermost("NSpid"))
+            .put(STATUS_REGISTERS, Bytes.ofLongs(tracer.registers(tid).values))
+            .putInt(STATUS_HAS_FLOATING_POINT, 1);
+    note(notes, THREAD_STATUS, Bytes.of(status));
+    for (int type : List.of(FLOATING_POINT, EXTENDED_STATE)) {
+      byte[] registers = tracer.registerSet(tid, type);
+      if (registers.length > 0) {
+        note(notes, type, registers);
+      }
+    }
+  }
+
   private static byte[] latin(String text) {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
   private static void note(ByteArrayOutputStream notes, int type, byte[] content) {
-    notes.writeBytes(Bytes.ofInts(5, content.length, type));
-    notes.writeBytes(Arrays.copyOf(latin("CORE"), 8));
+    String owner = type == EXTENDED_STATE ? "LINUX" : "CORE";
+    notes.writeBytes(Bytes.ofInts(owner.length() + 1, content.length, type));
+    notes.writeBytes(Arrays.copyOf(latin(owner), 8));
     notes.writeBytes(Arrays.copyOf(content, Math.ceilDiv(content.length, 4) * 4));
   }
 }

@@ -30,6 +30,7 @@ public final class Tracer {
   private static final int TO_CALL = 24;
   private static final int SET_OPTIONS = 0x4200;
   private static final int GET_MESSAGE = 0x4201;
+  private static final int GET_REGISTER_SET = 0x4204;
   private static final int SEIZE = 0x4206;
   private static final int INTERRUPT = 0x4207;
   private static final int EXIT_KILL = 0x100000;
@@ -134,6 +135,15 @@ public final class Tracer {
     long[] values = new long[Registers.COUNT];
     MemorySegment.copy(small, JAVA_LONG, 0, values, 0, values.length);
     return new Registers(values);
+  }
+
+  /** The registers that a core file has in a note of this type; empty if there are none. */
+  byte[] registerSet(int tid, int type) {
+    small.setAtIndex(JAVA_LONG, 0, data.address());
+    small.setAtIndex(JAVA_LONG, 1, MOST_BYTES);
+    return Native.call(PTRACE, GET_REGISTER_SET, tid, type, small.address()) < 0
+        ? new byte[0]
+        : data.asSlice(0, small.getAtIndex(JAVA_LONG, 1)).toArray(JAVA_BYTE);
   }
 
   public void set(int tid, Registers registers) {

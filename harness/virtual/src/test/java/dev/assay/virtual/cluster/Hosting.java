@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Runs one shell script on a guest, in its data folder. */
 final class Hosting {
@@ -52,6 +53,9 @@ final class Hosting {
   String afterPowerLoss = "";
 
   byte[] expected = {};
+
+  /** If not null, receives core files of the processes that outlive the script. */
+  @Nullable Path cores;
 
   /** {@code halt} is empty unless the kernel has ended the run. */
   record Result(
@@ -134,6 +138,9 @@ final class Hosting {
         List<VirtualFile> streams = List.of(new Pipe().reader, output, output);
         status =
             await(machine, kernel, machine.start(guest, again, "/assay/n1/data", streams), halt);
+      }
+      if (cores != null) {
+        var _ = guest.writeCores(cores, root::real);
       }
       String text = output.bytes.toString(StandardCharsets.UTF_8);
       return new Result(
