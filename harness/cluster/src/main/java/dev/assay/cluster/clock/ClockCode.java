@@ -16,7 +16,7 @@ import java.util.Map;
 final class ClockCode {
   /** The vDSO's functions, each with the offset of its replacement. */
   static final Map<String, Integer> ENTRIES =
-      Map.of("__vdso_clock_gettime", 0, "__vdso_gettimeofday", 0xa0, "__vdso_time", 0xd0);
+      Map.of("__vdso_clock_gettime", 0x164, "__vdso_gettimeofday", 0x177, "__vdso_time", 0x18a);
 
   /** One byte. */
   static final int VERSION = 0xf0;
@@ -31,7 +31,11 @@ final class ClockCode {
   static final int SLOTS = 0x100;
 
   static final int SLOT_BYTES = 32;
-  static final int BYTES = SLOTS + 2 * SLOT_BYTES;
+
+  /** The two fields of {@link Callers}. */
+  private static final int CALLERS = SLOTS + 2 * SLOT_BYTES;
+
+  static final int BYTES = 0x1a0;
 
   /** Each line has an offset, the bytes of an instruction, and its source. */
   private static final String LISTING =
@@ -105,6 +109,25 @@ final class ClockCode {
       e5 7403             jz ea
       e7 488907           mov [rdi], rax
       ea c3               ret
+      150 488b442408      is_shifted: mov rax, [rsp + 8]  ; the caller's return address
+      155 482b05e4ffffff  sub rax, [callers]
+      15c 483b05e5ffffff  cmp rax, [callers + 8]
+      163 c3              ret
+      164 e8e7ffffff      clock_gettime_entry: call 150
+      169 0f8291feffff    jb 00
+      16f b8e4000000      mov eax, SYS_clock_gettime
+      174 0f05            syscall
+      176 c3              ret
+      177 e8d4ffffff      gettimeofday_entry: call 150
+      17c 0f821effffff    jb a0
+      182 b860000000      mov eax, SYS_gettimeofday
+      187 0f05            syscall
+      189 c3              ret
+      18a e8c1ffffff      time_entry: call 150
+      18f 0f823bffffff    jb d0
+      195 b8c9000000      mov eax, SYS_time
+      19a 0f05            syscall
+      19c c3              ret
       """;
 
   private ClockCode() {}
@@ -130,13 +153,19 @@ final class ClockCode {
     }
   }
 
+  /** The code whose readings are shifted. Any other gets the true time. The size is unsigned. */
+  record Callers(long start, long size) {
+    static final Callers ALL = new Callers(0, -1);
+  }
+
   /** The code with settings that shift nothing. */
-  static byte[] bytes(long recordAddress) {
+  static byte[] bytes(long recordAddress, Callers callers) {
     ByteBuffer code = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
     for (String line : LISTING.lines().toList()) {
       String[] fields = line.split(" ", 3);
       code.put(HexFormat.fromHexDigits(fields[0]), HexFormat.of().parseHex(fields[1]));
     }
+    code.putLong(CALLERS, callers.start).putLong(CALLERS + Long.BYTES, callers.size);
     return code.putLong(RECORD, recordAddress).array();
   }
 

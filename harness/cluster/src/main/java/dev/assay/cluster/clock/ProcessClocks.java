@@ -1,6 +1,7 @@
 package dev.assay.cluster.clock;
 
 import dev.assay.cluster.MonotonicClock;
+import dev.assay.cluster.clock.ClockCode.Callers;
 import dev.assay.cluster.clock.ClockCode.Shift;
 import dev.assay.cluster.clock.NodeClock.Setting;
 import dev.assay.cluster.fault.FaultyNode;
@@ -21,7 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The clocks of real processes. A process that gets its time through libfaketime keeps doing so,
  * because that library also shifts the deadlines which it passes to the kernel. Every other one
- * gets a {@link VdsoPatch}.
+ * gets a {@link VdsoPatch}. A Go program with C code has both, and no reading passes through both:
+ * its patch shifts only the calls that come straight from the executable.
  */
 final class ProcessClocks implements ClockProbe {
   private static final long MILLI = 1_000_000;
@@ -51,9 +53,8 @@ final class ProcessClocks implements ClockProbe {
     List<ServingProcess> all = node.running().map(ServingProcess::all).orElse(List.of());
     for (ServingProcess process : all.stream().limit(MOST_PROCESSES).toList()) {
       try (ProcessMemory memory = ProcessMemory.writing(process.pid())) {
-        Optional<VdsoPatch> patch = usesLibrary(process, memory) ? Optional.empty() : patch(memory);
-        if (patch.isPresent()) {
-          apply(node.name(), process, patch.get(), clock);
+        if (!memory.isLoading() && !usesLibrary(process, memory)) {
+          apply(node.name(), process, memory, clock);
         }
       } catch (IOException e) {
         LOG.debug("cannot set the clock of {}: {}", process.label(), e.toString());
@@ -61,13 +62,18 @@ final class ProcessClocks implements ClockProbe {
     }
   }
 
-  private void apply(String node, ServingProcess process, VdsoPatch patch, NodeClock clock)
+  private void apply(String node, ServingProcess process, ProcessMemory memory, NodeClock clock)
       throws IOException, InterruptedException {
+    VdsoPatch patch = patch(memory).orElse(null);
+    if (patch == null) {
+      return;
+    }
     long wall = Math.round(clock.setting().offsetMillis() * MILLI);
     long ppm = process.isGo() ? clock.ppm() : 0;
     if (!patch.isInstalled()) {
-      boolean wanted = (wall != 0 || ppm != 0) && !ThreadCalls.awaitsWallClock(process.pid());
-      if (!wanted || !whileStopped(node, process, patch::install)) {
+      boolean wanted = (wall != 0 || ppm != 0) && !wouldOversleep(process, memory);
+      Callers callers = hasLibrary(memory) ? executable(process, memory) : Callers.ALL;
+      if (!wanted || !whileStopped(node, process, counters -> patch.install(counters, callers))) {
         return;
       }
     }
@@ -95,7 +101,28 @@ final class ProcessClocks implements ClockProbe {
 
   /** The C code of a Go program may well call the library, but its own code does not. */
   private boolean usesLibrary(ServingProcess process, ProcessMemory memory) throws IOException {
-    return library != null && library.isIn(memory) && !process.isGo();
+    return hasLibrary(memory) && !process.isGo();
+  }
+
+  private boolean hasLibrary(ProcessMemory memory) {
+    return library != null && library.isIn(memory);
+  }
+
+  /** Whether a thread waits for a deadline on the wall clock that nothing would correct. */
+  private boolean wouldOversleep(ServingProcess process, ProcessMemory memory) throws IOException {
+    return !hasLibrary(memory) && ThreadCalls.awaitsWallClock(process.pid());
+  }
+
+  /** Go's runtime calls the vDSO from there, but C code calls it through the library. */
+  private static Callers executable(ServingProcess process, ProcessMemory memory)
+      throws IOException {
+    String file = " " + process.executable();
+    List<ProcessMemory.Region> own =
+        memory.regions().stream().filter(each -> each.line().endsWith(file)).toList();
+    if (own.isEmpty()) {
+      throw new EOFException("the process has another executable now");
+    }
+    return new Callers(own.getFirst().start(), own.getLast().end() - own.getFirst().start());
   }
 
   private static Optional<VdsoPatch> patch(ProcessMemory memory) {
@@ -152,7 +179,7 @@ final class ProcessClocks implements ClockProbe {
     if (patch.isEmpty()) {
       return "does not use libfaketime, and Assay can patch only the vDSO of x86-64 programs";
     }
-    return !patch.get().isInstalled() && ThreadCalls.awaitsWallClock(process.pid())
+    return !patch.get().isInstalled() && wouldOversleep(process, memory)
         ? "sleeps until times on the wall clock, which only libfaketime can shift; install that"
             + " package, and link the server dynamically"
         : "";

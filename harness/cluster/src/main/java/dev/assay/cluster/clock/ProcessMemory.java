@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A process's memory, through {@code /proc}. It stays that of the program which ran when it was
@@ -60,6 +61,16 @@ final class ProcessMemory implements AutoCloseable {
 
   Optional<Region> region(String name) {
     return regions.stream().filter(each -> each.line().endsWith(" " + name)).findFirst();
+  }
+
+  /** Whether glibc's loader has not yet mapped the C library, which follows any preloaded one. */
+  boolean isLoading() {
+    return maps("/ld-(linux.*|2[\\d.]*so)") && !maps("/libc(\\.so.*|-2[\\d.]*so)");
+  }
+
+  private boolean maps(String file) {
+    Pattern name = Pattern.compile(file + "( \\(deleted\\))?$");
+    return regions.stream().map(Region::line).anyMatch(name.asPredicate());
   }
 
   ByteBuffer read(long address, int length) throws IOException {

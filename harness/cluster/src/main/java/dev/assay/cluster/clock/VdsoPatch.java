@@ -57,13 +57,13 @@ final class VdsoPatch {
    *
    * @param counters the threads' program counters
    */
-  boolean install(List<Long> counters) throws IOException {
+  boolean install(List<Long> counters, ClockCode.Callers callers) throws IOException {
     for (long entry : image.entries().keySet()) {
       if (counters.stream().anyMatch(at -> at > start + entry && at < start + entry + JUMP_BYTES)) {
         return false;
       }
     }
-    memory.write(code, ClockCode.bytes(recordAddress));
+    memory.write(code, ClockCode.bytes(recordAddress, callers));
     for (Map.Entry<Long, Integer> entry : image.entries().entrySet()) {
       memory.write(start + entry.getKey(), jump(entry));
     }

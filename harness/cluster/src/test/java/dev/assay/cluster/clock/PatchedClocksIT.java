@@ -93,13 +93,17 @@ final class PatchedClocksIT {
   }
 
   private String go() throws IOException, InterruptedException {
+    return go("0", "clocks.go");
+  }
+
+  private String go(String cgo, String source) throws IOException, InterruptedException {
     assumeTrue(Program.isThere("go"), "it needs go");
     Path server = build.resolve("server");
     ProcessBuilder compiler =
-        new ProcessBuilder("go", "build", "-ldflags=-s -w", "-o", "" + server, "clocks.go")
+        new ProcessBuilder("go", "build", "-ldflags=-s -w", "-o", "" + server, source)
             .directory(RESOURCES.toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT);
-    compiler.environment().put("CGO_ENABLED", "0");
+    compiler.environment().put("CGO_ENABLED", cgo);
     assertThat(compiler.start().waitFor()).isZero();
     return "exec " + server + " PORT";
   }
@@ -161,6 +165,23 @@ final class PatchedClocksIT {
   @Tag("outside")
   void aStaticGoProgramIsShiftedAcrossARestart() throws Exception {
     shiftsAcrossARestart(go(), 1);
+  }
+
+  /** Its C code ends each round with a timed wait, so a line shows that this has returned. */
+  @Test
+  @Tag("outside")
+  void theGoAndTheCCodeOfOneProgramAreEachShiftedOnce() throws Exception {
+    assumeTrue(Program.isThere("gcc"), "it needs gcc");
+    assumeTrue(ClockLibrary.find().isPresent(), "it needs libfaketime");
+    try (ProcessCluster cluster = start(go("1", "cgoclocks.go"))) {
+      for (long seconds : List.of(HOUR, -HOUR)) {
+        FaultAction jump = jump(seconds);
+        var _ = proven(done -> cluster.inject(jump, done));
+        assertThat(Deadline.in(LIMIT).poll(() -> isAhead(seconds, 4))).isTrue();
+        var _ = proven(done -> cluster.heal(jump, done));
+        assertThat(Deadline.in(LIMIT).poll(() -> isAhead(0, 4))).isTrue();
+      }
+    }
   }
 
   @Test
