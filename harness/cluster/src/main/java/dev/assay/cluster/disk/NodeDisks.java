@@ -332,6 +332,7 @@ public final class NodeDisks implements AutoCloseable {
         if (processes.node(name).running().isPresent()) {
           return new Evidence(false, killed.proof() + ", so no unsynced data was dropped", details);
         }
+        processes.node(name).lostPower();
         DiskLoss kind = all ? DiskLoss.UNSYNCED : LOSSES.get(random.nextInt(LOSSES.size()));
         if (kind == DiskLoss.UNSYNCED
             && processes.node(name).server().ability(Abilities.SyncsFolders.class).isPresent()) {

@@ -105,6 +105,9 @@ public interface FaultyNode {
   /** Makes a stopped node's next start read its plan and folder afresh. */
   void renew() throws IOException;
 
+  /** Called for a stopped node whose machine has lost power, and with it all that is in memory. */
+  default void lostPower() {}
+
   /** Empties a stopped node's data directory but keeps it, since it may be a mount. */
   default void eraseData() throws IOException {
     Path data = statusPlan().folder().resolve("data");

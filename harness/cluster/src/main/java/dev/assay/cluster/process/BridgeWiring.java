@@ -147,6 +147,11 @@ final class BridgeWiring implements Wiring {
   }
 
   @Override
+  public void lostPower(NodePlan plan) {
+    temporary.lostPower(plan.folder());
+  }
+
+  @Override
   public NodePlan statusPlan(NodePlan plan) {
     return plan.withClientPort(status.clientPort(plan.name()));
   }

@@ -163,6 +163,11 @@ final class NodeProcess implements FaultyNode {
     version = plan;
   }
 
+  @Override
+  public void lostPower() {
+    placement.lostPower(plan);
+  }
+
   /** Does nothing, since every start reads the plan afresh. */
   @Override
   public void renew() {}

@@ -12,6 +12,9 @@ interface Placement {
   /** Called before each start of a node. Returns the prefix for its command. */
   List<String> starting(NodePlan plan) throws IOException;
 
+  /** Notes that a stopped node's machine has lost power. */
+  default void lostPower(NodePlan plan) {}
+
   /** The plan with a port on 127.0.0.1 that bypasses all faults. */
   default NodePlan statusPlan(NodePlan plan) {
     return plan;

@@ -31,7 +31,31 @@ final class NamedPathsTest {
     Files.writeString(here.resolve("client.py"), "open('" + temporary + "/token')");
     Path file =
         Files.writeString(here.resolve("assay.yaml"), line.replace("TMP", temporary.toString()));
-    NamedPaths named = NamedPaths.in(file.toString(), List.of());
+    NamedPaths named = NamedPaths.in(file.toString(), List.of(), "");
     assertThat(named.below(temporary, OptionalInt.of(5432)).isPresent()).isEqualTo(shared);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "command: db --pid RUN/db.pid, false",
+    "command: mkdir RUN/db; db --sockets RUN/db, false",
+    "command: db --pid RUN/{{name}}.pid, true",
+    "command: db --pid /varRUN/empty/db-$ASSAY_NODE.pid, true",
+    "hooks:~  ready: test -S RUN/db.sock, true",
+    "hooks:~  ready: |~    cd~~    psql -h RUN/empty, true",
+    "hooks:~  ready: true~command: db --pid RUN/db.pid, false",
+    "client: {program: python3 client.py}, true",
+    "hooks: {ready: cat RUN/secrets/{{name}} RUN/motd ; }, false"
+  })
+  void runStaysSharedOnlyIfSomethingBesidesTheNodeMayUseItsFile(String lines, boolean shared)
+      throws Exception {
+    Path run = Files.createDirectories(temporary.resolve("run/empty")).resolveSibling("");
+    Files.createFile(Files.createDirectory(run.resolve("secrets")).resolve("token"));
+    Files.createFile(run.resolve("motd"));
+    Files.writeString(temporary.resolve("client.py"), "open('" + run + "/db.sock')");
+    String text = lines.replace("RUN", run.toString()).replace('~', '\n');
+    Path file = Files.writeString(temporary.resolve("assay.yaml"), text);
+    NamedPaths named = NamedPaths.in(file.toString(), List.of(), "");
+    assertThat(named.belowRun(run, OptionalInt.of(5432)).isPresent()).isEqualTo(shared);
   }
 }

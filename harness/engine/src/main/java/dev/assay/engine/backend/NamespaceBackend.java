@@ -15,12 +15,14 @@ import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -87,19 +89,22 @@ final class NamespaceBackend extends RealBackend {
   private static List<Path> privateFolders(TestDefinition test, RunListener listener) {
     RunSpec spec = test.spec();
     RunSpec.Own own = spec.own();
-    List<String> commands = new ArrayList<>(List.of(own.server(), own.client()));
+    List<String> commands = new ArrayList<>(List.of(own.server()));
     commands.addAll(spec.settings().values());
-    NamedPaths named = NamedPaths.in(own.file(), commands);
+    NamedPaths named = NamedPaths.in(own.file(), commands, own.client());
     List<Path> folders = new ArrayList<>();
     for (Path folder : TemporaryFolders.ofMachine()) {
-      Optional<String> path =
-          named.below(folder, test.system().server().launcher().ports().client());
+      OptionalInt port = test.system().server().launcher().ports().client();
+      boolean run = folder.equals(TemporaryFolders.RUN);
+      Optional<String> path = run ? named.belowRun(folder, port) : named.below(folder, port);
       if (path.isPresent()) {
         listener.notice(
             "the nodes share %s, because your set-up uses %s (docs/clusters.md)"
                 .formatted(folder, path.get()));
-      } else if (test.topology().size() > 1 || folder.endsWith("shm")) {
-        // The hooks of a single node may rely on its server's default socket in /tmp.
+      } else if (test.topology().size() > 1
+          || folder.endsWith("shm")
+          || !Files.isWritable(folder)) {
+        // The hooks of a single node may rely on its server's default socket in /tmp or /run.
         folders.add(folder);
       }
     }
