@@ -9,6 +9,7 @@ import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,6 +43,9 @@ final class GrpcChannel {
 
   private static final int END_HEADERS = 4;
   private static final int CANCEL = 8;
+  private static final short INITIAL_WINDOW = 4;
+  private static final int SETTING_BYTES = 6;
+  private static final int USUAL_WINDOW_BYTES = 65_535;
   private static final int FRAME_BYTES = 16 << 10;
   private static final int WINDOW_BYTES = 1 << 30;
   private static final int LONGEST_MESSAGE = 16 << 20;
@@ -63,17 +66,40 @@ final class GrpcChannel {
   private int lastStream = -1;
   private int received;
 
+  /** How many bytes it may send now on the connection, and at first for each call. */
+  private long connectionWindow = USUAL_WINDOW_BYTES;
+
+  private long callWindow = USUAL_WINDOW_BYTES;
+
   interface Receiver {
     void take(byte[] message) throws IOException;
   }
 
-  private record Pending(Receiver messages, Consumer<Status> end, ByteArrayOutputStream bytes) {}
+  private static final class Pending {
+    final Receiver messages;
+    final Consumer<Status> end;
+    final ByteBuffer request;
+    final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+    /** The member's window updates for this call. */
+    long granted;
+
+    Pending(ByteBuffer request, Receiver messages, Consumer<Status> end) {
+      this.request = request;
+      this.messages = messages;
+      this.end = end;
+    }
+  }
 
   /** Connects in the background. */
   GrpcChannel(String address) {
     this.address = address;
     unsent.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-    frame(SETTINGS, 0, 0, ByteBuffer.allocate(6).putShort((short) 4).putInt(WINDOW_BYTES).array());
+    frame(
+        SETTINGS,
+        0,
+        0,
+        ByteBuffer.allocate(SETTING_BYTES).putShort(INITIAL_WINDOW).putInt(WINDOW_BYTES).array());
     frame(WINDOW, 0, 0, ByteBuffer.allocate(4).putInt(WINDOW_BYTES).array());
     reader = machine.start(this::read);
   }
@@ -86,7 +112,9 @@ final class GrpcChannel {
     }
     lastStream += 2;
     int stream = lastStream;
-    calls.put(stream, new Pending(messages, end, new ByteArrayOutputStream()));
+    ByteBuffer body =
+        ByteBuffer.allocate(5 + request.length).putInt(1, request.length).put(5, request);
+    calls.put(stream, new Pending(body, messages, end));
     // POST and http from the static table; then :path, :authority and content-type with values.
     String block =
         "\203\206\4"
@@ -96,12 +124,6 @@ final class GrpcChannel {
             + "\17\20"
             + sized("application/grpc");
     frame(HEADERS, END_HEADERS, stream, block.getBytes(StandardCharsets.ISO_8859_1));
-    byte[] body =
-        ByteBuffer.allocate(5 + request.length).putInt(1, request.length).put(5, request).array();
-    for (int at = 0; at < body.length; at += FRAME_BYTES) {
-      int to = Math.min(body.length, at + FRAME_BYTES);
-      frame(DATA, to == body.length ? END : 0, stream, Arrays.copyOfRange(body, at, to));
-    }
     flush();
     return () -> {
       if (calls.remove(stream) != null) {
@@ -125,7 +147,21 @@ final class GrpcChannel {
     unsent.writeBytes(payload);
   }
 
+  /** Queues as much of a request as the member's windows allow. */
+  private void sendData(int stream, Pending call) {
+    while (true) {
+      long room = Math.min(connectionWindow, callWindow + call.granted - call.request.position());
+      byte[] part = new byte[Math.clamp(room, 0, Math.min(FRAME_BYTES, call.request.remaining()))];
+      if (part.length == 0) {
+        return;
+      }
+      connectionWindow -= part.length;
+      frame(DATA, call.request.get(part).hasRemaining() ? 0 : END, stream, part);
+    }
+  }
+
   private void flush() {
+    calls.forEach(this::sendData);
     try {
       if (out != null && unsent.size() > 0) {
         byte[] bytes = unsent.toByteArray();
@@ -163,9 +199,13 @@ final class GrpcChannel {
     switch (type) {
       case SETTINGS, PING -> {
         if ((flags & END) == 0) {
+          if (type == SETTINGS) {
+            settings(ByteBuffer.wrap(payload));
+          }
           frame(type, END, 0, type == PING ? payload : new byte[0]);
         }
       }
+      case WINDOW -> widen(stream, payload);
       case DATA -> data(stream, payload);
       case HEADERS, CONTINUATION -> {
         headers.writeBytes(payload);
@@ -180,6 +220,24 @@ final class GrpcChannel {
     }
     if (headers.size() > LONGEST_MESSAGE) {
       throw new IOException("the member's headers are too long");
+    }
+  }
+
+  private void settings(ByteBuffer all) {
+    while (all.remaining() >= SETTING_BYTES) {
+      short name = all.getShort();
+      int value = all.getInt();
+      callWindow = name == INITIAL_WINDOW ? value : callWindow;
+    }
+  }
+
+  private void widen(int stream, byte[] payload) throws IOException {
+    int more = new DataInputStream(new ByteArrayInputStream(payload)).readInt();
+    Pending call = calls.get(stream);
+    if (stream == 0) {
+      connectionWindow += more;
+    } else if (call != null) {
+      call.granted += more;
     }
   }
 

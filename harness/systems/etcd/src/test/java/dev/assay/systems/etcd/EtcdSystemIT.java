@@ -9,6 +9,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.machine.Transport;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
@@ -44,6 +45,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three real members of etcd, spoken to as a coordination service, broken and healed. */
 @Timeout(240)
@@ -89,6 +92,12 @@ final class EtcdSystemIT {
     CompletableFuture<T> answer = new CompletableFuture<>();
     call.accept(answer::complete);
     return answer.orTimeout(60, TimeUnit.SECONDS).join();
+  }
+
+  /** Sets the transport and the timeout of the sessions that are opened next. */
+  private void use(Transport transport, long timeoutMillis) {
+    sessions =
+        transport.sessions(() -> new EtcdSystem().sessions(cluster()::address, timeoutMillis));
   }
 
   private Coordination open(String node) {
@@ -234,8 +243,10 @@ final class EtcdSystemIT {
     assertThat(reply).isEqualTo(new Reply.Refused(why));
   }
 
-  @Test
-  void aTreeIsKeptInKeys() {
+  @ParameterizedTest
+  @EnumSource
+  void aTreeIsKeptInKeys(Transport transport) {
+    use(transport, 2_000);
     Coordination session = open("n2");
     refused(Refusal.NODE_EXISTS, ask(session, create(PATH, Mode.PERSISTENT)));
     refused(Refusal.NO_NODE, ask(session, create("/none/x", Mode.PERSISTENT)));
@@ -264,6 +275,12 @@ final class EtcdSystemIT {
     assertThat(ask(session, multi)).isInstanceOf(Reply.Done.class);
     refused(Refusal.BAD_VERSION, ask(session, multi));
     assertThat(text(ask(session, new Request.GetData(PATH)))).isEqualTo("y");
+    String large = "z".repeat(1_000_000);
+    assertThat(ask(session, new Request.SetData(PATH, bytes(large), -1)))
+        .isInstanceOf(Reply.Done.class);
+    assertThat(text(ask(session, new Request.GetData(PATH))).equals(large)).isTrue();
+    assertThat(ask(session, new Request.SetData(PATH, new byte[1_600_000], -1)))
+        .isEqualTo(new Reply.NotDone("etcdserver: request is too large"));
   }
 
   private static Request.Create create(String path, Mode mode) {
@@ -271,8 +288,10 @@ final class EtcdSystemIT {
   }
 
   /** A session that is left ends by itself; one that is asked to end, at once. */
-  @Test
-  void anEphemeralNodeLivesAsLongAsItsSession() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void anEphemeralNodeLivesAsLongAsItsSession(Transport transport) throws Exception {
+    use(transport, 2_000);
     Coordination session = open("n1");
     Queue<Notice> notices = new ConcurrentLinkedQueue<>();
     session.listen(notices::add);
@@ -311,10 +330,12 @@ final class EtcdSystemIT {
   }
 
   /** What was changed while the session's member was away is told by the next one. */
-  @Test
-  void aWatchFiresOnceInTheOrderOfChangesAlsoAfterAMove() throws Exception {
-    Coordination session = new EtcdSystem().sessions(cluster()::address, 60_000).open("n1");
-    opened.add(session);
+  @ParameterizedTest
+  @EnumSource
+  void aWatchFiresOnceInTheOrderOfChangesAlsoAfterAMove(Transport transport) throws Exception {
+    use(transport, 60_000);
+    Coordination session = open("n1");
+    use(transport, 2_000);
     Queue<Notice> notices = new ConcurrentLinkedQueue<>();
     session.listen(notices::add);
     assertThat(ask(session, create("/list", Mode.PERSISTENT))).isInstanceOf(Reply.Done.class);

@@ -2,6 +2,7 @@ package dev.assay.systems.nats;
 
 import dev.assay.core.machine.Machine;
 import dev.assay.core.machine.Sockets;
+import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.OperationClient;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -11,6 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -25,6 +30,29 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
   private static final int LONGEST = 16 << 20;
   private static final String KEYS = "$KV." + BucketCalls.BUCKET + ".";
 
+  /** How the headers of a reply begin if they hold an error code. */
+  private static final String STATUS = "NATS/1.0 ";
+
+  private static final String NAMES =
+      "(?<subject>\\S+) +(?<subscription>\\S+) +(?:(?<reply>\\S+) +)?";
+  private static final Pattern PLAIN =
+      Pattern.compile("MSG " + NAMES + "(?<headers>)(?<all>\\d{1,7})");
+  private static final Pattern WITH_HEADERS =
+      Pattern.compile("HMSG " + NAMES + "(?<headers>\\d{1,7}) +(?<all>\\d{1,7})");
+  private static final Pattern SEQUENCE = Pattern.compile("\nNats-Sequence: *(\\d{1,18})");
+
+  /** A delivered message's reply subject, with its number in the stream and in the consumer. */
+  private static final Pattern DELIVERY =
+      Pattern.compile(
+          "\\$JS\\.ACK(?:\\.[^.]+){3}(?:(?:\\.[^.]+){2})??\\.(\\d{1,18})\\.(\\d{1,18})\\.\\d{19}\\..*");
+
+  private static final String CONSUMER =
+      """
+      {"stream_name":"%s","config":{"filter_subject":"%s","deliver_subject":"%s",\
+      "deliver_policy":"all","ack_policy":"none","max_deliver":1,"num_replicas":1,\
+      "mem_storage":true}}\
+      """;
+
   private final Machine machine = Machine.current();
   private final String inbox = "_INBOX." + machine.uniqueName() + ".";
   private final StreamCalls.Operations stream = new StreamCalls.Operations(this);
@@ -32,6 +60,21 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
   private final InputStream in;
   private final int replicas;
   private int requests;
+  private boolean hasBucket;
+  private boolean directGets;
+
+  /** A message from the server. Absent parts are empty. */
+  private record Received(
+      String subject, String subscription, String replyTo, String headers, String body) {
+    void requireNoStatus() throws IOException {
+      if (headers.startsWith(STATUS)) {
+        throw new IOException(
+            headers.startsWith(STATUS + "503")
+                ? "no responders"
+                : headers.lines().findFirst().orElseThrow());
+      }
+    }
+  }
 
   WireClient(String address, int replicas) throws IOException {
     this.replicas = replicas;
@@ -54,7 +97,7 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
     if (!f.equals(SET_UP)) {
       return NatsClient.OF_STREAMS.contains(f)
           ? stream.call(f, key, value)
-          : BucketCalls.call(this, f, key, value);
+          : BucketCalls.call(bucket(), f, key, value);
     }
     if (NatsClient.STREAM_WORKLOADS.contains(String.valueOf(value))) {
       create(StreamCalls.STREAM, StreamCalls.STREAM + ".*", "");
@@ -65,6 +108,20 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
       create(BucketCalls.STREAM, KEYS + ">", bucket);
     }
     return null;
+  }
+
+  /** Looks the bucket up before its first use, as the library does. */
+  private BucketCalls.Bucket bucket() throws NotDoneException {
+    try {
+      if (!hasBucket) {
+        directGets =
+            succeeded(info(BucketCalls.STREAM)).at("/config/allow_direct").asBoolean(false);
+        hasBucket = true;
+      }
+      return this;
+    } catch (IOException e) {
+      throw new NotDoneException("no bucket: " + e.getMessage());
+    }
   }
 
   private void create(String name, String subjects, String more) throws IOException {
@@ -102,9 +159,26 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
 
   @Override
   public StreamCalls.@Nullable Stored get(String key) throws IOException {
+    if (directGets) {
+      return getFromAnyReplica(key);
+    }
     String asked = "{\"last_by_subj\":\"%s%s\"}".formatted(KEYS, key);
     JsonNode answer = request("$JS.API.STREAM.MSG.GET." + BucketCalls.STREAM, "", asked);
     return errorCode(answer) == NO_MESSAGE ? null : stored(answer);
+  }
+
+  private StreamCalls.@Nullable Stored getFromAnyReplica(String key) throws IOException {
+    Received reply =
+        exchange("$JS.API.DIRECT.GET." + BucketCalls.STREAM + "." + KEYS + key, "", "");
+    if (reply.headers.startsWith(STATUS + "404")) {
+      return null;
+    }
+    reply.requireNoStatus();
+    Matcher sequence = SEQUENCE.matcher(reply.headers);
+    if (!sequence.find()) {
+      throw new IOException("the message has no sequence number");
+    }
+    return new StreamCalls.Stored(Long.parseLong(sequence.group(1)), reply.body);
   }
 
   @Override
@@ -143,50 +217,90 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
     return stored(request("$JS.API.STREAM.MSG.GET." + StreamCalls.STREAM, "", asked));
   }
 
+  /** As in the library, an ephemeral consumer delivers them, which any replica may host. */
   @Override
   public List<String> upTo(String subject, long mark) throws IOException {
+    String subscription = "c" + ++requests;
+    String target = inbox + "consumer." + subscription;
+    send("SUB " + target + " " + subscription);
+    String settings = CONSUMER.formatted(StreamCalls.STREAM, subject, target);
+    String reply = ask("$JS.API.CONSUMER.CREATE." + StreamCalls.STREAM, "", settings);
     List<String> texts = new ArrayList<>();
     for (long sequence = 0; sequence < mark; ) {
-      StreamCalls.Stored next = next(subject, sequence + 1);
-      if (next.sequence() <= sequence) {
-        throw new IOException("the stream went back to message " + next.sequence());
+      Received next = await(it -> it.subscription.equals(subscription) || it.subject.equals(reply));
+      Matcher place = DELIVERY.matcher(next.replyTo);
+      if (next.subject.equals(reply)) {
+        var _ = succeeded(parse(next));
+      } else if (place.matches() && Long.parseLong(place.group(2)) == texts.size() + 1L) {
+        sequence = Long.parseLong(place.group(1));
+        texts.add(next.body);
+      } else {
+        throw new IOException("the consumer did not reach message " + mark);
       }
-      sequence = next.sequence();
-      texts.add(next.text());
     }
+    send("UNSUB " + subscription);
     return texts;
   }
 
-  /** Skips the late replies to earlier requests. */
   private JsonNode request(String subject, String header, String body) throws IOException {
+    return parse(exchange(subject, header, body));
+  }
+
+  private Received exchange(String subject, String header, String body) throws IOException {
+    String reply = ask(subject, header, body);
+    return await(message -> message.subject.equals(reply));
+  }
+
+  /** Returns the subject of the reply. */
+  private String ask(String subject, String header, String body) throws IOException {
     String reply = inbox + ++requests;
     String head = header.isEmpty() ? "" : "NATS/1.0\r\n" + header + "\r\n\r\n";
     String sizes = (head.isEmpty() ? "" : head.length() + " ") + (head.length() + body.length());
     send(
         "%s %s %s %s\r\n%s%s"
             .formatted(head.isEmpty() ? "PUB" : "HPUB", subject, reply, sizes, head, body));
+    return reply;
+  }
+
+  /** Skips other messages, such as the late replies to earlier requests. */
+  private Received await(Predicate<Received> wanted) throws IOException {
     long deadline = machine.nanos() + NatsClient.LIMIT.toNanos();
     while (machine.nanos() - deadline < 0) {
-      List<String> words = List.of(line().split(" +", -1));
-      if (words.getFirst().equals("PING")) {
+      String line = line();
+      Matcher message = (line.startsWith("H") ? WITH_HEADERS : PLAIN).matcher(line);
+      if (line.equals("PING")) {
         send("PONG");
-      } else if (words.getFirst().matches("H?MSG") && words.getLast().matches("\\d{1,7}")) {
-        String text =
-            new String(in.readNBytes(Integer.parseInt(words.getLast())), StandardCharsets.UTF_8);
-        if (words.get(1).equals(reply)) {
-          return parse(text);
+      } else if (message.matches()) {
+        Received received = read(message);
+        if (wanted.test(received)) {
+          return received;
         }
       }
     }
     throw new IOException("no reply in time");
   }
 
-  private static JsonNode parse(String text) throws IOException {
+  private Received read(Matcher message) throws IOException {
+    int all = Integer.parseInt(message.group("all"));
+    int headers = Math.min(all, Integer.parseInt("0" + message.group("headers")));
+    byte[] bytes = in.readNBytes(all);
+    if (bytes.length < all) {
+      throw new IOException("the server closed the connection");
+    }
+    return new Received(
+        message.group("subject"),
+        message.group("subscription"),
+        Objects.requireNonNullElse(message.group("reply"), ""),
+        new String(bytes, 0, headers, StandardCharsets.UTF_8),
+        new String(bytes, headers, all - headers, StandardCharsets.UTF_8));
+  }
+
+  private static JsonNode parse(Received reply) throws IOException {
+    reply.requireNoStatus();
     try {
-      return JsonMapper.shared().readTree(text);
+      return JsonMapper.shared().readTree(reply.body);
     } catch (JacksonException _) {
-      throw new IOException(
-          text.startsWith("NATS/1.0 503") ? "no responders" : "the reply is not JSON");
+      throw new IOException("the reply is not JSON");
     }
   }
 

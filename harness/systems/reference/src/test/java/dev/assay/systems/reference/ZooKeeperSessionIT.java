@@ -8,6 +8,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
+import dev.assay.core.machine.Transport;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Change;
 import dev.assay.core.spi.Coordination.Mode;
@@ -35,10 +36,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a client sees of its session, by the official client, with three real nodes. */
+/** What a client sees of its session, over both transports, with three real nodes. */
 @Timeout(120)
 @Tag("runs")
+@ParameterizedClass
+@EnumSource(Transport.class)
 final class ZooKeeperSessionIT {
   private static final int TIMEOUT_MILLIS = 4_000;
   private static final Duration LIMIT = Duration.ofSeconds(15);
@@ -52,9 +57,14 @@ final class ZooKeeperSessionIT {
   /** What the client on n1 was told, in order: replies and notices. */
   private final List<Object> told = new CopyOnWriteArrayList<>();
 
+  private final Transport transport;
   private ProcessCluster cluster;
   private Coordination session;
   private Coordination other;
+
+  ZooKeeperSessionIT(Transport transport) {
+    this.transport = transport;
+  }
 
   @BeforeEach
   void start() throws IOException, InterruptedException {
@@ -64,7 +74,8 @@ final class ZooKeeperSessionIT {
         ProcessCluster.open(
             Topology.of(system, 3, settings), folder, Set.of(), OptionalInt.empty());
     assertThat(ZooKeeperSessionIT.<String>await(cluster::start)).isEmpty();
-    Coordination.Factory sessions = system.sessions(cluster::address, TIMEOUT_MILLIS);
+    Coordination.Factory sessions =
+        transport.sessions(() -> system.sessions(cluster::address, TIMEOUT_MILLIS));
     session = sessions.open("n1");
     session.listen(told::add);
     other = sessions.open("n2");
@@ -162,6 +173,34 @@ final class ZooKeeperSessionIT {
   }
 
   @Test
+  void eachKindOfRequestGetsItsReply() throws Exception {
+    assertThat(ask(new Request.Listen("/f"))).isEqualTo(new Reply.Done("/f", null, null));
+    assertThat(ask(new Request.Create("/f/s", bytes("x"), Mode.PERSISTENT_SEQUENTIAL)))
+        .isInstanceOfSatisfying(
+            Reply.Done.class, done -> assertThat(done.path()).isEqualTo("/f/s0000000000"));
+    assertThat(ask(new Request.Create("/c", bytes(""), Mode.CONTAINER)))
+        .isInstanceOf(Reply.Done.class);
+    assertThat(ask(FOLDER)).isEqualTo(new Reply.Refused(Refusal.NODE_EXISTS));
+    assertThat(ask(new Request.Delete("/f", -1))).isEqualTo(new Reply.Refused(Refusal.NOT_EMPTY));
+    Request.SetData large = new Request.SetData("/f", new byte[200_000], 0);
+    assertThat(ask(new Request.Multi(List.of(large, new Request.Check("/f", 7)))))
+        .isEqualTo(new Reply.Refused(Refusal.BAD_VERSION));
+    assertThat(((Reply.Done) ask(new Request.Multi(List.of(large)))).version()).isEqualTo(1);
+    assertThat(((Reply.Data) ask(new Request.GetData("/f"))).data()).isEqualTo(large.data());
+    assertThat(all(Notice.Fired.class))
+        .containsExactly(
+            new Notice.Fired(Change.CREATED, "/f/s0000000000"),
+            new Notice.Fired(Change.DATA_CHANGED, "/f"));
+    ask(new Request.Prove("user", "password"));
+    assertThat(ask(new Request.Create("/own", bytes(""), Mode.PERSISTENT, true)))
+        .isInstanceOf(Reply.Done.class);
+    ask(other, new Request.Sync("/own"));
+    assertThat(ask(other, new Request.GetData("/own")))
+        .isEqualTo(new Reply.Refused(Refusal.NO_AUTH));
+    assertThat(ask(new Request.Exists("/f/"))).isInstanceOf(Reply.NotDone.class);
+  }
+
+  @Test
   void aMovedSessionKeepsItsIdentity() throws Exception {
     ask(OWNED);
     ask(new Request.GetData("/f", true));
@@ -203,7 +242,10 @@ final class ZooKeeperSessionIT {
     // The wait for n3 and the client's pause before it connects to n2 take 3.5 s together.
     int longer = 2 * TIMEOUT_MILLIS;
     session.close();
-    session = new ReferenceSystem().sessions(cluster::address, longer).open("n1");
+    session =
+        transport
+            .sessions(() -> new ReferenceSystem().sessions(cluster::address, longer))
+            .open("n1");
     session.listen(told::add);
     until(() -> ask(session, new Request.Sync("/f")) instanceof Reply.Done);
     told.clear();

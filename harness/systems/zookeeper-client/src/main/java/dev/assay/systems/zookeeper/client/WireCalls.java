@@ -13,6 +13,7 @@ import org.apache.zookeeper.MultiResponse;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.proto.AddWatchRequest;
 import org.apache.zookeeper.proto.Create2Response;
 import org.apache.zookeeper.proto.CreateResponse;
@@ -64,6 +65,24 @@ record WireCalls(int type, @Nullable Record body, Decoder decoder) {
       case Request.Prove _, Request.Move _, Request.End _ ->
           throw new IllegalStateException("unexpected session request: " + request);
     };
+  }
+
+  /** Throws {@link IllegalArgumentException} for a path that the library would not send. */
+  static void validate(Request request) {
+    switch (request) {
+      case Request.Create it ->
+          PathUtils.validatePath(
+              it.path(),
+              it.mode() == Mode.PERSISTENT_SEQUENTIAL || it.mode() == Mode.EPHEMERAL_SEQUENTIAL);
+      case Request.Delete it -> PathUtils.validatePath(it.path());
+      case Request.SetData it -> PathUtils.validatePath(it.path());
+      case Request.GetData it -> PathUtils.validatePath(it.path());
+      case Request.Exists it -> PathUtils.validatePath(it.path());
+      case Request.GetChildren it -> PathUtils.validatePath(it.path());
+      case Request.Sync it -> PathUtils.validatePath(it.path());
+      case Request.Listen it -> PathUtils.validatePath(it.path());
+      default -> {}
+    }
   }
 
   private static WireCalls withStat(int type, Record body, String path) {

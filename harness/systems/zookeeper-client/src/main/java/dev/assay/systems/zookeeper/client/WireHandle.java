@@ -2,6 +2,7 @@ package dev.assay.systems.zookeeper.client;
 
 import dev.assay.core.machine.Machine;
 import dev.assay.core.machine.Sockets;
+import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination.Reply;
 import dev.assay.core.spi.Coordination.Request;
@@ -227,6 +228,12 @@ final class WireHandle implements SessionHandle {
 
   @Override
   public void send(Request request, Consumer<Reply> completion) {
+    try {
+      WireCalls.validate(request);
+    } catch (IllegalArgumentException e) {
+      completion.accept(new Reply.NotDone(ErrorText.message(e)));
+      return;
+    }
     if (request instanceof Request.Prove(String user, String secret)) {
       proofs.add(
           new AuthPacket(0, "digest", (user + ":" + secret).getBytes(StandardCharsets.UTF_8)));

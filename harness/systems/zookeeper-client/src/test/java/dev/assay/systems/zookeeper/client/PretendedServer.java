@@ -23,6 +23,7 @@ final class PretendedServer implements AutoCloseable {
 
   static final long SESSION = 0x2a;
   private static final int PASSWORD_BYTES = 16;
+  private static final int LONGEST_REQUEST = 1_024;
 
   private final ServerSocket socket;
   private final int timeoutMillis;
@@ -53,9 +54,15 @@ final class PretendedServer implements AutoCloseable {
     try {
       while (true) {
         Socket connection = socket.accept();
-        connections.add(connection);
         DataInputStream in = new DataInputStream(connection.getInputStream());
-        in.skipNBytes(in.readInt());
+        int length = in.readInt();
+        if (length > LONGEST_REQUEST) {
+          // It is a four-letter word.
+          connection.close();
+          continue;
+        }
+        connections.add(connection);
+        in.skipNBytes(length);
         if (connections.size() == 1) {
           answer(connection, timeoutMillis, SESSION);
           if (later == Later.EXPIRED) {

@@ -2,6 +2,7 @@ package dev.assay.systems.zookeeper.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.core.machine.Transport;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Notice;
 import dev.assay.systems.zookeeper.client.PretendedServer.Later;
@@ -13,20 +14,34 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Who says that a session is over: a server, or the client that has heard nothing for long. */
 @Timeout(60)
+@ParameterizedClass
+@EnumSource(Transport.class)
 final class SessionEndTest {
   private static final String SESSION = "0x" + Long.toHexString(PretendedServer.SESSION);
 
+  private final Transport transport;
+
+  SessionEndTest(Transport transport) {
+    this.transport = transport;
+  }
+
   /** A client says {@code Expired} in both cases. */
-  private static List<Notice> told(int timeoutMillis, Later later)
+  private List<Notice> told(int timeoutMillis, Later later)
       throws IOException, InterruptedException {
     BlockingQueue<Notice> told = new LinkedBlockingQueue<>();
     List<Notice> all = new ArrayList<>();
     try (PretendedServer server = PretendedServer.open(timeoutMillis, later);
         Coordination session =
-            ZooKeeperSession.open(_ -> server.address(), "n1", timeoutMillis, false)) {
+            transport
+                .sessions(() ->
+                    node ->
+                        ZooKeeperSession.open(_ -> server.address(), node, timeoutMillis, false))
+                .open("n1")) {
       session.listen(told::add);
       server.start();
       while (all.isEmpty()
