@@ -33,7 +33,7 @@ final class NodeFoldersIT {
         name: store
         port: 7000
         command: |
-          set -- /run/store.{{port}} /run/lock/store.{{port}} /dev/shm/store.{{port}} /tmp/store.{{port}}
+          set -- /run/db.{{port}} /run/lock/db.{{port}} /dev/shm/db.{{port}} /tmp/db.{{port}}
           echo found $(for each; do mkdir $each 2>/dev/null && echo no || echo yes; done)
           exec python3 store.py {{name}} {{data}}
         client: {program: exec python3 client.py}
@@ -49,6 +49,6 @@ final class NodeFoldersIT {
         .as(run.out() + run.err())
         .filteredOn(line -> line.startsWith("found"))
         .containsExactly("found no no no no", "found yes yes yes yes", "found no no no yes");
-    assertThat(Path.of("/run/store.7000")).doesNotExist();
+    assertThat(Path.of("/run/db.7000")).doesNotExist();
   }
 }

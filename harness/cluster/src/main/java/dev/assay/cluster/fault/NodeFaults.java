@@ -180,17 +180,20 @@ public final class NodeFaults implements FaultFamily {
       boolean gone = deadline.poll(() -> !life.running() && life.processes().isEmpty());
       int status = life.exit().orElse(-1);
       proven &= gone && (anyExit || life.leftItsProcess() || (status == KILLED_STATUS) != stops);
-      seen.add(
-          victim.getKey().name() + " (pid " + life.pid() + ") " + EvidenceText.end(life, gone));
-      details.put(victim.getKey().name(), (long) status);
+      String name = victim.getKey().name();
+      seen.add(name + " (pid " + life.pid() + ") " + EvidenceText.end(life, gone));
+      details.put(name, (long) status);
     }
     for (Map.Entry<FaultyNode, Boolean> node : down.entrySet()) {
       proven &= node.getValue();
-      seen.add(
-          node.getKey().name() + " was already down" + (node.getValue() ? "" : " unexpectedly"));
+      seen.add(alreadyDown(node.getKey(), node.getValue()));
     }
     return SignalReach.checked(
         new Evidence(proven, String.join(", ", seen), details), victims.keySet());
+  }
+
+  private static String alreadyDown(FaultyNode node, boolean expected) {
+    return node.name() + " was already down" + (expected ? "" : " unexpectedly");
   }
 
   private void killHeld(Map<FaultyNode, Life> victims) throws IOException, InterruptedException {

@@ -31,7 +31,6 @@ import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.Variation;
-import dev.assay.engine.workload.PluginJar;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.virtual.cluster.Layout;
 import dev.assay.virtual.cluster.Support;
@@ -346,10 +345,9 @@ final class VirtualBackend extends RealBackend {
     return own + "; THE REPLAY DIFFERS" + how;
   }
 
-  /** The description or the plugin that defines the system. Its folder gets a fixed path. */
+  /** The description, or else the plugin. Its folder gets a fixed path. */
   private static Optional<Path> systemFile(RunSpec.Own own) {
-    String file =
-        own.file().isEmpty() && PluginJar.hasSystem(own.plugin()) ? own.plugin() : own.file();
+    String file = own.file().isEmpty() ? own.plugin() : own.file();
     return Optional.of(file).filter(it -> !it.isEmpty()).map(Path::of);
   }
 

@@ -44,14 +44,8 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
   /** A delivered message's reply subject, with its number in the stream and in the consumer. */
   private static final Pattern DELIVERY =
       Pattern.compile(
-          "\\$JS\\.ACK(?:\\.[^.]+){3}(?:(?:\\.[^.]+){2})??\\.(\\d{1,18})\\.(\\d{1,18})\\.\\d{19}\\..*");
-
-  private static final String CONSUMER =
-      """
-      {"stream_name":"%s","config":{"filter_subject":"%s","deliver_subject":"%s",\
-      "deliver_policy":"all","ack_policy":"none","max_deliver":1,"num_replicas":1,\
-      "mem_storage":true}}\
-      """;
+          "\\$JS\\.ACK(?:\\.[^.]+){3}(?:(?:\\.[^.]+){2})??"
+              + "\\.(\\d{1,18})\\.(\\d{1,18})\\.\\d{19}\\..*");
 
   private final Machine machine = Machine.current();
   private final String inbox = "_INBOX." + machine.uniqueName() + ".";
@@ -223,7 +217,13 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
     String subscription = "c" + ++requests;
     String target = inbox + "consumer." + subscription;
     send("SUB " + target + " " + subscription);
-    String settings = CONSUMER.formatted(StreamCalls.STREAM, subject, target);
+    String settings =
+        """
+        {"stream_name":"%s","config":{"filter_subject":"%s","deliver_subject":"%s",\
+        "deliver_policy":"all","ack_policy":"none","max_deliver":1,"num_replicas":1,\
+        "mem_storage":true}}\
+        """
+            .formatted(StreamCalls.STREAM, subject, target);
     String reply = ask("$JS.API.CONSUMER.CREATE." + StreamCalls.STREAM, "", settings);
     List<String> texts = new ArrayList<>();
     for (long sequence = 0; sequence < mark; ) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.core.machine.Machine;
 import dev.assay.core.machine.Transport;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.InstalledServer;
@@ -12,6 +13,7 @@ import dev.assay.plugin.OperationClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,7 +70,7 @@ final class NatsClientIT {
     Matcher ready = READY.matcher("");
     while (!ready.reset(log()).find()) {
       assertThat(server.isAlive()).as(log()).isTrue();
-      Thread.sleep(10);
+      Machine.real().sleep(Duration.ofMillis(10));
     }
     String address = ready.group(1);
     client =
