@@ -31,6 +31,10 @@ def descriptors() -> None:
     raw("dup3", writer, 200, os.O_CLOEXEC)
     os.close(writer)
     show("last writer", lambda: (events(reader), raw("close_range", 200, 201), events(reader)))
+    counter = os.eventfd(1, os.EFD_NONBLOCK)
+    for value in 2**64 - 1, 2**64 - 2:
+        fails("write", counter, struct.pack("Q", value), 8)
+    show("full counter", lambda: (os.eventfd_write(counter, 2**64 - 3), events(counter), os.eventfd_read(counter)))
     if os.fork() == 0:
         raw("setrlimit", 7, buffer(16))
         fails("eventfd", 0)

@@ -352,6 +352,12 @@ public final class DirectDisk {
     return isFolder(name) ? EISDIR : calls.truncate("/" + name, size, null);
   }
 
+  /** Notes that the node has set an attribute {@code user.KEY} of a real file, or removed it. */
+  public int extended(String name, String key, byte @Nullable [] value) {
+    DiskCall call = DiskCall.attribute(name, key, value == null ? null : FileNames.text(value));
+    return calls.attempt(FaultyDisk.done(() -> disk.backing().record(call)));
+  }
+
   /** Whether a fault has taken all free space. */
   public boolean isFull() {
     return disk.troubles().refusing(DiskTroubles.Call.WRITE) == DiskTroubles.ENOSPC;

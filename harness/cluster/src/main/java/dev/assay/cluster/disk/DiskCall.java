@@ -1,6 +1,7 @@
 package dev.assay.cluster.disk;
 
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One completed call in a {@link DiskJournal}.
@@ -47,7 +48,11 @@ record DiskCall(Kind kind, String name, int file, long number, byte[] data) {
     /** The node has set a file's modification time to the number. */
     DATE(""),
     /** In an image: the number is how long before the crash a file was last modified. */
-    AGE("");
+    AGE(""),
+    /**
+     * An extended attribute: the data is its name, and a zero and its value unless it is removed.
+     */
+    ATTRIBUTE("");
 
     /** Empty if reports omit such calls. */
     final String word;
@@ -72,6 +77,11 @@ record DiskCall(Kind kind, String name, int file, long number, byte[] data) {
   static DiskCall syncOf(String name, int file, long from, long to) {
     byte[] end = ByteBuffer.allocate(Long.BYTES).putLong(to).array();
     return new DiskCall(Kind.SYNC_RANGE, name, file, from, end);
+  }
+
+  /** {@code key} is without the prefix {@code user.}. A null value removes the attribute. */
+  static DiskCall attribute(String name, String key, @Nullable String value) {
+    return of(Kind.ATTRIBUTE, name, value == null ? key : key + "\0" + value);
   }
 
   long rangeEnd() {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -40,9 +41,16 @@ public final class DiskImage {
    * counts from the crash. It is no part of the digest, since states that differ only in it are
    * alike.
    */
-  record Item(String name, Kind kind, int mode, String target, SparseFile content, Stamp stamp) {
+  record Item(
+      String name,
+      Kind kind,
+      int mode,
+      String target,
+      SparseFile content,
+      Stamp stamp,
+      Map<String, String> attributes) {
     Item(String name, Kind kind, int mode, String target, SparseFile content) {
-      this(name, kind, mode, target, content, new Stamp(0, false));
+      this(name, kind, mode, target, content, new Stamp(0, false), Map.of());
     }
 
     private String head() {
@@ -73,7 +81,8 @@ public final class DiskImage {
                   inode.mode,
                   inode.target,
                   Objects.requireNonNull(contents.apply(inode)),
-                  inode.status.stamp.plus(-now))
+                  inode.status.stamp.plus(-now),
+                  new TreeMap<>(inode.attributes))
               : new Item(name, Kind.LINK, 0, earlier, new SparseFile()));
     });
     return new DiskImage(items);
@@ -124,6 +133,8 @@ public final class DiskImage {
     for (Item item : items) {
       both.accept((item.head() + item.content().pages().keySet()).getBytes(StandardCharsets.UTF_8));
       item.content().pages().values().forEach(both);
+      item.attributes.forEach(
+          (key, value) -> both.accept(DiskCall.attribute("", key, value).data()));
     }
     return (one.getValue() << 31) ^ other.getValue();
   }
@@ -148,7 +159,7 @@ public final class DiskImage {
     }
     List<DiskCall> calls = new ArrayList<>(List.of(DiskCall.of(Kind.UNSYNCED, "")));
     calls.addAll(replay);
-    calls.addAll(stamps());
+    calls.addAll(details());
     calls.add(DiskCall.of(Kind.UNSYNCED, "", 0, digest()));
     return calls;
   }
@@ -172,14 +183,16 @@ public final class DiskImage {
         calls.add(DiskCall.of(Kind.SYNC, name));
       }
     }
-    calls.addAll(stamps());
+    calls.addAll(details());
     calls.add(DiskCall.of(Kind.SYNC_FOLDER, "", 0, digest()));
     return calls;
   }
 
-  private List<DiskCall> stamps() {
+  /** The calls that set times and extended attributes. */
+  private List<DiskCall> details() {
     List<DiskCall> calls = new ArrayList<>();
     for (Item item : items) {
+      item.attributes.forEach((key, value) -> calls.add(DiskCall.attribute(item.name, key, value)));
       if (item.stamp.fixed()) {
         calls.add(DiskCall.of(Kind.DATE, item.name, 0, item.stamp.nanos()));
       } else if (item.stamp.nanos() < 0) {
@@ -204,6 +217,7 @@ public final class DiskImage {
       Path path = FileNames.resolve(folder, item.name());
       // Java opens a file to set its time, which would block on a FIFO.
       if (item.kind() == Kind.CREATE || item.kind() == Kind.MAKE_FOLDER) {
+        FileAttributes.extend(path, item.attributes);
         Files.setLastModifiedTime(
             path, FileTime.from(item.stamp.plus(now).nanos(), TimeUnit.NANOSECONDS));
       }

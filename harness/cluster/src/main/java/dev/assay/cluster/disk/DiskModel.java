@@ -66,6 +66,8 @@ final class DiskModel {
       case WRITE, RESIZE, SYNC, SYNC_DATA, SYNC_RANGE, SYNC_FAILED ->
           Optional.ofNullable(opened.get(call.file())).ifPresent(file -> changeData(call, file));
       case MODE -> Optional.ofNullable(names.find(call.name())).ifPresent(it -> setMode(it, call));
+      case ATTRIBUTE ->
+          Optional.ofNullable(names.find(call.name())).ifPresent(it -> setAttribute(it, call));
       case DATE -> stamp(call.name(), new Stamp(call.number(), true));
       case AGE -> stamp(call.name(), new Stamp(now - call.number(), false));
       case SYNC_FOLDER -> syncFolder(call);
@@ -78,6 +80,12 @@ final class DiskModel {
 
   private void stamp(String name, Stamp stamp) {
     Optional.ofNullable(names.find(name)).ifPresent(inode -> inode.status.stamp = stamp);
+  }
+
+  private void setAttribute(Inode inode, DiskCall call) {
+    String[] parts = call.other().split("\0", 2);
+    inode.attributes.compute(parts[0], (_, _) -> parts.length > 1 ? parts[1] : null);
+    inode.changed = ++calls;
   }
 
   private void setMode(Inode inode, DiskCall call) {

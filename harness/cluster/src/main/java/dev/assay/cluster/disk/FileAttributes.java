@@ -81,6 +81,17 @@ final class FileAttributes {
     }
   }
 
+  /** Sets extended attributes of the namespace {@code user}. */
+  static void extend(Path file, Map<String, String> attributes) throws IOException {
+    for (Map.Entry<String, String> each : attributes.entrySet()) {
+      Files.setAttribute(
+          file,
+          "user:" + each.getKey(),
+          FileNames.bytes(each.getValue()),
+          LinkOption.NOFOLLOW_LINKS);
+    }
+  }
+
   /** A negative id leaves that attribute unchanged. */
   static void owner(Path file, int uid, int gid) throws IOException {
     if (uid >= 0) {

@@ -18,6 +18,13 @@ final class Inode {
   final FileData data = new FileData();
   private final Map<NameLog.View, NavigableMap<String, Inode>> entries =
       new EnumMap<>(NameLog.View.class);
+
+  /**
+   * Its extended attributes, as {@link FileNames} spells bytes. Like the mode, no crash undoes
+   * them.
+   */
+  final NavigableMap<String, String> attributes = new TreeMap<>();
+
   int mode;
 
   final FileStatus status = new FileStatus();

@@ -15,6 +15,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 import org.cryptomator.jfuse.api.TimeSpec;
@@ -74,9 +75,11 @@ final class NativeFiles {
   }
 
   private static LongStream timespec(TimeSpec time) {
-    return time.isUtimeNow() || time.isUtimeOmit()
-        ? LongStream.of(0, time.isUtimeNow() ? UTIME_NOW : UTIME_OMIT)
-        : LongStream.of(time.get().getEpochSecond(), time.get().getNano());
+    if (time.isUtimeNow() || time.isUtimeOmit()) {
+      return LongStream.of(0, time.isUtimeNow() ? UTIME_NOW : UTIME_OMIT);
+    }
+    Instant instant = time.get();
+    return LongStream.of(instant.getEpochSecond(), instant.getNano());
   }
 
   private static MethodHandle function(String name, MemoryLayout... arguments) {

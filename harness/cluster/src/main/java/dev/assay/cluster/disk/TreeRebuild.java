@@ -45,6 +45,7 @@ record TreeRebuild(Path root, Path aside, Map<Inode, Path> places) {
     Path old = places.put(inode, path);
     if (old == null) {
       NativeFiles.create(path, inode.kind, inode.target);
+      FileAttributes.extend(path, inode.attributes);
       FileAttributes.mode(path, inode.mode);
     } else if (inode.isFolder()) {
       Files.move(old, path);

@@ -162,6 +162,21 @@ final class DiskModelTest {
   }
 
   @Test
+  void aStoredStateKeepsExtendedAttributes() throws IOException {
+    long plain = model.after(DiskLoss.KILL, 0).digest();
+    model.apply(DiskCall.attribute("a", "kept", "x\0y"));
+    model.apply(DiskCall.attribute("a", "removed", ""));
+    model.apply(DiskCall.attribute("a", "removed", null));
+    DiskJournal.create(folder.resolve("image"), model.after(DiskLoss.KILL, 0), 0);
+    DiskImage image = DiskImage.read(folder.resolve("image"));
+    assertThat(image.digest()).isNotEqualTo(plain);
+    assertThat(image.durableCalls())
+        .filteredOn(call -> call.kind() == Kind.ATTRIBUTE)
+        .extracting(DiskCall::other)
+        .containsExactly("kept\0x\0y");
+  }
+
+  @Test
   void aDamagedImageIsRefused() throws IOException {
     write(0, PAGE, 'x');
     Path file = folder.resolve("image");

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 /** Changing a file's mode, owner, times and extended attributes, and its size by its path. */
 final class AttributeCalls {
   private static final int PERMISSIONS = 07777;
+  private static final String USERS = "user.";
   private static final long UTIME_NOW = (1 << 30) - 1;
   private static final long UTIME_OMIT = (1 << 30) - 2;
 
@@ -43,9 +44,12 @@ final class AttributeCalls {
     table.on("utimes", call -> setTimes(call, path(call, 0), call.arg(1), MICROSECOND));
     table.on("futimesat", call -> setTimes(call, timed(call, 0), call.arg(2), MICROSECOND));
     table.on("utimensat", call -> setTimes(call, timed(call, call.intArg(3)), call.arg(2), 1));
-    table.on("setxattr removexattr", call -> setExtended(call, path(call, 0)));
-    table.on("lsetxattr lremovexattr", call -> setExtended(call, path(call, AT_NO_FOLLOW)));
-    table.on("fsetxattr fremovexattr", call -> setExtended(call, opened(call)));
+    table.on("setxattr", call -> setExtended(call, path(call, 0), true));
+    table.on("lsetxattr", call -> setExtended(call, path(call, AT_NO_FOLLOW), true));
+    table.on("fsetxattr", call -> setExtended(call, opened(call), true));
+    table.on("removexattr", call -> setExtended(call, path(call, 0), false));
+    table.on("lremovexattr", call -> setExtended(call, path(call, AT_NO_FOLLOW), false));
+    table.on("fremovexattr", call -> setExtended(call, opened(call), false));
   }
 
   private static Place path(Call call, int flags) {
@@ -187,12 +191,19 @@ final class AttributeCalls {
     }
   }
 
-  /** The model of a disk has no extended attributes, so a crash state would lose them. */
-  private static long setExtended(Call call, Place place) {
-    if (GuestPaths.onDisk(call, place.path()) == null) {
-      return PathCalls.execute(call, place, () -> changed(call, place, Inotify.ATTRIBUTES, false));
+  /** The real file holds the attributes, and a disk's model a copy for crash states. */
+  private static long setExtended(Call call, Place place, boolean hasValue) {
+    OnDisk disk = GuestPaths.onDisk(call, place.path());
+    String key = call.text(call.arg(1));
+    if (disk != null && place.found() != null && !key.startsWith(USERS)) {
+      return call.refuse("changed an ACL or a security label in its data folder", Errno.EOPNOTSUPP);
     }
-    var _ = place.existing();
-    return call.refuse("changed an extended attribute in its data folder", Errno.EOPNOTSUPP);
+    long result =
+        PathCalls.execute(call, place, () -> changed(call, place, Inotify.ATTRIBUTES, false));
+    if (result != 0 || disk == null || place.unlinked() != null) {
+      return result;
+    }
+    byte[] value = hasValue ? call.bytes(call.arg(2), call.intArg(3)) : null;
+    return disk.disk().extended(disk.name(), key.substring(USERS.length()), value);
   }
 }

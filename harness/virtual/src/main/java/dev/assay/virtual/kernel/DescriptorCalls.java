@@ -22,6 +22,7 @@ final class DescriptorCalls {
   private static final int SET_FLAGS = 4;
   private static final int SET_LEASE = 1024;
   private static final int NOTIFY = 1026;
+  private static final int NOTIFIED_EVENTS = 0x3f;
   private static final int DUPLICATE_CLOSING = 1030;
   private static final int SET_PIPE_SIZE = 1031;
   private static final int GET_PIPE_SIZE = 1032;
@@ -123,7 +124,11 @@ final class DescriptorCalls {
               : Call.PASS;
       case SET_FLAGS -> setFlags(call, file, call.intArg(2));
       // Both would send real signals, and a lease would block the next open in the real kernel.
-      case SET_LEASE, NOTIFY -> call.refuse("asked for a lease or for dnotify", Errno.EINVAL);
+      case SET_LEASE -> call.refuse("asked for a lease on a file", Errno.EINVAL);
+      case NOTIFY ->
+          (call.intArg(2) & NOTIFIED_EVENTS) == 0
+              ? Call.PASS
+              : call.refuse("asked for dnotify", Errno.EINVAL);
       case SET_PIPE_SIZE -> file instanceof Pipe.End end ? end.resize(call.intArg(2)) : Call.PASS;
       case GET_PIPE_SIZE -> file instanceof Pipe.End end ? end.capacity() : Call.PASS;
       default -> Call.PASS;

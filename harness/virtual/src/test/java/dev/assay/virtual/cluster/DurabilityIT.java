@@ -1,8 +1,10 @@
 package dev.assay.virtual.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -103,6 +105,21 @@ class DurabilityIT {
         """;
     assertThat(run(before, "check(\"syncfs\", \"dsync\", \"plain\", \"copied\")"))
         .containsExactly("syncfs nn", "dsync no", "plain oo", "copied oo");
+  }
+
+  @Test
+  void aFolderThatComesBackHasItsExtendedAttributes() throws IOException {
+    assumeTrue(Files.getFileStore(folder).supportsFileAttributeView("user"));
+    String before =
+        """
+        os.mkdir("d"), os.setxattr("d", "user.a", b"\\0\\xff"), os.setxattr("d", "user.b", b"")
+        os.removexattr("d", "user.b"), os.sync(), os.rmdir("d")
+        """;
+    String after =
+        """
+        print(os.getxattr("d", "user.a").hex(), "user.b" in os.listxattr("d"))
+        """;
+    assertThat(run(before, after)).containsExactly("00ff False");
   }
 
   @Test
