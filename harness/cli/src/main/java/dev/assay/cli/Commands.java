@@ -23,6 +23,7 @@ import dev.assay.cli.shrink.ShrinkCommand;
 import dev.assay.commands.ServerCommand;
 import dev.assay.commands.backup.BackupCommands;
 import dev.assay.commands.ring.RingCommand;
+import dev.assay.core.run.Secrets;
 import dev.assay.core.run.StartDate;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.TimeSpan;
@@ -31,9 +32,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -96,6 +99,8 @@ public final class Commands implements Runnable {
   }
 
   static int execute(boolean check, String... arguments) {
+    // Its warnings quote whole arguments, which may be secrets.
+    CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
     return WrongUsage.withConverters(new CommandLine(check ? new CheckOnly() : new Commands()))
         .setParameterExceptionHandler(Commands::wrongUsage)
         .setExecutionExceptionHandler(
@@ -106,7 +111,14 @@ public final class Commands implements Runnable {
 
   private static int wrongUsage(ParameterException wrong, String[] arguments) {
     String command = wrong.getCommandLine().getCommandSpec().qualifiedName();
-    Main.complain(command, WrongUsage.text(wrong) + " (see " + command + " --help)");
+    List<String> secrets =
+        Stream.of(arguments)
+            .map(word -> word.replaceFirst("^--set=", "").split("=", 2))
+            .filter(pair -> pair.length == 2 && Secrets.isName(pair[0]))
+            .map(pair -> pair[1])
+            .toList();
+    Main.complain(
+        command, Secrets.masked(WrongUsage.text(wrong), secrets) + " (see " + command + " --help)");
     return ExitCode.USAGE;
   }
 

@@ -3,16 +3,26 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.history.History;
+import dev.assay.cluster.disk.DiskImage;
 import dev.assay.cluster.linux.Program;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.StartDate;
+import dev.assay.engine.CrashState;
 import dev.assay.engine.backend.Backends;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -115,6 +125,64 @@ final class VirtualVerdictsIT {
     assay(0, RUN + " --start-date 2040-02-03");
     assertThat(assay(0, "run --replay " + latest()).err()).contains("equal to the replayed run's");
     assertThat(latest().resolve("nodes/n1/server.log")).content().contains("2040-02-03T00:00:00Z");
+  }
+
+  @Test
+  void aStartOnACrashStateDrawsOtherRandomBytes() throws IOException, InterruptedException {
+    describe("od -An -N16 -tx8 /dev/urandom;", "");
+    assay(0, RUN);
+    Path recording = latest();
+    List<Entry> before =
+        new ArrayList<>(History.read(recording.resolve("history.jsonl")).entries());
+    before
+        .subList(
+            before.indexOf(before.stream().filter(Events::isOfOperation).findFirst().orElseThrow()),
+            before.size())
+        .clear();
+    Map<String, Object> crash = Map.of("first", List.of("n1"), "kind", "kill", "text", "a crash");
+    before.add(
+        Entry.line(before.size(), EntryType.EVENT, new Actor.Nemesis(), Events.CRASH, crash)
+            .withTime(before.getLast().time()));
+    CrashState state = new CrashState(Files.createDirectory(folder.resolve("state")));
+    state.writeRun(RunSpecJson.read(recording.resolve("run.json")), before);
+    state.writeNode("n1", DiskImage.EMPTY, List.of());
+    assay(0, "run --replay state");
+    assertThat(randomBytes(latest())).isNotEqualTo(randomBytes(recording));
+    assertThat(assay(0, "run --replay " + latest()).err()).contains("equal to the replayed run's");
+  }
+
+  private static String randomBytes(Path run) throws IOException {
+    return Files.readAllLines(run.resolve("nodes/n1/server.log")).stream()
+        .filter(line -> line.matches("( \\p{XDigit}{16}){2}"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void noMessageAboutTheArgumentsShowsASecret() throws IOException, InterruptedException {
+    for (String option : List.of("--set", "--sett")) {
+      assertThat(assay(64, "run --nodes 0 " + option + " dbpassword=tuna\"fish").err())
+          .doesNotContain("tuna");
+    }
+  }
+
+  @Test
+  @Tag("outside")
+  void anArchiveReplaysExactlyWithoutTheValuesThatItDoesNotNeed(@TempDir Path elsewhere)
+      throws IOException, InterruptedException {
+    describe("echo $MODE;", "");
+    Files.writeString(
+        folder.resolve("assay.yaml"),
+        "settings: {password: store}\nenvironment: {MODE: quick, DSN: tunafish}\n",
+        StandardOpenOption.APPEND);
+    Files.writeString(folder.resolve("faults"), "workload=set\npower-loss 300 200 roles=n1\n");
+    assay(1, "run --file assay.yaml --cluster virtual --nodes 1 --seed 1 --schedule faults");
+    assertThat(assay(1, "shrink --time-budget 1s " + latest()).err())
+        .contains("values.txt): env.MODE\n");
+    AssayProcess again =
+        AssayProcess.run(elsewhere, "run", "--replay", "" + latest().resolve("finding.zip"));
+    assertThat(again.exitCode()).as(again.err()).isEqualTo(1);
+    assertThat(again.err()).contains("equal to the replayed run's");
   }
 
   @Test

@@ -7,7 +7,12 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,13 +24,17 @@ import java.util.zip.CheckedInputStream;
 
 /**
  * Quick checksums of a run's programs, by file name, since the folders differ between machines.
- * They detect accidental changes, and every run on virtual time can afford them.
+ * They detect accidental changes, and every run on virtual time can afford them. An archive has
+ * SHA-256 instead, with which they can be compared too.
  */
 public final class ProgramChecksums {
   /** A description's folder may also hold data, which would take too long to read. */
   private static final long LARGEST_FILE = 1L << 30;
 
+  private static final int SHA256_DIGITS = 64;
+
   private final Map<String, Set<String>> byName = new TreeMap<>();
+  private final List<Path> files = new ArrayList<>();
 
   /** The programs as {@code programs.txt} names them, which is relative to {@code here}. */
   public static ProgramChecksums of(Collection<String> programs, Path here) {
@@ -52,15 +61,26 @@ public final class ProgramChecksums {
       try (InputStream in = new CheckedInputStream(Files.newInputStream(file), checksum)) {
         in.transferTo(OutputStream.nullOutputStream());
         put("" + file.getFileName(), Long.toHexString(checksum.getValue()));
+        files.add(file);
       } catch (IOException _) {
         // It cannot be compared.
       }
     }
   }
 
-  /** Adds a file of which only this is known: it differs from the one on this machine. */
-  public void addChanged(Path file) {
-    put("" + file.getFileName(), "changed");
+  /** Adds a file of another machine. */
+  public void add(Path file, String sha256) {
+    put("" + file.getFileName(), sha256);
+  }
+
+  public static String sha256(Path file) throws IOException {
+    try (InputStream bytes = Files.newInputStream(file);
+        var in = new DigestInputStream(bytes, MessageDigest.getInstance("SHA-256"))) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return HexFormat.of().formatHex(in.getMessageDigest().digest());
+    } catch (NoSuchAlgorithmException impossible) {
+      throw new IllegalStateException(impossible);
+    }
   }
 
   private void put(String name, String checksum) {
@@ -68,14 +88,25 @@ public final class ProgramChecksums {
   }
 
   /** The names in both lists whose files differ. Two runs may use more or fewer of one name. */
-  public List<String> changedSince(ProgramChecksums earlier) {
-    return byName.entrySet().stream()
-        .filter(now -> {
-          Set<String> before = earlier.byName.getOrDefault(now.getKey(), Set.of());
-          return !now.getValue().containsAll(before) && !before.containsAll(now.getValue());
-        })
-        .map(Map.Entry::getKey)
-        .toList();
+  public List<String> changedSince(ProgramChecksums earlier) throws IOException {
+    List<String> changed = new ArrayList<>();
+    for (Map.Entry<String, Set<String>> each : byName.entrySet()) {
+      Set<String> before = earlier.byName.getOrDefault(each.getKey(), Set.of());
+      boolean ofArchive = before.stream().anyMatch(sum -> sum.length() == SHA256_DIGITS);
+      Set<String> now = ofArchive ? sha256OfAll(each.getKey()) : each.getValue();
+      if (!now.containsAll(before) && !before.containsAll(now)) {
+        changed.add(each.getKey());
+      }
+    }
+    return changed;
+  }
+
+  private Set<String> sha256OfAll(String name) throws IOException {
+    Set<String> sums = new TreeSet<>();
+    for (Path file : files.stream().filter(it -> it.endsWith(name)).toList()) {
+      sums.add(sha256(file));
+    }
+    return sums;
   }
 
   public void write(Path file) {

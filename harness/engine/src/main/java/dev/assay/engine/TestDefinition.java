@@ -80,8 +80,8 @@ public record TestDefinition(
     return settings;
   }
 
-  /** Masks the secrets of the description and the settings in a text. */
-  public UnaryOperator<String> secretsMask() {
+  /** The secrets of the description and the settings, also as traced bytes hold them. */
+  public List<String> secrets() {
     Map<String, String> real = nodeSettings();
     List<String> secrets = new ArrayList<>(Secrets.environment(spec.settings()).values());
     system
@@ -93,10 +93,13 @@ public record TestDefinition(
         .forEach(each ->
             secrets.add(
                 new String(each.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)));
-    return text ->
-        secrets.stream().anyMatch(each -> text.contains(each.strip()))
-            ? Secrets.masked(text, secrets)
-            : text;
+    return secrets;
+  }
+
+  /** Masks the {@link #secrets} in a text. */
+  public UnaryOperator<String> secretsMask() {
+    List<String> secrets = secrets();
+    return text -> Secrets.masked(text, secrets);
   }
 
   public Topology topology() {

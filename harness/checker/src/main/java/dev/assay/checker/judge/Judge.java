@@ -78,7 +78,7 @@ public final class Judge {
     Events.of(history, Events.REPLAY_DIFFERS)
         .map(event -> String.valueOf(Events.fields(event).get("detail")))
         .findFirst()
-        .ifPresent(how -> guarantees.add(Guarantee.unknown("repeats", how)));
+        .ifPresent(how -> guarantees.add(Guarantee.unknown(Events.REPEATS, how)));
   }
 
   /** A checker may be third-party code, so its failures are caught and reported. */

@@ -35,7 +35,7 @@ record ArchiveReplay(ArchivedFinding finding, RunListener listener) {
   }
 
   /** Call if the replay had no violation. Returns the exit code. */
-  int searchNearby(Path out, boolean json, PrintStream text)
+  int searchNearby(boolean differs, Path out, boolean json, PrintStream text)
       throws IOException, InterruptedException {
     listener.notice(
         "the replay has no violation; searching near the finding, for up to "
@@ -50,8 +50,12 @@ record ArchiveReplay(ArchivedFinding finding, RunListener listener) {
     if (found != null) {
       VerdictText.print(found, json);
     }
-    boolean tested = result.runs() > 0 && 2 * result.valid() >= result.runs();
+    // The same programs have the same bug, even if a replay that went astray has missed it.
+    boolean astray = differs && finding.changed().isEmpty();
+    boolean tested = !astray && result.runs() > 0 && 2 * result.valid() >= result.runs();
     String verdict = found != null ? "INVALID" : tested ? "valid" : "unknown";
+    String unfixed =
+        astray && found == null ? " That shows no fix, since the programs are the same." : "";
     String tried =
         "%s near the finding, of which %d were valid, with %s and %s in %d s."
             .formatted(
@@ -61,7 +65,10 @@ record ArchiveReplay(ArchivedFinding finding, RunListener listener) {
                 Wording.count(result.operations(), "successful operation"),
                 trials.elapsedNanos() / 1_000_000_000);
     String reason =
-        (found == null ? "No violation in " : "A violation after ") + tried + finding.odds();
+        (found == null ? "No violation in " : "A violation after ")
+            + tried
+            + finding.odds()
+            + unfixed;
     text.printf("%n%s: %s%n", verdict, reason);
     if (json && found == null) {
       System.out.println(

@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -215,21 +217,25 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
   }
 
   private static Map<String, Object> json(ExploreTable.Finding finding) {
-    return Map.of(
-        "finding",
-        finding.name(),
-        "verdict",
-        finding.status().name().toLowerCase(Locale.ROOT),
-        "reason",
-        finding.reason(),
-        "schedule",
-        finding.schedule(),
-        "again",
-        finding.again(),
-        "related",
-        finding.related().stream()
-            .map(each -> Map.of("why", each.why(), "finding", json(each.finding())))
-            .toList());
+    Map<String, Object> fields =
+        new TreeMap<>(
+            Map.of(
+                "finding",
+                finding.name(),
+                "verdict",
+                finding.status().name().toLowerCase(Locale.ROOT),
+                "reason",
+                finding.reason(),
+                "schedule",
+                finding.schedule(),
+                "again",
+                finding.again(),
+                "related",
+                finding.related().stream()
+                    .map(each -> Map.of("why", each.why(), "finding", json(each.finding())))
+                    .toList()));
+    Optional.ofNullable(finding.realTime()).ifPresent(real -> fields.put("realTime", real));
+    return fields;
   }
 
   private void evidence(ExploreTable.Finding finding, String indent) {
@@ -241,6 +247,8 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     lines.add(
         "found after %d s by the trial run named \"%s\"; %s"
             .formatted(finding.foundMillis() / 1_000, finding.foundBy(), finding.state()));
+    Optional.ofNullable(finding.realTime())
+        .ifPresent(real -> lines.add("on real time: " + real.text()));
     lines.forEach(line -> text().println(indent + TerminalText.line(line)));
     text().println(indent + "again: " + finding.again());
   }

@@ -1,5 +1,6 @@
 package dev.assay.cli.run;
 
+import dev.assay.checker.history.Events;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
@@ -73,6 +74,8 @@ public final class RunCommand extends Subcommand.WithNodeData {
   @Option(names = "--stop-early")
   private boolean stopEarly;
 
+  private boolean differs;
+
   @Override
   public Integer call() throws Exception {
     if (replay == null || !ArchivedFinding.isArchive(replay)) {
@@ -85,7 +88,7 @@ public final class RunCommand extends Subcommand.WithNodeData {
     int code = run();
     return code == ExitCode.INVALID || stopAt != null
         ? code
-        : archive.searchNearby(out, json, text());
+        : archive.searchNearby(differs, out, json, text());
   }
 
   private TestDefinition stopping(TestDefinition test) {
@@ -109,6 +112,9 @@ public final class RunCommand extends Subcommand.WithNodeData {
       VerdictText.print(checked, json);
       new GitHubActions(System.getenv()).summarize(Files.readString(checked.files().summary()));
       codes.add(ExitCode.of(checked.judgement().verdict()));
+      differs |=
+          checked.judgement().guarantees().stream()
+              .anyMatch(it -> it.name().equals(Events.REPEATS));
       if (checked.healFailed()) {
         break;
       }

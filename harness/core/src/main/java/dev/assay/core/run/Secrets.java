@@ -25,7 +25,9 @@ public final class Secrets {
 
   /** Covers Kafka's options too, such as {@code producer.ssl.key.password}. */
   private static final Pattern NAME =
-      Pattern.compile("(.*[.-])?(password|passphrase|secret|jaas\\.config|keystore\\.key)");
+      Pattern.compile(
+          "(?i).*(pass(word|wd|phrase)|(require|[._-])pass|secret|token|credentials?"
+              + "|(api|access|secret|keystore)[._-]?key|jaas\\.config)");
 
   /** A shorter secret is masked only as a whole word, since it is part of many others. */
   private static final int DISTINCTIVE_LENGTH = 6;
@@ -98,7 +100,7 @@ public final class Secrets {
     for (String secret :
         secrets.stream()
             .map(String::strip)
-            .filter(secret -> !secret.isEmpty())
+            .filter(secret -> !secret.isEmpty() && text.contains(secret))
             .sorted(Comparator.comparingInt(String::length).reversed())
             .toList()) {
       String edge = secret.length() < DISTINCTIVE_LENGTH ? "\\p{Alnum}" : "(?!)";

@@ -43,7 +43,7 @@ record ReplayedRun(
   }
 
   /** A sentence on why a replay with these programs may differ. */
-  String cause(ProgramChecksums now) {
+  String cause(ProgramChecksums now) throws IOException {
     String uncontrolled =
         "something that virtual time does not control, such as a file that a program reads or the"
             + " processor (docs/virtual-time.md).";

@@ -32,6 +32,7 @@ import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.Variation;
 import dev.assay.nemesis.FaultKinds;
+import dev.assay.report.cause.Payload;
 import dev.assay.virtual.cluster.Layout;
 import dev.assay.virtual.cluster.Support;
 import dev.assay.virtual.cluster.VirtualCluster;
@@ -315,7 +316,9 @@ final class VirtualBackend extends RealBackend {
   private static void writeTrace(EventTrace trace, TestDefinition test, RunFiles files) {
     UnaryOperator<String> mask = test.secretsMask();
     TracedEvent.write(
-        trace.events().stream().map(each -> each.withBytes(mask.apply(each.bytes()))).toList(),
+        trace.events().stream()
+            .map(each -> each.withBytes(Payload.masked(each.bytes(), mask)))
+            .toList(),
         files.events());
     OutputException.unlessWritten(
         files.programs(), () -> Files.write(files.programs(), programs(trace)));

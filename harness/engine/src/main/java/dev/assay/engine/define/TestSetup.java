@@ -18,7 +18,6 @@ import dev.assay.engine.system.Systems;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.RandomPlan;
-import dev.assay.plugin.ProtocolSystem;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.workloads.BuiltInWorkload;
 import dev.assay.workloads.Workloads;
@@ -60,12 +59,12 @@ public record TestSetup(
     return spec.withSettings(hidden(provider, spec.settings()));
   }
 
-  /** The settings, with a mask for each secret of a client. */
+  /** The settings, with a mask for each secret. */
   static Map<String, String> hidden(SystemProvider provider, Map<String, String> settings) {
     if (provider instanceof DescribedSystem described) {
       return Secrets.hide(settings, key -> described.description().secrets().includes(key));
     }
-    return Secrets.hide(settings, key -> provider instanceof ProtocolSystem && Secrets.isName(key));
+    return Secrets.hide(settings, Secrets::isName);
   }
 
   /** {@code supplied} is the user's own system, or null for the built-in one of {@code spec}. */

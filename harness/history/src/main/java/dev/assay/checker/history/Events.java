@@ -134,6 +134,9 @@ public final class Events {
   /** An exact replay has left the course of the earlier run; value: {@code detail}. */
   public static final String REPLAY_DIFFERS = "replay-differs";
 
+  /** The name of the unknown result of a run with that event. */
+  public static final String REPEATS = "repeats";
+
   /** A leader was seen; value: {@code node}, {@code epoch}. */
   public static final String LEADER = "leader";
 

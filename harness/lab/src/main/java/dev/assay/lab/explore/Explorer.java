@@ -23,6 +23,7 @@ import dev.assay.lab.explore.Outcome.Job;
 import dev.assay.lab.explore.Outcome.Purpose;
 import dev.assay.lab.explore.Outcome.Seen;
 import dev.assay.lab.suite.Waivers;
+import dev.assay.report.suite.CauseGroup;
 import dev.assay.report.suite.ExploreTable;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Wording;
@@ -65,6 +66,7 @@ public final class Explorer {
   private long started;
   private final TrialScheduler scheduler;
   private final Map<Integer, List<Entry>> crashes = new HashMap<>();
+  private final Map<Integer, ExploreTable.OnRealTime> onRealTime = new HashMap<>();
   private int errors;
   private Stopwatch written = new Stopwatch();
 
@@ -118,16 +120,47 @@ public final class Explorer {
       Watcher watcher)
       throws IOException, InterruptedException {
     var runner = new TrialRunner(target, files, sources.states, waivers, listener, watcher);
-    return search(
-        loop,
-        startup,
-        lanes,
-        mostFindings,
-        listener::ended,
-        trial ->
-            trial.diagnosis == null
-                ? runner.run(trial.job(), trial.seed(), trial.wall())
-                : new DiagnosisTrial(runner, trial.job()).run(trial.diagnosis));
+    ExploreTable table =
+        search(
+            loop,
+            startup,
+            lanes,
+            mostFindings,
+            listener::ended,
+            trial ->
+                trial.diagnosis == null
+                    ? runner.run(trial.job(), trial.seed(), trial.wall())
+                    : new DiagnosisTrial(runner, trial.job()).run(trial.diagnosis));
+    return tryOnRealTime(new RealTimeCheck(runner), loop, listener) ? write() : table;
+  }
+
+  /** Returns false if virtual time has found nothing. */
+  private boolean tryOnRealTime(RealTimeCheck check, Trials loop, Listener listener)
+      throws IOException, InterruptedException {
+    List<Finding> due =
+        Stream.concat(findings.groups().stream().map(CauseGroup::lead), findings.all().stream())
+            .distinct()
+            .filter(each -> each.waivers.isEmpty() && hosting(each).isDeterministic())
+            .toList();
+    Stopwatch watch = new Stopwatch();
+    for (Finding each : due) {
+      String why =
+          loop.cancelled()
+              ? "the search was interrupted"
+              : "the other findings took the time for that";
+      onRealTime.put(each.number, RealTimeCheck.notTried(why));
+      if (!loop.cancelled() && watch.millis() < RealTimeCheck.MOST_MILLIS) {
+        listener.ended(
+            "after the search: trying the faults of finding " + each.number + " on real time");
+        try {
+          onRealTime.put(each.number, check.of(each));
+        } catch (InterruptedRunException _) {
+          loop.cancel();
+          onRealTime.put(each.number, RealTimeCheck.notTried("the search was interrupted"));
+        }
+      }
+    }
+    return !due.isEmpty();
   }
 
   /** Like {@link #run}, with any way to execute a trial. */
@@ -353,6 +386,7 @@ public final class Explorer {
             .map(each -> each.reason() + " (until " + each.until() + ")")
             .collect(Collectors.joining("; ")),
         finding.symptom(),
-        List.of());
+        List.of(),
+        onRealTime.get(finding.number));
   }
 }

@@ -237,7 +237,7 @@ final class Findings implements TrialSource {
   }
 
   /** One bug can appear as several anomalies of the same guarantee. */
-  private static String guarantee(Outcome outcome) {
+  static String guarantee(Outcome outcome) {
     return outcome.anomaly().replaceFirst(":.*", "");
   }
 

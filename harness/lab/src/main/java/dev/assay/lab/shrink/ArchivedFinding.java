@@ -5,7 +5,9 @@ import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.run.Secrets;
 import dev.assay.engine.NoInputException;
+import dev.assay.engine.ProgramChecksums;
 import dev.assay.engine.Stopwatch;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.shrink.ProgramList.Place;
@@ -14,13 +16,14 @@ import dev.assay.report.cause.DecidingMoment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.ZipEntry;
@@ -61,27 +64,39 @@ public record ArchivedFinding(RunFiles files, List<String> changed, String odds)
       RunFiles files = new RunFiles(Files.createDirectories(folder.resolve(".run")));
       Files.write(
           files.trail(), NoInputException.unlessRead(archive, () -> bytes(zip, "hashes.bin")));
+      boolean packed =
+          own.isEmpty() && !list.description().isEmpty() && !isInCurrentFolder(zip, list);
       String file =
-          !own.isEmpty() || list.description().isEmpty() ? own : description(zip, list, folder);
-      Path here = Path.of(file).toAbsolutePath().resolveSibling("");
-      RunSpecJson.write(files.run(), local(run, file, list));
-      List<String> changed = new ArrayList<>();
-      for (Program each : list.programs()) {
-        Optional<Path> found =
-            each.place() != Place.ELSEWHERE
-                ? Optional.of(here.resolve(each.name()))
-                : ProgramList.find(each.name());
-        boolean same =
-            found.isPresent()
-                && Files.isRegularFile(found.get())
-                && ProgramList.checksum(found.get()).equals(each.sha256());
-        if (!same && (each.place() != Place.ELSEWHERE || each.onPath() >= 0)) {
-          changed.add(each.name());
-        }
-      }
+          packed ? description(zip, list, folder) : own.isEmpty() ? list.description() : own;
+      RunSpecJson.write(files.run(), local(run, file, list, packed ? List.of() : list.added()));
+      List<String> changed =
+          changed(list, Path.of(file).toAbsolutePath().resolveSibling(""), files);
       return new ArchivedFinding(
           files, changed, NoInputException.unlessRead(archive, () -> odds(zip, files)));
     }
+  }
+
+  /** Also gives the run the checksums with which a replay that differs is compared. */
+  private static List<String> changed(ProgramList list, Path here, RunFiles files)
+      throws IOException {
+    List<String> changed = new ArrayList<>();
+    ProgramChecksums checksums = new ProgramChecksums();
+    for (Program each : list.programs()) {
+      Optional<Path> found =
+          each.place() != Place.ELSEWHERE
+              ? Optional.of(here.resolve(each.name()))
+              : ProgramList.find(each.name());
+      boolean same =
+          found.isPresent()
+              && Files.isRegularFile(found.get())
+              && ProgramChecksums.sha256(found.get()).equals(each.sha256());
+      if (!same && (each.place() != Place.ELSEWHERE || each.onPath() >= 0)) {
+        changed.add(each.name());
+      }
+      checksums.add(Path.of(each.name()), each.sha256());
+    }
+    checksums.write(files.checksums());
+    return changed;
   }
 
   private static String odds(ZipFile zip, RunFiles files) throws IOException {
@@ -125,17 +140,39 @@ public record ArchivedFinding(RunFiles files, List<String> changed, String odds)
     return new String(bytes(zip, name), StandardCharsets.UTF_8);
   }
 
-  /** The current folder's description if it equals the archive's, or else a copy with its files. */
+  /** Whether the current folder has the archive's description, with any text for each mask. */
+  private static boolean isInCurrentFolder(ZipFile zip, ProgramList list) throws IOException {
+    String packed =
+        NoInputException.unlessRead(Path.of(zip.getName()), () -> text(zip, "assay.yaml"));
+    Path file = Path.of(list.description());
+    if (!Files.isRegularFile(file) || Files.size(file) > LARGEST_FILE) {
+      return false;
+    }
+    String current = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    List<String> parts = List.of(packed.split(Secrets.MASK, -1));
+    int end = 0;
+    for (String part : parts) {
+      int start = current.indexOf(part, end);
+      if (start < 0) {
+        return false;
+      }
+      end = start + part.length();
+    }
+    return current.startsWith(parts.getFirst())
+        && current.endsWith(parts.getLast())
+        && (parts.size() > 1 || end == current.length());
+  }
+
+  /** Unpacks the description with its files. */
   private static String description(ZipFile zip, ProgramList list, Path folder) throws IOException {
     Path archive = Path.of(zip.getName());
+    EnvironmentException.refuse(
+        list.incomplete(),
+        ("the finding needs a secret or a path that was removed from its description: run the"
+                + " command in the folder that has %s, or pass that with --file")
+            .formatted(list.description()));
     byte[] text = NoInputException.unlessRead(archive, () -> bytes(zip, "assay.yaml"));
     Path file = inside(archive, folder, list.description());
-    Path current = Path.of(list.description());
-    if (Files.isRegularFile(current)
-        && Files.size(current) == text.length
-        && Arrays.equals(Files.readAllBytes(current), text)) {
-      return list.description();
-    }
     Files.write(file, text);
     long room = LARGEST_FILE;
     for (Program each :
@@ -169,15 +206,33 @@ public record ArchivedFinding(RunFiles files, List<String> changed, String odds)
         .startsWith(folder.toAbsolutePath().normalize().resolve("server"))) {
       throw NoInputException.of(archive, new IOException("it names a file outside its folder"));
     }
-    Files.createDirectories(place.resolveSibling(""));
+    try {
+      Files.createDirectories(place.resolveSibling(""));
+      if (Files.isDirectory(place) || place.endsWith(HERE)) {
+        throw new FileAlreadyExistsException(name);
+      }
+    } catch (FileAlreadyExistsException _) {
+      throw NoInputException.of(archive, new IOException("it gives a file the name of a folder"));
+    }
     return place;
   }
 
-  /** Each hidden folder of the {@code PATH} that had a program becomes the one that has it here. */
-  private static RunDescription local(RunDescription run, String file, ProgramList list) {
+  /**
+   * Each hidden folder of the {@code PATH} that had a program becomes the one that has it here. Any
+   * other, which may have had a wrapper script, becomes this machine's of the same place and
+   * length.
+   */
+  private static RunDescription local(
+      RunDescription run, String file, ProgramList list, List<String> unneeded) {
     Map<String, String> hosted = new TreeMap<>(run.hosted());
     List<String> path =
         new ArrayList<>(List.of(hosted.getOrDefault(FindingArchive.PATH, "").split(":", -1)));
+    String[] own = Objects.toString(System.getenv("PATH"), "").split(":", -1);
+    for (int at = 0; at < Math.min(own.length, path.size()); at++) {
+      if (path.get(at).equals(FindingArchive.dashes(own[at]))) {
+        path.set(at, own[at]);
+      }
+    }
     for (Program each : list.programs()) {
       if (each.onPath() >= 0 && each.onPath() < path.size()) {
         ProgramList.find(each.name())
@@ -190,7 +245,9 @@ public record ArchivedFinding(RunFiles files, List<String> changed, String odds)
           .filter(_ -> hosted.containsKey(FindingArchive.HIDDEN + name))
           .ifPresent(value -> hosted.put(RunDescription.VARIABLE + name, value));
     }
-    RunSpec spec = run.spec().withOwn(run.spec().own().withFile(file));
+    Map<String, String> settings = new TreeMap<>(run.spec().settings());
+    settings.keySet().removeAll(unneeded);
+    RunSpec spec = run.spec().withSettings(settings).withOwn(run.spec().own().withFile(file));
     return new RunDescription(
         spec,
         run.faultWords(),

@@ -1,6 +1,7 @@
 package dev.assay.lab.shrink;
 
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
@@ -8,6 +9,8 @@ import dev.assay.core.runner.OperationChoice;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
+import dev.assay.engine.StalledRunException;
+import dev.assay.engine.UsageException;
 import dev.assay.engine.Variation;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.engine.define.TestSetup;
@@ -18,10 +21,12 @@ import dev.assay.lab.shrink.ExactRuns.Attempt;
 import dev.assay.lab.shrink.ExactRuns.Variant;
 import dev.assay.report.cause.DecidingMoment;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -136,14 +141,40 @@ public record Diagnosis(Trials trials, Path out, RunListener listener, Consumer<
     }
   }
 
+  private boolean repeats(
+      ExactRuns runs, Variant variant, Map<String, String> settings, String hash)
+      throws IOException, InterruptedException {
+    ShrinkCandidate other =
+        variant.candidate().with(variant.candidate().spec().withSettings(settings));
+    try {
+      Optional<Attempt> again = runs.run(new Variant(other, variant.variation()));
+      return again.isPresent() && again.get().hash().equals(hash);
+    } catch (InterruptedRunException _) {
+      trials.cancel();
+      return false;
+    } catch (UsageException | EnvironmentException | UncheckedIOException | StalledRunException _) {
+      // The system does not even accept the stand-ins.
+      return false;
+    }
+  }
+
   private Result kept(ExactShrinker shrinker, ExactRuns runs, @Nullable Path folder)
-      throws IOException {
+      throws IOException, InterruptedException {
     Attempt best = shrinker.best();
+    String hash = best.hash();
+    PackedValues values =
+        PackedValues.of(
+            best.run().result().spec(),
+            settings -> !trials.cancelled() && repeats(runs, best.variant(), settings, hash));
     RunResult run = ExactRuns.keep(best, folder == null ? ExactRuns.freeName(out, best) : folder);
     RunSpec spec = run.spec();
-    new FindingArchive(
-            run.files(), TestSetup.of(spec).test(spec, List.of(), List.of()).secretsMask())
-        .write();
+    List<String> secrets = TestSetup.of(spec).test(spec, List.of(), List.of()).secrets();
+    List<String> packed = new FindingArchive(run.files(), secrets, values).write();
+    if (!packed.isEmpty()) {
+      listener.notice(
+          "%s has the values of these settings and variables (see its %s): %s"
+              .formatted(run.files().archive(), FindingArchive.VALUES, String.join(", ", packed)));
+    }
     if (Files.exists(run.files().nearestValid().run())) {
       var _ = RecordedRun.rewrite(run.files().nearestValid().folder(), spec.own().plugin());
     }

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,7 +49,7 @@ final class ExactRuns implements AutoCloseable {
   }
 
   /** A finished run; its {@code variant} names the operations that it has sent. */
-  record Attempt(Variant variant, Run.Checked run, Optional<Guarantee> violation) {
+  record Attempt(Variant variant, Run.Checked run, Optional<Guarantee> violation, String hash) {
     List<Entry> history() {
       return run.history();
     }
@@ -106,13 +107,9 @@ final class ExactRuns implements AutoCloseable {
       RunFiles.delete(out);
       return Optional.empty();
     }
-    run.result().judgement().guarantees().stream()
-        .flatMap(each -> Stream.ofNullable(each.details().get(GapExcuses.DETAIL)))
-        .findFirst()
-        .filter(_ -> !metGap.getAndSet(true))
-        .ifPresent(gap ->
-            outer.notice("a run has no verdict because of a gap of --cluster virtual: " + gap));
-    Variation executed = Variation.of(RunSpecJson.read(run.result().files().run()).hosted());
+    reportGap(run.result());
+    Map<String, String> hosted = RunSpecJson.read(run.result().files().run()).hosted();
+    Variation executed = Variation.of(hosted);
     Optional<Guarantee> violation =
         RunFindings.violations(run.result().judgement()).stream()
             .filter(it -> guarantee.isEmpty() || it.name().equals(guarantee))
@@ -120,7 +117,21 @@ final class ExactRuns implements AutoCloseable {
     if (violation.isEmpty() && executed.branch() == null) {
       RunFiles.delete(out);
     }
-    return Optional.of(new Attempt(new Variant(variant.candidate, executed), run, violation));
+    return Optional.of(
+        new Attempt(
+            new Variant(variant.candidate, executed),
+            run,
+            violation,
+            hosted.getOrDefault(RunDescription.HASH, "")));
+  }
+
+  private void reportGap(RunResult run) {
+    run.judgement().guarantees().stream()
+        .flatMap(each -> Stream.ofNullable(each.details().get(GapExcuses.DETAIL)))
+        .findFirst()
+        .filter(_ -> !metGap.getAndSet(true))
+        .ifPresent(gap ->
+            outer.notice("a run has no verdict because of a gap of --cluster virtual: " + gap));
   }
 
   /** A folder for a run among the others in a results folder. */

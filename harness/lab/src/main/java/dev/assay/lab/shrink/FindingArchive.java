@@ -9,6 +9,7 @@ import dev.assay.engine.define.RecordedRun;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.shrink.ProgramList.Place;
 import dev.assay.lab.shrink.ProgramList.Program;
+import dev.assay.plugin.description.DescribedValues;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +27,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes a run's {@code finding.zip}, without secrets and without the paths of this machine. {@link
- * ArchivedFinding} reads it.
+ * Writes a run's {@code finding.zip}, without secrets, the paths of this machine, and the values
+ * that a replay does not need. {@link ArchivedFinding} reads it.
  */
 final class FindingArchive {
   static final String PATH = RunDescription.VARIABLE + "PATH";
@@ -41,21 +41,32 @@ final class FindingArchive {
 
   private static final int LONGEST_SCRIPT = 1 << 20;
 
+  /** Lists the packed values of the settings and the environment. */
+  static final String VALUES = "values.txt";
+
   private final RunFiles files;
-  private final UnaryOperator<String> secrets;
+  private final List<String> secrets;
+  private final PackedValues values;
   private final RunDescription run;
   private final Path description;
   private final Path here;
   private final List<String> path;
   private final Pattern folders;
 
-  FindingArchive(RunFiles files, UnaryOperator<String> secrets) throws IOException {
+  FindingArchive(RunFiles files, List<String> secrets, PackedValues values) throws IOException {
     this.files = files;
-    this.secrets = secrets;
+    this.values = values;
     this.run = RunSpecJson.read(files.run());
     this.description = Path.of(run.spec().own().file());
     this.here = description.toAbsolutePath().normalize().resolveSibling("");
     this.path = List.of(run.hosted().getOrDefault(PATH, "").split(":", -1));
+    // A word that is in the name of the system or of a program cannot be kept secret.
+    String names =
+        Files.readAllLines(files.programs()).stream()
+            .map(it -> it.startsWith("/") ? it.substring(it.lastIndexOf('/') + 1) : it)
+            .collect(Collectors.joining("\n", run.spec().system() + "\n" + fileName() + "\n", ""));
+    this.secrets =
+        secrets.stream().filter(it -> Secrets.masked(names, List.of(it)).equals(names)).toList();
     Stream<String> properties =
         Stream.of("user.home", "user.dir", "assay.home", "java.home").map(System::getProperty);
     Stream<String> used =
@@ -78,16 +89,21 @@ final class FindingArchive {
                 .collect(Collectors.joining("|", "(?<![\\w./-])(?:", ")(?![\\w.@+-])")));
   }
 
-  /** A folder becomes dashes of its length, so that traced bytes keep their offsets. */
   private String hidden(String text) {
-    return folders.matcher(secrets.apply(text)).replaceAll(found -> dashes(found.group()));
+    return withoutFolders(Secrets.masked(text, secrets));
   }
 
-  private static String dashes(String folder) {
+  /** A folder becomes dashes of its length, so that traced bytes keep their offsets. */
+  private String withoutFolders(String text) {
+    return folders.matcher(text).replaceAll(found -> dashes(found.group()));
+  }
+
+  static String dashes(String folder) {
     return "/" + "-".repeat(Math.max(0, folder.length() - 1));
   }
 
-  void write() throws IOException {
+  /** Returns the keys of the values that it has packed. */
+  List<String> write() throws IOException {
     RunFiles copy = new RunFiles(Files.createDirectory(files.folder().resolve(".archive")));
     try {
       if (Files.exists(files.nearestValid().run())) {
@@ -98,13 +114,36 @@ final class FindingArchive {
       for (Program each : ProgramList.of(files, here, path)) {
         programs.add(withCopy(each, programs.size(), copy));
       }
+      Map<String, String> settings = portable(run).spec().settings();
+      List<String> added =
+          settings.keySet().stream()
+              .filter(key -> !run.spec().settings().containsKey(key))
+              .toList();
       ResultFiles.writeJson(
-          copy.folder().resolve(ProgramList.FILE), new ProgramList(fileName(), programs));
+          copy.folder().resolve(ProgramList.FILE),
+          new ProgramList(fileName(), programs, added, !writeDescription(copy)));
+      Map<String, String> packed = new TreeMap<>(values.packed());
+      packed.keySet().removeIf(key -> Secrets.MASK.equals(settings.get(key)));
+      Files.write(
+          copy.folder().resolve(VALUES),
+          packed.entrySet().stream().map(it -> it.getKey() + "=" + hidden(it.getValue())).toList());
       copyRun(files, copy, "" + files.archive().getFileName());
       zip(copy.folder());
+      return List.copyOf(packed.keySet());
     } finally {
       RunFiles.delete(copy.folder());
     }
+  }
+
+  /** Returns false if the copy lacks something that a replay needs. */
+  private boolean writeDescription(RunFiles to) throws IOException {
+    if (values.described().isEmpty()) {
+      return true;
+    }
+    DescribedValues.Copy copy =
+        values.described().get().without(portable(run).spec().settings().keySet(), this::hidden);
+    Files.writeString(to.description(), copy.text());
+    return copy.complete();
   }
 
   private String fileName() {
@@ -130,20 +169,27 @@ final class FindingArchive {
 
   /** The report is written anew, since it holds some of the files in compressed form. */
   private void copyRun(RunFiles from, RunFiles to, String replayed) throws IOException {
-    for (Path file :
-        List.of(from.history(), from.events(), from.states(), from.moment(), from.description())) {
+    for (Path file : List.of(from.history(), from.events(), from.states())) {
       if (Files.exists(file)) {
-        Files.writeString(to.folder().resolve(file.getFileName()), hidden(Files.readString(file)));
+        Files.write(
+            to.folder().resolve(file.getFileName()),
+            Files.readAllLines(file).stream()
+                .map(line -> JsonTexts.changed(line, this::hidden))
+                .toList());
       }
     }
+    if (Files.exists(from.moment())) {
+      Files.writeString(to.moment(), withoutFolders(Files.readString(from.moment())));
+    }
     Files.copy(from.trail(), to.trail());
-    Files.writeString(to.run(), hidden(RunSpecJson.toText(portable(RunSpecJson.read(from.run())))));
+    Files.writeString(
+        to.run(), withoutFolders(RunSpecJson.toText(portable(RunSpecJson.read(from.run())))));
     var _ =
         RecordedRun.rewrite(
             to.folder(), run.spec().own().plugin(), _ -> "assay run --replay " + replayed);
   }
 
-  /** A setting with a path becomes a secret, which the replay then asks for. */
+  /** A setting with a path or a secret in it becomes a secret, which the replay then asks for. */
   private RunDescription portable(RunDescription own) {
     Map<String, String> hosted = new TreeMap<>(own.hosted());
     own.hosted()
@@ -163,21 +209,20 @@ final class FindingArchive {
             .map(it -> it.isEmpty() || ProgramList.isSystem(it) ? it : dashes(it))
             .collect(Collectors.joining(":")));
     Map<String, String> settings = new TreeMap<>(own.spec().settings());
-    settings.replaceAll(
-        (_, value) -> value.matches("/.+") && !ProgramList.isSystem(value) ? Secrets.MASK : value);
+    settings.replaceAll((_, value) ->
+        (value.matches("/.+") && !ProgramList.isSystem(value)) || !hidden(value).equals(value)
+            ? Secrets.MASK
+            : value);
+    settings.putAll(values.replaced());
+    Map<String, String> versions = new TreeMap<>(own.versions());
+    versions.replaceAll((_, version) -> hidden(version));
     String plugin = Objects.toString(Path.of(own.spec().own().plugin()).getFileName(), "");
     RunSpec spec =
         own.spec()
             .withSettings(settings)
             .withOwn(own.spec().own().withFile(fileName()).withPlugin(plugin));
     return new RunDescription(
-        spec,
-        own.faultWords(),
-        own.started(),
-        own.versions(),
-        own.plan(),
-        own.unavailable(),
-        hosted);
+        spec, own.faultWords(), own.started(), versions, own.plan(), own.unavailable(), hosted);
   }
 
   private void zip(Path folder) throws IOException {

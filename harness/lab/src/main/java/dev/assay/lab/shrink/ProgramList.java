@@ -1,18 +1,16 @@
 package dev.assay.lab.shrink;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.RunFiles;
 import dev.assay.engine.ProgramChecksums;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,15 +20,24 @@ import java.util.regex.Pattern;
  * An archive's {@code programs.json}: the programs, libraries and scripts that the run used.
  *
  * @param description the name of the description file; empty for a built-in system
+ * @param added the run's settings that only replace the values which the packed description lacks
+ * @param incomplete whether that description lacks more than those; older archives do not say
  */
-record ProgramList(String description, List<Program> programs) {
+record ProgramList(
+    String description,
+    List<Program> programs,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> added,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean incomplete) {
   static final String FILE = "programs.json";
 
   /** The folders that are the same on any machine, and so reveal nothing. */
   private static final Pattern SYSTEM = Pattern.compile("/(usr|s?bin|lib\\w*)(/.*)?");
 
+  private static final int LONGEST_NAME = 255;
+
   ProgramList {
-    Objects.requireNonNull(description);
+    requirePath(description);
+    added = List.copyOf(added);
     programs = List.copyOf(programs);
   }
 
@@ -53,9 +60,17 @@ record ProgramList(String description, List<Program> programs) {
   record Program(Place place, String name, String sha256, int onPath, String copy) {
     Program {
       Objects.requireNonNull(place);
-      Objects.requireNonNull(name);
+      requirePath(name);
       Objects.requireNonNull(sha256);
       Objects.requireNonNull(copy);
+    }
+  }
+
+  private static void requirePath(String name) {
+    for (Path part : Path.of(name)) {
+      Arguments.refuse(
+          part.toString().getBytes(StandardCharsets.UTF_8).length > LONGEST_NAME,
+          "a name is too long");
     }
   }
 
@@ -78,7 +93,11 @@ record ProgramList(String description, List<Program> programs) {
         int onPath = hidden ? path.indexOf("" + file.getParent()) : -1;
         all.add(
             new Program(
-                place, hidden ? "" + file.getFileName() : name, checksum(file), onPath, ""));
+                place,
+                hidden ? "" + file.getFileName() : name,
+                ProgramChecksums.sha256(file),
+                onPath,
+                ""));
       }
     }
     return all.stream().distinct().toList();
@@ -90,15 +109,5 @@ record ProgramList(String description, List<Program> programs) {
         .map(folder -> Path.of(folder, name))
         .filter(Files::isRegularFile)
         .findFirst();
-  }
-
-  static String checksum(Path file) throws IOException {
-    try (InputStream bytes = Files.newInputStream(file);
-        var in = new DigestInputStream(bytes, MessageDigest.getInstance("SHA-256"))) {
-      in.transferTo(OutputStream.nullOutputStream());
-      return HexFormat.of().formatHex(in.getMessageDigest().digest());
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException(impossible);
-    }
   }
 }

@@ -144,7 +144,9 @@ final class DescribedLauncher implements Launcher, Abilities.Containers {
       throw new UncheckedIOException(e);
     }
     Map<String, String> environment = Placeholders.environment(values);
-    description.environment.forEach((name, value) -> environment.put(name, value.fill(values)));
+    description.environment.forEach((name, value) ->
+        environment.put(
+            name, plan.settings().getOrDefault(Description.VARIABLE + name, value.fill(values))));
     return new Command(words, environment);
   }
 

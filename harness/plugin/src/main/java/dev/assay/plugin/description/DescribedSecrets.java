@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The secrets of a description: the client's options with a {@linkplain Secrets#isName secret's
- * name}, the settings that feed them, and the settings that have such a name and accept any value.
+ * The secrets of a description: the client's options and the environment's variables with a
+ * {@linkplain Secrets#isName secret's name}, the settings that feed them, and the settings that
+ * have such a name and accept any value.
  */
 public final class DescribedSecrets {
   private static final String SET = "set.";
@@ -45,6 +46,13 @@ public final class DescribedSecrets {
             add(value);
           }
         });
+    entries(top.get("environment"))
+        .forEach((name, value) -> {
+          if (Secrets.isName(name)) {
+            keys.add(Description.VARIABLE + name);
+            add(value);
+          }
+        });
     for (DescribedGroup group : groups) {
       entries(top.get("groups").get(group.name).get("set"))
           .forEach((key, value) -> {
@@ -62,7 +70,7 @@ public final class DescribedSecrets {
         });
   }
 
-  private static Map<String, YamlValue> entries(YamlValue mapping) {
+  static Map<String, YamlValue> entries(YamlValue mapping) {
     return mapping.map("(?s).*", "text", value -> value);
   }
 
@@ -82,7 +90,10 @@ public final class DescribedSecrets {
     for (DescribedGroup group : groups) {
       if (group.takes(key)) {
         String own = key.substring(group.name.length() + 1);
-        return group.description.map(it -> it.secrets().includes(own)).orElse(false);
+        return group
+            .description
+            .map(it -> it.secrets().includes(own))
+            .orElseGet(() -> Secrets.isName(own));
       }
     }
     return keys.contains(key);
@@ -144,7 +155,7 @@ public final class DescribedSecrets {
     return values;
   }
 
-  private Stream<YamlValue> allWritten() {
+  Stream<YamlValue> allWritten() {
     return all().flatMap(each -> each.written.stream()).filter(value -> !value.scalar().isEmpty());
   }
 

@@ -36,9 +36,10 @@ public record DescribedSystem(
   @Override
   public SystemDefinition define(Map<String, String> settings) {
     settings.forEach((key, value) -> {
-      if (description.groups.stream().noneMatch(group -> group.takes(key))) {
-        description.placeholders.check(
-            key.replaceFirst("^older\\.", ""), value, description.secrets().includes(key));
+      String plain = key.replaceFirst("^older\\.", "");
+      if (description.groups.stream().noneMatch(group -> group.takes(key))
+          && !description.isVariable(plain)) {
+        description.placeholders.check(plain, value, description.secrets().includes(key));
       }
     });
     Map<String, String> global = description.placeholders.global(settings);

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 
 /** A description file that was read and checked. docs/schema/description.json is its schema. */
 public final class Description {
+  /** A setting of this prefix and a variable's name replaces that entry of {@code environment}. */
+  static final String VARIABLE = "env.";
+
   /** The keys that the top level shares with inline groups. */
   static final String SERVER_KEYS =
       "version port command programs environment files settings lists hooks client claims image"
@@ -55,6 +58,7 @@ public final class Description {
   final Bounds bounds;
   final List<DescribedGroup> groups;
 
+  final YamlValue top;
   private final DescribedSecrets secrets;
   private final Defaults defaults;
   private final YamlValue workloads;
@@ -97,6 +101,7 @@ public final class Description {
   /** Reads the top level or an inline group, whose placeholders may name these groups. */
   Description(YamlValue top, String name, List<String> groupNames) {
     this.name = name;
+    this.top = top;
     port = top.get("port").integer(1, 65_535);
     placeholders = new Placeholders(top, port, groupNames);
     Map<String, String> global = placeholders.global(Map.of());
@@ -280,6 +285,12 @@ public final class Description {
 
   public DescribedSecrets secrets() {
     return secrets;
+  }
+
+  /** Whether a run's setting replaces an entry of {@code environment}. */
+  boolean isVariable(String setting) {
+    return setting.startsWith(VARIABLE)
+        && environment.containsKey(setting.substring(VARIABLE.length()));
   }
 
   public Defaults defaults() {

@@ -33,6 +33,10 @@ final class DescribedSecretsTest {
         "password: '{{ set.pw }}fish'\nsettings: {pw: [tuna, tunas]}",
         "user: u\nsettings: {admin-password: tunafish}",
         "producer.sasl.jaas.config: Plain required password=\"tunafish\";",
+        "user: u\nsettings: {dbpassword: tunafish}",
+        "user: u\nsettings: {api-token: tunafish}",
+        "user: u\nenvironment: {DB_PASSWORD: tunafish}",
+        "user: u\nenvironment: {AWS_SECRET_ACCESS_KEY: '{{set.a}}'}\nsettings: {a: tunafish}",
         "consumer.ssl.key.password: tunafish",
         "consumer.ssl.keystore.key: tunafish"
       })

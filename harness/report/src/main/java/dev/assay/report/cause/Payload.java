@@ -1,9 +1,11 @@
 package dev.assay.report.cause;
 
+import dev.assay.core.run.Secrets;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
@@ -12,7 +14,7 @@ import java.util.zip.Inflater;
  * parses as MessagePack or Protocol Buffers is shown as fields; that is a guess. The rest is
  * hexadecimal, with a dot for each run of zeros. All bytes are strings, one character for each.
  */
-final class Payload {
+public final class Payload {
   private static final int LONGEST = 500;
   private static final int LEAST_WORD = 4;
   private static final int MOST_INFLATED = 256 << 10;
@@ -29,6 +31,12 @@ final class Payload {
     Optional<String> inflated = inflated(bytes);
     String text = inflated.map(plain -> "zlib: " + plain(plain)).orElseGet(() -> plain(bytes));
     return text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text;
+  }
+
+  /** Applies a mask to the bytes, and drops them if it would change their inflated content. */
+  public static String masked(String bytes, UnaryOperator<String> mask) {
+    boolean hides = inflated(bytes).filter(plain -> !mask.apply(plain).equals(plain)).isPresent();
+    return hides ? Secrets.MASK : mask.apply(bytes);
   }
 
   /** The content of the zlib stream near the start, if there is one. */

@@ -90,6 +90,14 @@ public record ExplorePage(ExploreTable table, Html html) {
                 finding.foundBy(),
                 Wording.count(finding.hits(), "trial"),
                 finding.state()));
+    ExploreTable.OnRealTime real = finding.realTime();
+    if (real != null) {
+      html.open("p").leaf("b", "On real time:").text(" " + real.text() + ". ");
+      if (!real.report().isEmpty()) {
+        html.leaf("a", "The report of that run", "href", real.report());
+      }
+      html.close();
+    }
     boolean live = finding.crash().isEmpty();
 
     if (!live) {

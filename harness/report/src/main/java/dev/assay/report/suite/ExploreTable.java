@@ -38,7 +38,8 @@ public record ExploreTable(
    * A violation, seen in {@code hits} trials. Its status is unknown for a missed deadline that did
    * not recur. {@code report} is its smallest run's page, relative to the search's folder. {@code
    * crash} and {@code lastCalls} describe a computed crash state, and are empty for a live trial.
-   * {@code waiver} is why it is waived, or empty.
+   * {@code waiver} is why it is waived, or empty. {@code realTime} is null unless virtual time
+   * found it.
    */
   public record Finding(
       int number,
@@ -56,7 +57,8 @@ public record ExploreTable(
       List<String> lastCalls,
       String waiver,
       Symptom symptom,
-      List<Related> related) {
+      List<Related> related,
+      @Nullable OnRealTime realTime) {
     private boolean sure() {
       return status == Status.INVALID;
     }
@@ -88,9 +90,19 @@ public record ExploreTable(
           lead.lastCalls,
           lead.waiver,
           lead.symptom,
-          group.others().stream().map(each -> new Related(group.why(each), each)).toList());
+          group.others().stream().map(each -> new Related(group.why(each), each)).toList(),
+          lead.realTime);
     }
   }
+
+  /**
+   * What a finding's faults did on real time.
+   *
+   * @param result {@code appeared}, {@code not-appeared}, {@code inconclusive} or {@code not-tried}
+   * @param text the same as a clause, with the reason
+   * @param report the page of that run, if it was kept; else empty
+   */
+  public record OnRealTime(String result, String text, String report) {}
 
   /**
    * A finding that probably has the same cause as the one that lists it; {@code why} is a clause.
