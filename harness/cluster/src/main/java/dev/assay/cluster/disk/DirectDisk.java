@@ -294,11 +294,6 @@ public final class DirectDisk {
     return result;
   }
 
-  /** Runs the listener at each power loss, after the node has died. */
-  public void onPowerLoss(Runnable listener) {
-    calls.onLoss(listener);
-  }
-
   public int makeFolder(String name, int mode) {
     return vacancy(name) != 0 ? vacancy(name) : calls.mkdir("/" + name, mode);
   }

@@ -59,8 +59,6 @@ final class FaultyDisk implements FuseOperations {
   /** The hidden paths of open files, by their former paths, until those are looked up again. */
   private final Map<String, BackingFolder.Hiding> justHidden = new HashMap<>();
 
-  private Runnable afterLoss = () -> {};
-
   private long lastHandle;
 
   private boolean used;
@@ -182,12 +180,7 @@ final class FaultyDisk implements FuseOperations {
   synchronized LostChanges lose(DiskLoss loss, long seed) throws IOException {
     journal.end();
     justHidden.clear();
-    afterLoss.run();
     return names.lose(loss, seed);
-  }
-
-  synchronized void onLoss(Runnable listener) {
-    afterLoss = listener;
   }
 
   synchronized void evictDroppedPages() throws IOException {

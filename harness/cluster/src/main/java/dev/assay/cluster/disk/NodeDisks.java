@@ -309,11 +309,15 @@ public final class NodeDisks implements AutoCloseable {
         if (!atOnce) {
           blockSyncs(action);
         }
-        return processes.killRunning(
-            action, () -> action.nodes().forEach(name -> disk(name).power().cut()));
+        return processes.killRunning(action, () -> action.nodes().forEach(this::switchOff));
       } finally {
         steady(action);
       }
+    }
+
+    private void switchOff(String node) {
+      disk(node).power().cut();
+      processes.node(node).powerOff();
     }
 
     private Evidence powerLoss(FaultAction action) throws IOException, InterruptedException {

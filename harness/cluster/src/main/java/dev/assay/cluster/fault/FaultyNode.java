@@ -99,6 +99,9 @@ public interface FaultyNode {
   /** The running image and command, as the host reports them; empty if the node is down. */
   String program() throws IOException;
 
+  /** Called at a power loss, right after the signal that kills it. Must not block. */
+  default void powerOff() {}
+
   /** Switches to the version under test at the next start. */
   void upgrade() throws IOException;
 

@@ -103,6 +103,23 @@ public final class Layout {
     return new Command(rest, all);
   }
 
+  /** The files of {@code /sys}: one processor, no huge pages, and the interfaces' folders. */
+  private static Map<String, String> hardware() {
+    Map<String, String> files = new TreeMap<>();
+    String processors = "/sys/devices/system/cpu/";
+    for (String name : List.of("online", "possible", "present", "kernel_max")) {
+      files.put(processors + name, "0\n");
+    }
+    for (String name :
+        List.of("core_id", "physical_package_id", "thread_siblings_list", "core_siblings_list")) {
+      files.put(processors + "cpu0/topology/" + name, "0\n");
+    }
+    files.put("/sys/kernel/mm/transparent_hugepage/enabled", "always madvise [never]\n");
+    files.put("/sys/class/net/lo/type", "772\n");
+    files.put("/sys/class/net/eth0/type", "1\n");
+    return files;
+  }
+
   /** {@code named} are the texts whose paths below {@code /tmp} the guests need. */
   RootFolder root(List<PlannedNode> planned, List<String> named) throws IOException {
     Set<String> shared = new TreeSet<>();
@@ -111,7 +128,8 @@ public final class Layout {
         .forEach(found -> shared.add(found.group(1)));
     shared.removeAll(Set.of(".", ".."));
     StringBuilder hosts =
-        new StringBuilder("127.0.0.1 localhost\n" + SUBNET + "1 " + HELPERS + "\n");
+        new StringBuilder(
+            "127.0.0.1 localhost\n::1 localhost ip6-localhost\n" + SUBNET + "1 " + HELPERS + "\n");
     planned.forEach(node -> hosts.append(node.plan().listenHost() + " " + node.name() + "\n"));
     Map<String, String> files = new TreeMap<>();
     files.put("/etc/hosts", hosts.toString());
@@ -119,11 +137,7 @@ public final class Layout {
     files.put("/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files\n");
     files.put("/etc/passwd", "%s:x:%s:%<s::/tmp:/bin/sh\n".formatted(HELPERS, Namespaces.USER));
     files.put("/etc/group", "%s:x:%s:\n".formatted(HELPERS, Namespaces.USER));
-    files.put("/proc/cpuinfo", "processor\t: 0\n");
-    files.put(
-        "/proc/meminfo", "MemTotal: 4194304 kB\nMemFree: 3145728 kB\nMemAvailable: 3145728 kB\n");
-    files.put("/sys/devices/system/cpu/online", "0\n");
-    files.put("/sys/devices/system/cpu/possible", "0\n");
+    files.putAll(hardware());
     DescriptionFolder description =
         file.isEmpty()
             ? null

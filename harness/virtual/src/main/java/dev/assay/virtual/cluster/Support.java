@@ -46,7 +46,7 @@ public final class Support {
       try {
         namespaces.open(
             new RootFolder(folder, folder, Set.of(), Map.of(), null), List.of("n"), List.of());
-        var _ = namespaces.add("n", Layout.ip(1));
+        var _ = namespaces.add("n");
         return "";
       } finally {
         RunFiles.delete(folder);

@@ -63,9 +63,6 @@ final class VirtualNode implements FaultyNode {
     this.node = node;
     this.guest = guest;
     this.disk = disk;
-    if (disk != null) {
-      disk.onPowerLoss(guest.host::reboot);
-    }
 
     this.shared = shared;
     this.version = node.first(shared.planned);
@@ -205,6 +202,7 @@ final class VirtualNode implements FaultyNode {
       // The exit's own task may not have run yet, and the history must have the exit first.
       life.exited();
     }
+    guest.powerOn();
     shared.kernel.trace.starting(guest, data());
     Command command = configure();
     Pipe input = new Pipe();
@@ -230,6 +228,11 @@ final class VirtualNode implements FaultyNode {
     Map<String, String> variables = new TreeMap<>(command.environment());
     variables.put("ASSAY_NODE", name());
     return shared.layout.hosted(command.words(), variables);
+  }
+
+  @Override
+  public void powerOff() {
+    guest.powerOff();
   }
 
   @Override

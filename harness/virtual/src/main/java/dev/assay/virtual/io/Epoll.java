@@ -39,14 +39,14 @@ public final class Epoll extends VirtualFile {
       if (key.file.isClosed()) {
         interests.remove(key);
         candidates.remove(this);
-      } else if ((changes & events) != 0) {
+      } else if ((withNormal(changes) & events) != 0) {
         candidates.add(this);
         changed(IN);
       }
     }
 
     int ready() {
-      return key.file.readiness() & events;
+      return withNormal(key.file.readiness()) & events;
     }
   }
 

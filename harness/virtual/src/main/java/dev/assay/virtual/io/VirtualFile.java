@@ -23,6 +23,11 @@ public abstract class VirtualFile {
   private int references;
   private boolean closed;
 
+  /** Adds POLLRDNORM and POLLWRNORM, which mean the same as {@link #IN} and {@link #OUT}. */
+  public static int withNormal(int events) {
+    return events | (events & (IN | OUT)) << 6;
+  }
+
   /** The events of {@code poll} that hold now. */
   public abstract int readiness();
 

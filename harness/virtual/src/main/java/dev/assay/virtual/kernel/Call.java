@@ -2,6 +2,7 @@ package dev.assay.virtual.kernel;
 
 import dev.assay.virtual.io.VirtualFile;
 import dev.assay.virtual.linux.Bytes;
+import dev.assay.virtual.linux.ClockPage;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.Registers;
 import dev.assay.virtual.linux.Sys;
@@ -32,6 +33,9 @@ final class Call implements IntConsumer {
   /** What a signal does to a wait: it is resumed if the handler has {@code SA_RESTART}. */
   static final int RESTARTABLE = -512;
 
+  /** It is resumed in any case. */
+  static final int ALWAYS_RESTARTED = -513;
+
   /** It fails with {@code EINTR}. */
   static final int INTERRUPTIBLE = -514;
 
@@ -42,7 +46,6 @@ final class Call implements IntConsumer {
 
   private static final int GETPID = Sys.number("getpid");
   private static final int SIGSUSPEND = Sys.number("rt_sigsuspend");
-  private static final int SYSCALL_BYTES = 2;
   private static final int MOST_POLL_DOUBLINGS = 10;
 
   final GuestThread thread;
@@ -59,6 +62,9 @@ final class Call implements IntConsumer {
 
   /** For the handler's own use. */
   long progress;
+
+  /** The messages that a call for several has transferred. */
+  int messages;
 
   @Nullable Object memo;
 
@@ -129,8 +135,21 @@ final class Call implements IntConsumer {
     ByteBuffer time = struct(address, 16);
     long seconds = time.getLong();
     long fraction = time.getLong();
-    Errno.require(seconds >= 0 && fraction >= 0 && fraction < SECOND, Errno.EINVAL);
+    Errno.require(seconds >= 0 && fraction >= 0 && fraction < SECOND / unit, Errno.EINVAL);
     return seconds >= FOREVER / SECOND ? FOREVER : seconds * SECOND + fraction * unit;
+  }
+
+  /** Like {@link #nanosAt}, but a {@code timeval} may have more than a million microseconds. */
+  long looseNanosAt(long address, long unit) {
+    if (address == 0 || unit == 1) {
+      return nanosAt(address, unit);
+    }
+    ByteBuffer time = struct(address, 16);
+    Errno.require(time.getLong(0) >= 0 && time.getLong(8) >= 0, Errno.EINVAL);
+    long seconds = time.getLong(0) + time.getLong(8) / (SECOND / unit);
+    return seconds < 0 || seconds >= FOREVER / SECOND
+        ? FOREVER
+        : seconds * SECOND + time.getLong(8) % (SECOND / unit) * unit;
   }
 
   static byte[] timespec(long nanos, long unit) {
@@ -184,9 +203,11 @@ final class Call implements IntConsumer {
     return new Template(tracer, thread.tid, entry);
   }
 
-  /** Copies bytes to the unused part of the stack, and returns their address. */
+  /**
+   * Copies up to two pages into the process, and returns their address. The next use replaces them.
+   */
   long scratch(byte[] bytes) {
-    long address = entry.get(Registers.RSP) - 128 - bytes.length;
+    long address = ClockPage.SCRATCH;
     put(address, bytes);
     return address;
   }
@@ -196,13 +217,9 @@ final class Call implements IntConsumer {
     if (result == PASS || result == untouched) {
       return;
     }
-    Registers next = executed && result != REPEAT ? entry : entry.with(Registers.CALL, -1);
+    Registers next = executed ? entry : entry.with(Registers.CALL, -1);
     tracer.set(
-        thread.tid,
-        result == REPEAT
-            ? next.with(Registers.RAX, number)
-                .with(Registers.RIP, entry.get(Registers.RIP) - SYSCALL_BYTES)
-            : next.with(Registers.RAX, result));
+        thread.tid, result == REPEAT ? entry.repeatingCall() : next.with(Registers.RAX, result));
   }
 
   /** Sets the deadline, at the first attempt only. */

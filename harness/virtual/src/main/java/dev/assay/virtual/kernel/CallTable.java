@@ -25,7 +25,7 @@ final class CallTable {
           sched_getscheduler sched_get_priority_max sched_get_priority_min umask lseek pread64
           preadv readahead fadvise64 access faccessat faccessat2 readlink readlinkat getcwd chdir
           fchdir getxattr lgetxattr
-          fgetxattr listxattr llistxattr flistxattr restart_syscall
+          fgetxattr listxattr llistxattr flistxattr restart_syscall shmdt setfsuid setfsgid
           """);
 
   /**
@@ -37,7 +37,8 @@ final class CallTable {
           rseq clone3 openat2 fchmodat2 epoll_pwait2 pidfd_open
           pidfd_send_signal io_uring_setup futex_waitv cachestat map_shadow_stack mseal pkey_alloc
           name_to_handle_at get_mempolicy set_mempolicy mbind perf_event_open userfaultfd bpf
-          landlock_create_ruleset sched_getattr sched_setattr
+          landlock_create_ruleset sched_getattr sched_setattr kcmp keyctl add_key request_key
+          move_pages process_madvise memfd_secret pkey_mprotect pkey_free fanotify_init
           """);
 
   private final @Nullable Handler[] handlers = new @Nullable Handler[Sys.COUNT];
@@ -58,6 +59,10 @@ final class CallTable {
     DescriptorCalls.addTo(this);
     TransferCalls.addTo(this);
     SocketCalls.addTo(this);
+    OptionCalls.addTo(this);
+    MessageCalls.addTo(this);
+    SystemVCalls.addTo(this);
+    PrivilegedCalls.addTo(this);
     PollCalls.addTo(this);
     OpenCalls.addTo(this);
     PathCalls.addTo(this);

@@ -5,9 +5,8 @@ import dev.assay.virtual.io.VirtualFile;
 import dev.assay.virtual.linux.BorrowedFile;
 import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
-import dev.assay.virtual.linux.Native;
 import dev.assay.virtual.linux.RealStat;
-import dev.assay.virtual.net.StreamSocket;
+import dev.assay.virtual.net.SocketFile;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,6 @@ final class CopyCalls {
 
   private static final int SPLICE_FLAGS = 0xf;
   private static final int SPLICE_WITHOUT_WAITING = 0x2;
-  private static final int SIGPIPE = 13;
 
   private CopyCalls() {}
 
@@ -147,7 +145,7 @@ final class CopyCalls {
     }
     if (!(from.stream == null
         || from.stream instanceof Pipe.End
-        || from.stream instanceof StreamSocket)) {
+        || from.stream instanceof SocketFile socket && socket.type == SocketFile.STREAM)) {
       return call.refuse("spliced from a descriptor that is no file, pipe or stream", Errno.EINVAL);
     }
     return copy(from, to, call.arg(4), (call.intArg(5) & SPLICE_WITHOUT_WAITING) != 0);
@@ -235,20 +233,7 @@ final class CopyCalls {
   }
 
   private static int offer(Call call, VirtualFile to, byte[] bytes) {
-    try {
-      int count = to.write(bytes);
-      if (count != VirtualFile.FULL) {
-        call.kernel.fingerprint.wrote(bytes);
-        call.thread.idlePolls = 0;
-      }
-      return count;
-    } catch (Errno refused) {
-      if (refused.code == Errno.EPIPE) {
-        Native.killThread(call.process.pid, call.thread.tid, SIGPIPE);
-        call.thread.signalled();
-      }
-      throw refused;
-    }
+    return TransferCalls.offer(call, bytes, true, part -> TransferCalls.write(call, to, part));
   }
 
   private static long store(Side to, byte[] bytes, LongUnaryOperator done) {

@@ -7,6 +7,7 @@ import dev.assay.virtual.io.VirtualFile;
 import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.RealStat;
+import dev.assay.virtual.net.SocketFile;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -165,6 +166,9 @@ final class DescriptorCalls {
     int request = call.intArg(1);
     if (file == null) {
       return controlFile(call, request);
+    }
+    if (file instanceof SocketFile socket && SocketRequests.covers(request)) {
+      return SocketRequests.answer(call, socket);
     }
     switch (request) {
       case FIONBIO -> file.nonBlocking = call.struct(call.arg(2), Integer.BYTES).getInt() != 0;

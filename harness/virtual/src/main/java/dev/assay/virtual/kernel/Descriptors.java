@@ -39,6 +39,10 @@ final class Descriptors {
         .toList();
   }
 
+  boolean has(VirtualFile file) {
+    return files.containsValue(file);
+  }
+
   void closeIf(IntPredicate closed) {
     for (int descriptor : List.copyOf(files.keySet())) {
       if (closed.test(descriptor)) {

@@ -11,15 +11,20 @@ import dev.assay.virtual.linux.ProcStatus;
 import dev.assay.virtual.linux.Template;
 import dev.assay.virtual.net.NetHost;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** One emulated computer. */
 public final class Guest {
@@ -44,8 +49,24 @@ public final class Guest {
   final List<GuestThread> ready = new ArrayList<>();
 
   private final Bounds bounds;
-  long lastInode;
+
+  /** The timers that are set, and the open {@code signalfd} files. */
+  final Set<GuestTimer> timers = new LinkedHashSet<>();
+
+  final List<SignalFile> signalFiles = new ArrayList<>();
+
+  /** The sizes of its System V segments and semaphore sets, by their ids. */
+  final Map<Long, Long> segments = new TreeMap<>();
+
+  final Map<Long, Long> semaphores = new TreeMap<>();
+
+  /** The thread that has the processor, if any. */
+  @Nullable GuestThread running;
+
+  long busyNanos;
   boolean scheduled;
+  private boolean off;
+  private byte @Nullable [] bootId;
   private Seed seed;
   private RandomGenerator choices;
   private RandomGenerator entropy;
@@ -61,11 +82,46 @@ public final class Guest {
     this.host = host;
     this.bounds = bounds;
     this.seed = seed;
-    this.clock =
-        new GuestClock(
-            kernel.timeline, kernel.epochNanos, () -> threads.forEach(GuestThread::wake));
+    this.clock = new GuestClock(kernel.timeline, kernel.epochNanos, this::clockChanged);
     this.choices = seed.fork("threads").random();
     this.entropy = seed.fork("entropy").random();
+  }
+
+  private void clockChanged() {
+    threads.forEach(GuestThread::wake);
+    timers.forEach(GuestTimer::schedule);
+  }
+
+  /** Call when its processes have been killed by a power loss. */
+  public void powerOff() {
+    off = true;
+    host.powerOff();
+  }
+
+  /** After a power loss, it starts without what was only in its memory. Any fiber may call it. */
+  public void powerOn() throws IOException {
+    if (off) {
+      off = false;
+      bootId = null;
+      kernel.root.reboot(name);
+      kernel.fibers.onDriver(this::removeObjects);
+      host.powerOn();
+    }
+  }
+
+  private void removeObjects() {
+    try {
+      nursery.removeObjects(segments.keySet(), semaphores.keySet());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    segments.clear();
+    semaphores.clear();
+  }
+
+  byte[] bootId() {
+    bootId = bootId == null ? randomBytes(16) : bootId;
+    return bootId;
   }
 
   void reseed(Seed other) {
@@ -97,7 +153,10 @@ public final class Guest {
       Job job = ready.get(at).process.job;
       chosen = job.startup != null && job.pid() < ready.get(chosen).process.job.pid() ? at : chosen;
     }
-    return ready.remove(chosen);
+    GuestProcess process = ready.get(chosen).process;
+    int main = process.mainGoesFirst ? ready.indexOf(process.threads.getFirst()) : -1;
+    process.mainGoesFirst = false;
+    return ready.remove(main < 0 ? chosen : main);
   }
 
   /** How often a program has started on it while no other was running; at least 1. */

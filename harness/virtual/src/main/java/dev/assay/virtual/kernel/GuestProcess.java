@@ -3,6 +3,7 @@ package dev.assay.virtual.kernel;
 import dev.assay.virtual.io.ByteQueue;
 import dev.assay.virtual.linux.Native;
 import dev.assay.virtual.linux.Tracer;
+import dev.assay.virtual.net.Message;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,9 +24,10 @@ final class GuestProcess {
   final int innerPid;
   final @Nullable GuestProcess parent;
   final Descriptors descriptors;
+  final Message.Credentials credentials;
   final List<GuestThread> threads = new ArrayList<>();
 
-  /** The timer of {@code alarm} under -1, and the POSIX timers under their ids. */
+  /** The interval timers under negative numbers, and the POSIX timers under their ids. */
   final Map<Integer, GuestTimer> timers = new TreeMap<>();
 
   /** The completed requests of each context for asynchronous I/O. */
@@ -39,6 +41,16 @@ final class GuestProcess {
   /** Whether it has replaced its program or ended, which a {@code vfork} waits for. */
   boolean independent;
 
+  /** Whether {@code cpuid} does not trap yet. */
+  boolean seesProcessor;
+
+  /** Whether a signal has been sent to it that its main thread has not had the chance to take. */
+  boolean mainGoesFirst;
+
+  /** The processor time of its threads, and of its children that have ended. */
+  long busyNanos;
+
+  long childrenNanos;
   long childExits;
   int signalAtParentsExit;
 
@@ -51,6 +63,8 @@ final class GuestProcess {
     this.descriptors = parent == null ? new Descriptors() : parent.descriptors.copy();
     this.hasSharedMemory = parent != null && parent.hasSharedMemory;
     this.innerPid = new GuestThread(this, pid).innerTid;
+    this.credentials = new Message.Credentials(guest.host, innerPid);
+    this.seesProcessor = parent == null || parent.seesProcessor;
     if (parent != null) {
       mappings.putAll(parent.mappings);
       mappings.values().forEach(Mapping::retain);
@@ -80,8 +94,12 @@ final class GuestProcess {
     }
   }
 
-  /** Makes its threads look for a pending signal. */
+  /**
+   * Makes its threads look for a pending signal. The first that runs takes it, and Linux prefers
+   * the main thread.
+   */
   void signalled() {
+    mainGoesFirst = threads.size() > 1;
     threads.forEach(GuestThread::signalled);
   }
 
@@ -109,9 +127,12 @@ final class GuestProcess {
     unmap();
     descriptors.closeAll();
     timers.values().forEach(GuestTimer::cancel);
+    FutexCalls.ownerDied(guest);
+    SystemVCalls.changed(guest);
     job.ended(this, status);
     if (parent != null) {
       parent.childExits++;
+      parent.childrenNanos += busyNanos + childrenNanos;
       parent.signalled();
     }
     for (GuestProcess child : guest.processes) {

@@ -9,6 +9,9 @@ final class GuestThread {
   /** SIGCHLD, SIGCONT, SIGURG and SIGWINCH. */
   private static final long IGNORED_BY_DEFAULT = 1L << 16 | 1L << 17 | 1L << 22 | 1L << 27;
 
+  private static final long FIRST_PARK_NANOS = 50_000;
+  private static final int MOST_PARK_DOUBLINGS = 8;
+
   final GuestProcess process;
   final int tid;
   final int innerTid;
@@ -22,6 +25,18 @@ final class GuestThread {
   /** The calls in a row that only looked for work. */
   int idlePolls;
 
+  /** The memo of its previous call, if it had to repeat that. */
+  @Nullable Object repeated;
+
+  /** Where it was stopped, if it spins. */
+  Spinning.@Nullable Cycle cycle;
+
+  /** The processor time that it has used, and the monotonic clock at its start. */
+  long busyNanos;
+
+  final long startedNanos;
+
+  int niceness;
   boolean waiting;
   private boolean mayHaveSignal;
 
@@ -30,9 +45,31 @@ final class GuestThread {
     this.process = process;
     this.tid = tid;
     this.innerTid = ProcStatus.of(tid).innermost("NSpid");
+    this.startedNanos = process.guest.clock.now(false);
+    this.niceness = process.guest.running == null ? 0 : process.guest.running.niceness;
     process.threads.add(this);
     process.guest.threads.add(this);
     makeReady();
+  }
+
+  /** Lets time pass in which it uses the processor. */
+  void spend(long nanos) {
+    process.guest.kernel.timeline.pass(nanos);
+    account(nanos);
+  }
+
+  private void account(long nanos) {
+    busyNanos += nanos;
+    process.busyNanos += nanos;
+    process.guest.busyNanos += nanos;
+  }
+
+  /** Lets the others run while it waits for them without a system call, each time for longer. */
+  void park() {
+    long nanos = FIRST_PARK_NANOS << Math.min(idlePolls++, MOST_PARK_DOUBLINGS);
+    account(nanos);
+    waiting = true;
+    process.guest.kernel.timeline.after(nanos, this::wake);
   }
 
   void makeReady() {
@@ -51,6 +88,11 @@ final class GuestThread {
   void signalled() {
     mayHaveSignal = true;
     wake();
+    for (SignalFile file : process.guest.signalFiles) {
+      if (process.descriptors.has(file)) {
+        file.changed(SignalFile.IN);
+      }
+    }
   }
 
   /** The pending signals, of the thread and of its process. */

@@ -2,48 +2,76 @@ package dev.assay.virtual.kernel;
 
 import dev.assay.virtual.time.Timeline;
 
-/** A timer that a process has set. It runs on the true time, whatever the clock faults. */
+/** A timer that a process has set. It follows its guest's clock, also through a clock fault. */
 final class GuestTimer {
   private static final long LEAST_INTERVAL_NANOS = 10_000;
 
-  private final Timeline timeline;
+  /** Whether an absolute time means the wall clock. A relative one never does. */
+  final boolean wall;
+
+  private final Guest guest;
   private final Runnable expiry;
+
+  /** The reading at which it expires; 0 if it is not set. */
   private long due;
+
+  private boolean onWallClock;
   private long interval;
   private long version;
 
-  GuestTimer(Timeline timeline, Runnable expiry) {
-    this.timeline = timeline;
+  GuestTimer(Guest guest, boolean wall, Runnable expiry) {
+    this.guest = guest;
+    this.wall = wall;
     this.expiry = expiry;
   }
 
-  /** With 0 or less, it expires at once. */
-  void set(long nanos, long intervalNanos) {
+  /** {@code nanos} is positive. A time in the past makes it expire at once. */
+  void set(long nanos, boolean absolute, long intervalNanos) {
     interval = intervalNanos == 0 ? 0 : Math.max(intervalNanos, LEAST_INTERVAL_NANOS);
-    due = timeline.now() + Math.clamp(nanos, 1, Call.FOREVER);
+    onWallClock = absolute && wall;
+    due = absolute ? nanos : guest.clock.now(false) + nanos;
+    guest.timers.add(this);
+    schedule();
+  }
+
+  /** Call again whenever the clock changes. */
+  void schedule() {
+    Timeline timeline = guest.kernel.timeline;
     long armed = ++version;
     timeline.at(
-        due,
+        timeline.now() + Math.clamp(guest.clock.nanosUntil(due, onWallClock), 1, Call.FOREVER),
         () -> {
           if (version == armed) {
-            due = 0;
-            if (interval > 0) {
-              set(interval, interval);
-            }
-            expiry.run();
+            expire();
           }
         });
+  }
+
+  private void expire() {
+    long late = guest.clock.now(onWallClock) - due;
+    if (late < 0) {
+      schedule();
+      return;
+    }
+    if (interval > 0) {
+      due += (late / interval + 1) * interval;
+      schedule();
+    } else {
+      cancel();
+    }
+    expiry.run();
   }
 
   void cancel() {
     version++;
     due = 0;
     interval = 0;
+    guest.timers.remove(this);
   }
 
   /** 0 if it is not set. */
   long left() {
-    return due == 0 ? 0 : Math.max(1, due - timeline.now());
+    return due == 0 ? 0 : Math.max(1, due - guest.clock.now(onWallClock));
   }
 
   long interval() {

@@ -3,12 +3,9 @@ package dev.assay.virtual.kernel;
 import dev.assay.cluster.disk.DirectDisk;
 import dev.assay.core.run.Seed;
 import dev.assay.core.system.Bounds;
-import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.ClockPage;
-import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.Namespaces;
 import dev.assay.virtual.linux.Nursery;
-import dev.assay.virtual.linux.Registers;
 import dev.assay.virtual.linux.RootFolder;
 import dev.assay.virtual.linux.Stop;
 import dev.assay.virtual.linux.Tracer;
@@ -36,7 +33,9 @@ public final class Kernel implements AutoCloseable {
   /** Reports round an event's time to the microsecond, so it may lie this far on either side. */
   private static final long ROUNDING_NANOS = 500;
 
-  private static final int SIGTRAP = 5;
+  /** A thread that only reads the time stamp counter lets the others run after this many reads. */
+  private static final int MOST_TRAPS = 1_000;
+
   private static final int SIGSEGV = 11;
 
   public final Timeline timeline;
@@ -48,6 +47,7 @@ public final class Kernel implements AutoCloseable {
   final Fifos fifos = new Fifos();
   final Fibers fibers;
   final Tracer tracer = new Tracer();
+  final PassedFiles passedFiles = new PassedFiles();
   final Templates templates = new Templates();
   final Fingerprint fingerprint;
   final RootFolder root;
@@ -63,6 +63,7 @@ public final class Kernel implements AutoCloseable {
 
   final List<Guest> guests = new CopyOnWriteArrayList<>();
   private final Namespaces namespaces = new Namespaces(tracer);
+  private final Spinning spinning = new Spinning(tracer);
   private final CallTable calls = new CallTable();
   private final Watchdog watchdog = new Watchdog(this);
   private final Seed seed;
@@ -109,8 +110,9 @@ public final class Kernel implements AutoCloseable {
 
   /** The first guest is the one that runs client programs and hooks. */
   public Guest add(String name, int ip, Bounds bounds) throws IOException {
-    Nursery nursery = namespaces.add(name, ip);
+    Nursery nursery = namespaces.add(name);
     Guest guest = new Guest(this, name, nursery, network.add(name, ip), bounds, seed.fork(name));
+    guest.host.isHarness = guests.isEmpty();
     guests.add(guest);
     return guest;
   }
@@ -202,7 +204,8 @@ public final class Kernel implements AutoCloseable {
   private void turn(Guest guest) {
     if (mayRun(guest)) {
       try {
-        run(guest.takeReady());
+        guest.running = guest.takeReady();
+        run(guest.running);
         if (network.isOverfull()) {
           throw new Gap("filled the network's " + (Network.MOST_BYTES >> 20) + " MiB of buffers");
         }
@@ -212,57 +215,73 @@ public final class Kernel implements AutoCloseable {
         halt(new Halt(guest, Watchdog.gap(guest, e instanceof Gap ? "" + e.getMessage() : lost)));
       }
     }
+    guest.running = null;
     guest.scheduled = false;
     schedule(guest);
   }
 
   private void run(GuestThread thread) {
     Guest guest = thread.process.guest;
-    while (!halted) {
-      Call call = thread.call;
-      if (call != null) {
-        call.unwatch();
-        Startup startup = thread.process.job.startup;
-        long result =
-            startup != null && call.first && startup.intercepts(call)
-                ? Call.REPEAT
-                : calls.handle(call);
-        call.first = false;
-        stopIfDue();
-        if (result == Call.BLOCKED || (halted && isAtStop())) {
-          return;
-        }
-        call.unwatch();
-        fingerprint.call(
-            timeline.now(),
-            guest.name,
-            thread.innerTid,
-            call.number,
-            Listings.hashed(call, result));
-        if (result == Call.GONE) {
-          return;
-        }
-        call.finish(result);
-        thread.call = null;
-      }
-      if (!runToCall(thread)) {
+    while (!halted && (thread.call == null || finishes(thread.call))) {
+      boolean defers = thread.process.mainGoesFirst && thread.tid != thread.process.pid;
+      if (!defers && !runToCall(thread)) {
         return;
       }
-      if (guest.choices().nextInt(PREEMPTION) == 0 || observation.isStalled()) {
+      if (defers || guest.choices().nextInt(PREEMPTION) == 0 || observation.isStalled()) {
         guest.ready.add(thread);
         return;
       }
     }
   }
 
-  /** Returns false if the process has died instead. */
+  /** Runs a call's handler, and returns whether the thread can go on. */
+  private boolean finishes(Call call) {
+    GuestThread thread = call.thread;
+    call.unwatch();
+    long result = handle(call);
+    call.first = false;
+    stopIfDue();
+    if (result == Call.BLOCKED || (halted && isAtStop())) {
+      return false;
+    }
+    call.unwatch();
+    fingerprint.call(
+        timeline.now(),
+        call.guest.name,
+        thread.innerTid,
+        call.number,
+        Listings.hashed(call, result));
+    if (result == Call.GONE) {
+      return false;
+    }
+    call.finish(result);
+    thread.call = null;
+    thread.repeated = result == Call.REPEAT ? call.memo : null;
+    return true;
+  }
+
+  private long handle(Call call) {
+    if (call.process.seesProcessor) {
+      return Instructions.hideRandomNumbers(call);
+    }
+    Startup startup = call.process.job.startup;
+    return startup != null && call.first && startup.intercepts(call)
+        ? Call.REPEAT
+        : calls.handle(call);
+  }
+
+  /** Returns false if the process has died instead, or the thread spins. */
   private boolean runToCall(GuestThread thread) {
-    for (int signal = 0; ; ) {
+    for (int signal = 0, traps = 0; ; ) {
       Stop stop = resume(thread, signal);
       if (stop.event() == Stop.SECCOMP) {
         thread.call = new Call(thread, tracer.registers(thread.tid));
-        timeline.pass(thread.process.guest.nextCallNanos());
+        thread.spend(thread.process.guest.nextCallNanos());
         return true;
+      }
+      if (stop.equals(Spinning.SPINS)) {
+        thread.park();
+        return false;
       }
       if (stop.ended() || stop.event() == Stop.EXIT) {
         if (signal == 0) {
@@ -272,11 +291,16 @@ public final class Kernel implements AutoCloseable {
         return false;
       }
       // The only other event is a stop by a signal, or the notice of a SIGCONT.
-      if (stop.event() != 0 && stop.signal() != SIGTRAP) {
+      if (stop.event() != 0 && stop.signal() != Stop.SIGTRAP) {
         throw new Gap("was stopped by a signal, which is not emulated");
       }
-      boolean handled = stop.event() != 0 || (stop.signal() == SIGSEGV && readsTimeStamp(thread));
-      signal = handled ? 0 : stop.signal();
+      boolean trapped =
+          stop.event() == 0 && stop.signal() == SIGSEGV && Instructions.emulate(thread);
+      if (trapped && ++traps == MOST_TRAPS) {
+        thread.park();
+        return false;
+      }
+      signal = trapped || stop.event() != 0 ? 0 : stop.signal();
     }
   }
 
@@ -285,14 +309,14 @@ public final class Kernel implements AutoCloseable {
     ClockPage page = guest.nursery.clock();
     long before = guest.clock.now(false);
     page.set(before, guest.clock.now(true));
-    Stop stop = tracer.resume(thread.tid, signal);
+    Stop stop = spinning.resume(thread, signal);
     long spent = page.monotonic() - before;
     if (spent != 0) {
       if (thread.process.job.startup != null && page.hasPreciseWallReading()) {
         thread.process.job.startup.readWallClock(thread.process);
       }
       // The process can write to the page.
-      timeline.pass(Math.clamp(spent, 0, Call.SECOND));
+      thread.spend(Math.clamp(spent, 0, Call.SECOND));
       if (page.reading(true) != 0) {
         guest.clock.read(true, page.reading(true));
       }
@@ -303,36 +327,14 @@ public final class Kernel implements AutoCloseable {
     return stop;
   }
 
-  /** Emulates {@code rdtsc} and {@code rdtscp}, with one tick per nanosecond. */
-  private boolean readsTimeStamp(GuestThread thread) {
-    Registers at = tracer.registers(thread.tid);
-    int length;
-    try {
-      int code = Bytes.wrap(tracer.read(thread.tid, at.get(Registers.RIP), 4)).getInt();
-      length = (code & 0xffff) == 0x310f ? 2 : (code & 0xffffff) == 0xf9010f ? 3 : 0;
-    } catch (Errno _) {
-      length = 0;
-    }
-    if (length > 0) {
-      timeline.pass(thread.process.guest.nextCallNanos());
-      long ticks = thread.process.guest.clock.now(false);
-      Registers next = length == 3 ? at.with(Registers.RCX, 0) : at;
-      tracer.set(
-          thread.tid,
-          next.with(Registers.RAX, ticks & 0xffffffffL)
-              .with(Registers.RDX, ticks >>> 32)
-              .with(Registers.RIP, at.get(Registers.RIP) + length));
-    }
-    return length > 0;
-  }
-
   /** Kills all processes. If one cannot be reaped, it still dies with the driver's thread. */
   @Override
   public void close() {
     halted = true;
     try (watchdog;
         namespaces;
-        templates) {
+        templates;
+        passedFiles) {
       for (Guest guest : guests) {
         guest.processes.forEach(process -> process.send(GuestProcess.SIGKILL));
       }

@@ -26,6 +26,12 @@ final class PollCalls {
     VirtualFile.IN | VirtualFile.HANG_UP | VirtualFile.ERROR, VirtualFile.OUT | VirtualFile.ERROR, 0
   };
 
+  /** The operations of {@code epoll_ctl}. */
+  private static final int ADD = 1;
+
+  private static final int REMOVE = 2;
+  private static final int MODIFY = 3;
+
   private PollCalls() {}
 
   static void addTo(CallTable table) {
@@ -51,7 +57,7 @@ final class PollCalls {
     throw new Errno(exists(call, call.intArg(0)) ? Errno.EINVAL : Errno.EBADF);
   }
 
-  private static boolean exists(Call call, int descriptor) {
+  static boolean exists(Call call, int descriptor) {
     return Files.isSymbolicLink(Path.of("/proc/" + call.process.pid + "/fd/" + descriptor));
   }
 
@@ -62,12 +68,13 @@ final class PollCalls {
     if (file == null) {
       return exists(call, descriptor) ? -Errno.EPERM : -Errno.EBADF;
     }
-    if (call.intArg(1) == 2) {
+    Errno.require(call.intArg(1) >= ADD && call.intArg(1) <= MODIFY, Errno.EINVAL);
+    if (call.intArg(1) == REMOVE) {
       epoll.remove(descriptor, file);
       return 0;
     }
     ByteBuffer event = call.struct(call.arg(3), Epoll.EVENT_BYTES);
-    if (call.intArg(1) == 1) {
+    if (call.intArg(1) == ADD) {
       epoll.add(descriptor, file, event.getInt(), event.getLong());
     } else {
       epoll.modify(descriptor, file, event.getInt(), event.getLong());
@@ -109,13 +116,12 @@ final class PollCalls {
   private static long poll(Call call, long timeout, long mask) {
     Errno.require(call.intArg(1) >= 0 && call.intArg(1) <= MOST_FILES, Errno.EINVAL);
     ByteBuffer entries = call.struct(call.arg(0), 8 * call.intArg(1));
-    int plain = VirtualFile.IN | VirtualFile.OUT;
     int count = 0;
     for (int at = 0; at < entries.capacity(); at += 8) {
       int descriptor = entries.getInt(at);
       int wanted = entries.getChar(at + 4);
       int now = descriptor < 0 ? 0 : readiness(call, descriptor, wanted | wanted >> NORMAL_SHIFT);
-      int ready = (now | (now & plain) << NORMAL_SHIFT) & (wanted | ALWAYS);
+      int ready = VirtualFile.withNormal(now) & (wanted | ALWAYS);
       entries.putShort(at + 6, (short) ready);
       count += ready == 0 ? 0 : 1;
     }
@@ -142,7 +148,7 @@ final class PollCalls {
       ready.add(set);
     }
     int count = ready.stream().mapToInt(BitSet::cardinality).sum();
-    long result = count > 0 ? count : idle(call, call.nanosAt(call.arg(4), unit), mask);
+    long result = count > 0 ? count : idle(call, call.looseNanosAt(call.arg(4), unit), mask);
     for (int kind = 0; kind < SELECTED.length && result >= 0; kind++) {
       call.putUnlessNull(call.arg(kind + 1), Arrays.copyOf(ready.get(kind).toByteArray(), bytes));
     }

@@ -1,6 +1,7 @@
 package dev.assay.virtual.kernel;
 
 import dev.assay.core.system.Bounds;
+import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.Stop;
 import dev.assay.virtual.linux.Tracer;
@@ -17,7 +18,17 @@ final class ProcessCalls {
   private static final int ESCAPES = 0x1000 | 0x8000 | 0x800000 | 0x7e020000;
 
   private static final int NO_HANG = 1;
-  private static final int USAGE_BYTES = 144;
+
+  private static final int LAST_SIGNAL = 64;
+
+  /** Options of {@code prctl}. The real kernel serves the others. */
+  private static final int SET_DEATH_SIGNAL = 1;
+
+  private static final int GET_DEATH_SIGNAL = 2;
+  private static final int SET_SECCOMP = 22;
+  private static final int SET_TSC = 26;
+  private static final int SET_CHILD_SUBREAPER = 36;
+  private static final int SET_SYSCALL_USER_DISPATCH = 59;
 
   private ProcessCalls() {}
 
@@ -80,6 +91,13 @@ final class ProcessCalls {
       process.job.startup.executed(process);
     }
     process.unmap();
+    process.seesProcessor = true;
+    process.timers.forEach((id, timer) -> {
+      if (id >= 0) {
+        timer.cancel();
+      }
+    });
+    process.timers.keySet().removeIf(id -> id >= 0);
     process.independent = true;
     if (process.parent != null) {
       process.parent.threads.forEach(GuestThread::wake);
@@ -104,6 +122,7 @@ final class ProcessCalls {
     thread.remove();
     var _ = call.kernel.tracer.reap(thread.tid);
     FutexCalls.wakeAll(call.process, thread.exitFutex);
+    FutexCalls.ownerDied(call.guest);
     if (call.process.threads.size() == 1) {
       call.process.threads.getFirst().wake();
     }
@@ -122,7 +141,7 @@ final class ProcessCalls {
     }
     call.progress = call.process.childExits;
     long result = Errno.checked(call.executeWith(options, call.arg(options) | NO_HANG));
-    call.putUnlessNull(call.arg(usage), new byte[USAGE_BYTES]);
+    call.putUnlessNull(call.arg(usage), MachineCalls.usage(0));
     boolean found = result > 0;
     if (options == 3 && call.arg(2) != 0) {
       // waitid reports the child in a siginfo_t, with its processor times.
@@ -134,13 +153,17 @@ final class ProcessCalls {
 
   private static long control(Call call) {
     return switch (call.intArg(0)) {
-      // PR_SET_PDEATHSIG
-      case 1 -> {
+      case SET_DEATH_SIGNAL -> {
+        Errno.require(call.arg(1) >= 0 && call.arg(1) <= LAST_SIGNAL, Errno.EINVAL);
         call.process.signalAtParentsExit = call.intArg(1);
         yield 0;
       }
-      // PR_SET_SECCOMP, PR_SET_TSC and PR_SET_CHILD_SUBREAPER
-      case 22, 26, 36 -> throw CallTable.unsupported(call, " with the option " + call.intArg(0));
+      case GET_DEATH_SIGNAL -> {
+        call.put(call.arg(1), Bytes.ofInts(call.process.signalAtParentsExit));
+        yield 0;
+      }
+      case SET_SECCOMP, SET_TSC, SET_CHILD_SUBREAPER, SET_SYSCALL_USER_DISPATCH ->
+          throw CallTable.unsupported(call, " with the option " + call.intArg(0));
       default -> Call.PASS;
     };
   }

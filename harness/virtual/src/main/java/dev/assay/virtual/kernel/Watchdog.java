@@ -22,8 +22,13 @@ final class Watchdog implements AutoCloseable {
   /** The real time within which the kernel must report on a thread that does not compute. */
   private static final long STALL_SECONDS = 60;
 
-  private static final long TICK_MILLIS = 200;
-  private static final int TICKS_PER_DISK_CHECK = 10;
+  private static final long TICK_MILLIS = 20;
+
+  /** The processor time after which a thread is first examined for spinning. It then doubles. */
+  private static final long FIRST_LOOK_NANOS = 15_000_000;
+
+  private static final int TICKS_PER_MEMORY_CHECK = 10;
+  private static final int TICKS_PER_DISK_CHECK = 100;
 
   private final Kernel kernel;
   private final Thread thread = Thread.ofPlatform().daemon().name("watchdog").unstarted(this::run);
@@ -31,6 +36,7 @@ final class Watchdog implements AutoCloseable {
   private long stops = -1;
   private long cpuAtStop;
   private long idleTicks;
+  private long nextLookNanos;
 
   Watchdog(Kernel kernel) {
     this.kernel = kernel;
@@ -65,7 +71,7 @@ final class Watchdog implements AutoCloseable {
       for (long tick = 1; ; tick++) {
         Thread.sleep(TICK_MILLIS);
         checkProgress();
-        for (Guest guest : kernel.guests) {
+        for (Guest guest : tick % TICKS_PER_MEMORY_CHECK == 0 ? kernel.guests : List.<Guest>of()) {
           checkBounds(guest, tick % TICKS_PER_DISK_CHECK == 0);
         }
       }
@@ -76,12 +82,18 @@ final class Watchdog implements AutoCloseable {
 
   private void checkProgress() {
     int tid = kernel.tracer.awaited();
-    long cpu = Long.parseLong("0" + ProcStatus.read(tid, "schedstat").split(" ", 2)[0]);
     if (tid == 0 || stops != kernel.tracer.stops()) {
       stops = kernel.tracer.stops();
-      cpuAtStop = cpu;
+      cpuAtStop = -1;
       idleTicks = 0;
+      nextLookNanos = FIRST_LOOK_NANOS;
       return;
+    }
+    long cpu = Long.parseLong("0" + ProcStatus.read(tid, "schedstat").split(" ", 2)[0]);
+    cpuAtStop = cpuAtStop < 0 ? cpu : cpuAtStop;
+    if (cpu - cpuAtStop >= nextLookNanos) {
+      nextLookNanos = 2 * (cpu - cpuAtStop);
+      kernel.tracer.nudge();
     }
     ProcStatus status = ProcStatus.of(tid);
     idleTicks += status.field("State").startsWith("R") ? 0 : 1;

@@ -38,6 +38,11 @@ public final class BorrowedFile implements AutoCloseable {
     return (int) Errno.checked(call("fcntl", GET_FLAGS));
   }
 
+  /** Its descriptor in the harness. */
+  long number() {
+    return descriptor;
+  }
+
   public long offset() {
     return Errno.checked(Native.call(SEEK, descriptor, 0, 1, 0));
   }

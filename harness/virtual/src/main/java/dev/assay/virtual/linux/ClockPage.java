@@ -20,6 +20,11 @@ public final class ClockPage implements AutoCloseable {
   /** The address of the page's unused part, which is longer than 2,048 bytes. */
   public static final long ZEROS = ADDRESS + 1_024;
 
+  /** Two pages after the vDSO, for the arguments of a call that the emulation makes. */
+  public static final long SCRATCH = ADDRESS + 2 * BYTES;
+
+  static final int MAPPED_BYTES = 4 * BYTES;
+
   private static final int MONOTONIC = 0;
   private static final int WALL_AHEAD = 8;
   private static final int BUDGET = 16;
@@ -36,7 +41,7 @@ public final class ClockPage implements AutoCloseable {
   private final MemorySegment page;
 
   ClockPage(Path file) throws IOException {
-    Files.write(file, Bytes.buffer(2 * BYTES).put(BYTES, Vdso.image()).array());
+    Files.write(file, Bytes.buffer(MAPPED_BYTES).put(BYTES, Vdso.image()).array());
     try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       page = channel.map(FileChannel.MapMode.READ_WRITE, 0, BYTES, arena);
     }

@@ -96,11 +96,11 @@ public final class Namespaces implements AutoCloseable {
     code.putShort((short) operation).put((byte) yes).put((byte) no).putInt(value);
   }
 
-  /** Creates the namespaces of one guest, whose interface has this IPv4 address. */
-  public Nursery add(String guest, int address) throws IOException {
+  /** Creates the namespaces of one guest. */
+  public Nursery add(String guest) throws IOException {
     Puppet init = Objects.requireNonNull(root).fork(NEW_PIDS_MOUNTS_NETWORK_AND_IPC);
     pids.add(init.pid);
-    Nursery nursery = new Nursery(tracer, init, guest, address);
+    Nursery nursery = new Nursery(tracer, init, guest);
     pages.add(nursery.clock());
     return nursery;
   }

@@ -1,6 +1,7 @@
 package dev.assay.virtual.linux;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
@@ -64,6 +65,17 @@ public final class Native {
     MemorySegment limits = LIMITS.get();
     boolean known = call(PRLIMIT, pid, FILE_SIZE, 0, limits.address()) == 0;
     return known && limits.get(JAVA_LONG, 0) >= 0 ? limits.get(JAVA_LONG, 0) : Long.MAX_VALUE;
+  }
+
+  /** Sends a signal with this {@code siginfo_t} to a thread, or with 0 to its process. */
+  public static void queueSignal(int pid, int tid, int signal, byte[] info) {
+    try (Arena arena = Arena.ofConfined()) {
+      long address = arena.allocateFrom(JAVA_BYTE, info).address();
+      var _ =
+          tid == 0
+              ? call(Sys.number("rt_sigqueueinfo"), pid, signal, address, 0)
+              : call(Sys.number("rt_tgsigqueueinfo"), pid, tid, signal, address);
+    }
   }
 
   public static void killThread(int pid, int tid, int signal) {

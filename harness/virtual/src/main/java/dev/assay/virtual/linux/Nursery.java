@@ -1,10 +1,10 @@
 package dev.assay.virtual.linux;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +15,7 @@ import java.util.TreeMap;
  */
 public final class Nursery {
   private static final int SIGCHLD = 17;
+  private static final int IPC_RMID = 0;
   private static final int AT_RANDOM = 25;
   private static final int AT_SYSINFO_EHDR = 33;
 
@@ -23,11 +24,10 @@ public final class Nursery {
   private final String clockFile;
   private final ClockPage clock;
 
-  Nursery(Tracer tracer, Puppet init, String guest, int address) throws IOException {
+  Nursery(Tracer tracer, Puppet init, String guest) throws IOException {
     this.tracer = tracer;
     this.init = init;
     RootFolder.specialize(init, guest);
-    addInterfaces(address);
     // Ignoring the signal makes the kernel reap the children.
     init.call("rt_sigaction", SIGCHLD, Bytes.ofLongs(1, 0, 0, 0), 0, 8);
     // The standard streams are emulated; these pipes only occupy their numbers.
@@ -37,18 +37,15 @@ public final class Nursery {
     clock = new ClockPage(init.path(clockFile));
   }
 
-  /** They carry no packets, and only answer a program that lists its addresses. */
-  private void addInterfaces(int address) throws IOException {
-    long socket = init.call("socket", 2, 2);
-    // SIOCSIFFLAGS with IFF_UP, and SIOCSIFADDR.
-    init.call("ioctl", socket, 0x8914, request("lo").putShort((short) 1).array());
-    ByteBuffer alias = request("lo:1").putInt(2).putInt(Integer.reverseBytes(address));
-    init.call("ioctl", socket, 0x8916, Bytes.of(alias));
-    init.call("close", socket);
-  }
-
-  private static ByteBuffer request(String device) {
-    return Bytes.buffer(40).put(Bytes.ofText(device)).position(16);
+  /** Removes System V memory and semaphores by their ids, as a reboot does. */
+  public void removeObjects(Collection<Long> segments, Collection<Long> semaphores)
+      throws IOException {
+    for (long id : segments) {
+      var _ = init.attempt("shmctl", id, IPC_RMID, 0);
+    }
+    for (long id : semaphores) {
+      var _ = init.attempt("semctl", id, 0, IPC_RMID);
+    }
   }
 
   public ClockPage clock() {
@@ -98,7 +95,7 @@ public final class Nursery {
     tracer.write(pid, stack - 256, Bytes.ofText(clockFile));
     long file = tracer.inject(pid, entry, Sys.number("open"), stack - 256, 2);
     // Readable, writable and executable; shared and at a fixed address.
-    long[] mapping = {ClockPage.ADDRESS, 2 * ClockPage.BYTES, 7, 0x11, file, 0};
+    long[] mapping = {ClockPage.ADDRESS, ClockPage.MAPPED_BYTES, 7, 0x11, file, 0};
     if (tracer.inject(pid, entry, Sys.number("mmap"), mapping) != ClockPage.ADDRESS) {
       throw new Tracer.LostException("cannot map the clock into a process");
     }

@@ -1,5 +1,6 @@
 package dev.assay.virtual.linux;
 
+import dev.assay.core.run.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The file system that hosted processes see. It has the machine's folders read-only, the nodes'
- * folders in {@link #NODES}, and a {@code /tmp} for each guest. {@code /sys} is empty.
+ * folders in {@link #NODES}, and a {@code /tmp}, {@code /run} and {@code /dev/shm} for each guest.
+ * {@code /proc} is read-only, and {@code /sys} has only fixed files.
  *
  * @param nodes the real folder of the nodes' folders
  * @param temporary the real folder of the guests' temporary folders
@@ -29,11 +31,22 @@ public record RootFolder(
   /** The prefix of the paths of the fixed files. */
   public static final String FIXED = "/.assay/fixed";
 
-  static final String OWN = "/.assay";
+  public static final String OWN = "/.assay";
+
+  /** Has only the processes' own files of {@code /proc}, so nothing in it affects the machine. */
+  public static final String WRITABLE_PROC = OWN + "/proc";
+
+  private static final int READ_ONLY = 0x1;
+
+  /** MS_NOSUID, MS_NODEV and MS_NOEXEC. */
+  private static final int ONLY_DATA = 0xe;
+
   private static final String OLD = "/.old";
   private static final Set<String> REPLACED =
-      Set.of("assay", ".assay", "tmp", "dev", "sys", ".old");
+      Set.of("assay", ".assay", "tmp", "dev", "sys", "run", ".old");
   private static final List<String> DEVICES = List.of("null", "zero", "full", "random", "urandom");
+  private static final Path RUN = Path.of("/run");
+  private static final int MOST_RUN_ENTRIES = 500;
   private static final int BIND_TREE = 0x5000;
   private static final int SLAVE_TREE = 0x84000;
   private static final int AT_CWD = -100;
@@ -59,21 +72,47 @@ public record RootFolder(
       description.mount(process);
     }
     for (Map.Entry<String, String> file : fixed.entrySet()) {
-      Path path = process.path(FIXED + file.getKey());
+      Path path = process.path((file.getKey().startsWith("/sys/") ? "" : FIXED) + file.getKey());
       Files.createDirectories(path.resolveSibling(""));
       Files.writeString(path, file.getValue());
     }
     for (String guest : guests) {
       String own = OWN + "/" + guest;
-      for (String name : List.of("tmp", "shm")) {
+      for (String name : List.of("tmp", "shm", "run")) {
         Path real = Files.createDirectories(temporary.resolve(guest).resolve(name));
         bind(process, real.toRealPath(), own + "/" + name);
       }
+      prepareRun(guest);
       for (String entry : shared) {
         share(process, Path.of("/tmp", entry), own + "/tmp/" + entry);
       }
     }
     process.call("umount2", OLD, 2);
+  }
+
+  /** Empties the folders of a guest that a real machine keeps in memory. */
+  public void reboot(String guest) throws IOException {
+    for (String name : List.of("shm", "run")) {
+      RunFiles.empty(temporary.resolve(guest).resolve(name));
+    }
+    prepareRun(guest);
+  }
+
+  /**
+   * Packages expect their folders in {@code /run}, and some systems keep links to programs there.
+   */
+  private void prepareRun(String guest) throws IOException {
+    Path run = temporary.resolve(guest).resolve("run");
+    try (Stream<Path> entries = Files.isDirectory(RUN) ? Files.list(RUN) : Stream.empty()) {
+      for (Path each : entries.limit(MOST_RUN_ENTRIES).toList()) {
+        Path own = run.resolve(RUN.relativize(each));
+        if (Files.isSymbolicLink(each)) {
+          Files.createSymbolicLink(own, Files.readSymbolicLink(each));
+        } else if (Files.isDirectory(each)) {
+          Files.createDirectories(own);
+        }
+      }
+    }
   }
 
   /** The real path of a file that guests see, other than one in their own {@code /tmp}. */
@@ -87,7 +126,7 @@ public record RootFolder(
   }
 
   private static void addDevices(Puppet process) throws IOException {
-    for (String folder : List.of("/tmp", "/sys", "/dev/shm")) {
+    for (String folder : List.of("/tmp", "/sys", "/run", "/dev/shm", WRITABLE_PROC)) {
       Files.createDirectories(process.path(folder));
     }
     for (String device : DEVICES) {
@@ -123,7 +162,9 @@ public record RootFolder(
 
   /** Gives a process with new mount and PID namespaces the folders of one guest. */
   static void specialize(Puppet init, String guest) throws IOException {
-    init.call("mount", "proc", "/proc", "proc", 0xe, 0);
+    init.call("mount", "proc", WRITABLE_PROC, "proc", ONLY_DATA, "subset=pid");
+    init.call("mount", "proc", "/proc", "proc", ONLY_DATA | READ_ONLY, 0);
+    init.call("mount", OWN + "/" + guest + "/run", "/run", 0, BIND_TREE, 0);
     init.call("mount", OWN + "/" + guest + "/tmp", "/tmp", 0, BIND_TREE, 0);
     init.call("mount", OWN + "/" + guest + "/shm", "/dev/shm", 0, BIND_TREE, 0);
   }

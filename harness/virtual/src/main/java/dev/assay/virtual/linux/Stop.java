@@ -9,6 +9,13 @@ public record Stop(int status) {
   public static final int EXIT = 6;
   public static final int SECCOMP = 7;
 
+  /**
+   * With {@link #SIGTRAP}, the tracer has asked for it. With another signal, that has stopped it.
+   */
+  public static final int INTERRUPTED = 128;
+
+  public static final int SIGTRAP = 5;
+
   public boolean ended() {
     return (status & 0xff) != 0x7f;
   }

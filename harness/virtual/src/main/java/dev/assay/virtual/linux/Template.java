@@ -5,7 +5,6 @@ public final class Template implements AutoCloseable {
   private static final int CLONE = Sys.number("clone");
   private static final int SETSID = Sys.number("setsid");
   private static final int SIGKILL = 9;
-  private static final int SYSCALL_BYTES = 2;
 
   /** CLONE_PARENT and SIGCHLD. */
   private static final long SIBLING = 0x8000 | 17;
@@ -21,11 +20,7 @@ public final class Template implements AutoCloseable {
    */
   public Template(Tracer tracer, int original, Registers entry) {
     this.tracer = tracer;
-    this.before =
-        entry
-            .with(Registers.RIP, entry.get(Registers.RIP) - SYSCALL_BYTES)
-            .with(Registers.RAX, entry.get(Registers.CALL))
-            .with(Registers.CALL, -1);
+    this.before = entry.repeatingCall();
     tracer.set(original, entry.withArguments(SIBLING, 0, 0, 0).with(Registers.CALL, CLONE));
     if (tracer.step(original).event() != Stop.FORK) {
       throw new Tracer.LostException("cannot copy a process");

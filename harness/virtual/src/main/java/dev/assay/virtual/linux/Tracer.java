@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stops, resumes, reads and writes threads with ptrace. The kernel accepts requests only from the
@@ -25,8 +26,11 @@ public final class Tracer {
   private static final int PEEK = 1;
   private static final int POKE = 4;
   private static final int CONTINUE = 7;
+  private static final int SINGLE_STEP = 9;
   private static final int GET_REGISTERS = 12;
   private static final int SET_REGISTERS = 13;
+  private static final int GET_FLOATING_POINT = 14;
+  private static final int FLOATING_POINT_BYTES = 416;
   private static final int TO_CALL = 24;
   private static final int SET_OPTIONS = 0x4200;
   private static final int GET_MESSAGE = 0x4201;
@@ -44,6 +48,7 @@ public final class Tracer {
   private final Arena arena = Arena.ofAuto();
   private final MemorySegment small = arena.allocate(256, 8);
   private final MemorySegment data = arena.allocate(MOST_BYTES, 8);
+  private final Nudge nudge = new Nudge();
   private volatile int awaited;
   private final AtomicLong stops = new AtomicLong();
 
@@ -85,17 +90,71 @@ public final class Tracer {
 
   /** Has no deadline: a watchdog must kill a thread that stays {@link #awaited}. */
   public Stop await(int tid) {
-    awaited = tid;
-    long result;
+    try {
+      return awaitQuietly(tid);
+    } finally {
+      stopped();
+    }
+  }
+
+  private Stop awaitQuietly(int tid) {
+    Stop stop;
     do {
-      result = Native.call(WAIT, tid, small.address(), ALL_THREADS, 0);
-    } while (result == -Errno.EINTR);
-    awaited = 0;
-    stops.incrementAndGet();
-    if (result < 0) {
+      stop = awaitUnlessNudged(tid);
+    } while (stop == null);
+    return stop;
+  }
+
+  private @Nullable Stop awaitUnlessNudged(int tid) {
+    awaited = tid;
+    long result = Native.call(WAIT, tid, small.address(), ALL_THREADS, 0);
+    if (result < 0 && result != -Errno.EINTR) {
       throw new LostException("wait4 failed with errno " + -result);
     }
-    return new Stop(small.get(JAVA_INT, 0));
+    return result < 0 ? null : new Stop(small.get(JAVA_INT, 0));
+  }
+
+  /**
+   * Like {@link #resume}, but a {@link #nudge} stops the thread wherever it is. The thread stays
+   * {@link #awaited} until {@link #stopped} is called.
+   */
+  public Stop resumeUntilNudged(int tid, int signal) {
+    request(CONTINUE, tid, 0, signal);
+    Stop stop = awaitUnlessNudged(tid);
+    if (stop != null) {
+      return stop;
+    }
+    request(INTERRUPT, tid, 0, 0);
+    stop = awaitQuietly(tid);
+    if (stop.event() != Stop.SECCOMP) {
+      return stop;
+    }
+    // The interrupt may still be pending, and would disturb the call. So the thread repeats that.
+    set(tid, registers(tid).repeatingCall());
+    return resumeUntilNudged(tid, 0);
+  }
+
+  /** Executes one instruction. The thread stays {@link #awaited}, as above. */
+  public Stop stepInstruction(int tid) {
+    request(SINGLE_STEP, tid, 0, 0);
+    return awaitQuietly(tid);
+  }
+
+  /** Counts a stop. */
+  public void stopped() {
+    awaited = 0;
+    stops.incrementAndGet();
+  }
+
+  /** Thread-safe. */
+  public void nudge() {
+    nudge.send();
+  }
+
+  /** The x87 and SSE registers. */
+  public byte[] floatingPoint(int tid) {
+    request(GET_FLOATING_POINT, tid, 0, data.address());
+    return data.asSlice(0, FLOATING_POINT_BYTES).toArray(JAVA_BYTE);
   }
 
   /** Lets a dying thread go on, without waiting. It may have ended already. */

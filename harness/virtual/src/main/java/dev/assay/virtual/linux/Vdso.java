@@ -25,7 +25,7 @@ final class Vdso {
 
   private static final List<Map.Entry<String, Integer>> FUNCTIONS =
       List.of(
-          Map.entry("__vdso_clock_gettime", 0x4a),
+          Map.entry("__vdso_clock_gettime", 0x94),
           Map.entry("__vdso_gettimeofday", 0x59),
           Map.entry("__vdso_time", 0x7d));
 
@@ -79,6 +79,14 @@ final class Vdso {
       8e 7403                 jz 93
       90 488906               mov [rsi], rax
       93 c3                   ret
+      94 83ff0b               any_clock: cmp edi, CLOCK_TAI
+      97 770a                 ja a3
+      99 b80c040000           mov eax, PROCESS_CPUTIME | THREAD_CPUTIME | the unused 10
+      9e 0fa3f8               bt eax, edi
+      a1 73a7                 jnc 4a
+      a3 b8e4000000           mov eax, SYS_clock_gettime
+      a8 0f05                 syscall
+      aa c3                   ret
       """;
 
   private Vdso() {}

@@ -7,25 +7,78 @@ import java.util.Deque;
 /** One direction of a connection. Its packets arrive in order, however late. */
 final class Lane {
   final Wire wire;
+
+  /** Called when its first packet cannot pass. */
+  Runnable onStall = () -> {};
+
+  private final NetHost from;
+  private final NetHost to;
+  private final int boot;
   private final Deque<Packet> packets = new ArrayDeque<>();
   private boolean advancing;
+  private boolean abandoned;
 
-  private record Packet(long due, int bytes, Runnable arrival) {}
+  /** Whether the first packet was lost, and arrives only if the sender sends it again. */
+  private boolean lost;
 
-  Lane(Wire wire) {
+  private record Packet(long due, int bytes, boolean closing, Runnable arrival) {}
+
+  Lane(Wire wire, NetHost from, NetHost to) {
     this.wire = wire;
+    this.from = from;
+    this.to = to;
+    this.boot = from.boots;
   }
 
   /** A packet without bytes is a control packet, and is not counted as a message. */
   void send(int bytes, Runnable arrival) {
+    send(bytes, false, arrival);
+  }
+
+  /** Sends a FIN or a reset. Those of a process that died in a power loss never leave the host. */
+  void sendClosing(Runnable arrival) {
+    if (isOrphaned()) {
+      new Lane(wire, from, to).sendClosing(arrival);
+    } else {
+      send(0, true, arrival);
+    }
+  }
+
+  private void send(int bytes, boolean closing, Runnable arrival) {
     if (wire.isLocal) {
       arrival.run();
       return;
     }
-    packets.add(new Packet(wire.enter(bytes, true), bytes, arrival));
+    packets.add(new Packet(wire.enter(bytes, true), bytes, closing, arrival));
     if (packets.size() == 1 && !advancing) {
       wire.network.driver.at(packets.element().due, this::advance);
     }
+  }
+
+  /** The sender has given up, and retransmits nothing. */
+  void abandon() {
+    abandoned = true;
+  }
+
+  /** Whether the sender has forgotten the connection without telling the receiver. */
+  boolean isOrphaned() {
+    return abandoned || (from.boots != boot && !to.isHarness);
+  }
+
+  /** Whether the receiving host is without power. */
+  boolean isUnanswered() {
+    return to.isSilentTo(from);
+  }
+
+  /** Whether a packet that is sent now would arrive. */
+  boolean isPassable() {
+    return !wire.isBlocked() && !isUnanswered();
+  }
+
+  /** The wire has refused the first packet, and has either dropped or kept it. */
+  void stalled(boolean dropped) {
+    lost |= dropped;
+    onStall.run();
   }
 
   /** Delivers what is due. Exactly one of a timer and the wire is to call it next. */
@@ -34,6 +87,10 @@ final class Lane {
     advancing = true;
     while (!packets.isEmpty()) {
       Packet next = packets.element();
+      if (isOrphaned() && (lost || next.closing)) {
+        wire.network.account(-packets.remove().bytes);
+        continue;
+      }
       if (next.due > driver.now()) {
         driver.at(next.due, this::advance);
         break;
@@ -41,6 +98,7 @@ final class Lane {
       if (!wire.admits(this, next.bytes)) {
         break;
       }
+      lost = false;
       packets.remove().arrival.run();
     }
     advancing = false;
@@ -50,5 +108,9 @@ final class Lane {
   long waiting() {
     long now = wire.network.driver.now();
     return packets.stream().filter(packet -> packet.bytes > 0 && packet.due <= now).count();
+  }
+
+  int bytes() {
+    return packets.stream().mapToInt(Packet::bytes).sum();
   }
 }

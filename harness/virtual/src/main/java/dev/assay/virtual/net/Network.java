@@ -4,7 +4,9 @@ import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Driver;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,6 +20,10 @@ public final class Network {
   public static final long MOST_BYTES = 512L << 20;
 
   final Driver driver;
+
+  /** The bound Unix sockets, by their files or by their hosts and abstract names. */
+  final Map<Object, UnixSocket> unixSockets = new HashMap<>();
+
   private Seed seed;
   private final Map<Integer, NetHost> hosts = new TreeMap<>();
   private final Map<Link, Wire> wires = new LinkedHashMap<>();
@@ -61,6 +67,14 @@ public final class Network {
   /** Adds latency to the links that pass a test, in place of what was added before. */
   public void lag(Predicate<Link> links, long nanos) {
     lags = link -> links.test(link) ? nanos : 0;
+  }
+
+  void retransmit() {
+    wires.values().forEach(Wire::retransmit);
+  }
+
+  List<StreamSocket> connections() {
+    return wires.values().stream().flatMap(wire -> wire.connections.stream()).toList();
   }
 
   public void onSend(Sender other) {

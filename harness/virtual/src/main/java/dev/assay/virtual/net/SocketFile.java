@@ -6,56 +6,73 @@ import org.jspecify.annotations.Nullable;
 
 /** What all sockets have in common. */
 public abstract class SocketFile extends VirtualFile {
+  public static final int STREAM = 1;
+  public static final int DATAGRAM = 2;
+  public static final int RAW = 3;
+  public static final int SEQUENCED = 5;
+
+  /** The most connections that a listener queues, as {@code net.core.somaxconn} is by default. */
+  static final int MOST_PENDING = 4_096;
+
+  static final byte[] NOTHING = {};
+
   public final int family;
-  public boolean reusesAddress;
-  public boolean reusesPort;
-
-  /** The timeouts of blocking calls in nanoseconds; 0 for none. */
-  public long receiveNanos;
-
-  public long sendNanos;
+  public final int type;
+  public final Options options = new Options();
 
   final NetHost host;
-  Address local = Address.NONE;
+  Address local;
   @Nullable Address remote;
   int error;
-  private @Nullable Address reserved;
 
-  /** Received data. A datagram is returned whole, however little was asked for. */
-  public record Received(byte[] bytes, @Nullable Address from) {}
-
-  SocketFile(NetHost host, int family) {
+  SocketFile(NetHost host, int family, int type) {
     this.host = host;
     this.family = family;
+    this.type = type;
+    this.local = family == Address.INET6 ? Address.NONE6 : Address.NONE;
   }
 
-  /** Null if the reader has to wait. */
-  public abstract @Nullable Received receive(int most, boolean peek);
+  /** Null if the reader has to wait. A datagram is returned whole, however little was asked for. */
+  public abstract @Nullable Message receive(int most, boolean peek);
 
-  /** Like {@link #write}; {@code to} is null for the connected peer. */
-  public abstract int send(byte[] bytes, @Nullable Address to);
+  /** Like {@link #write}. Unless it is {@link #FULL} or throws, it owns the message's files. */
+  public abstract int send(Message message);
 
-  /** Begins to connect; the socket becomes writable when that has ended. */
-  public abstract void connect(Address to);
+  public abstract void bind(Address wanted);
 
-  abstract boolean receivesFrom(Address sender);
-
-  abstract boolean maySharePortWith(SocketFile other);
-
-  final boolean reuses() {
-    return reusesAddress || reusesPort;
+  public void shutDown(boolean reading, boolean writing) {
+    throw new Errno(Errno.EOPNOTSUPP);
   }
 
-  public final void bind(Address wanted) {
-    Errno.require(reserved == null, Errno.EINVAL);
-    local = host.bind(this, wanted);
-    reserved = local;
+  public void listen(int backlog) {
+    throw new Errno(Errno.EOPNOTSUPP);
   }
 
-  final void bindIfUnbound() {
-    if (reserved == null && family == Address.INET) {
-      bind(Address.NONE);
-    }
+  public boolean isListening() {
+    return false;
+  }
+
+  /** Whether {@link #accept} would return a connection. */
+  public boolean hasPending() {
+    throw new Errno(Errno.EOPNOTSUPP);
+  }
+
+  public SocketFile accept() {
+    throw new Errno(Errno.EOPNOTSUPP);
+  }
+
+  /** The bytes that it has sent and that have not arrived. */
+  public int unsent() {
+    return 0;
+  }
+
+  /** Whether options of this level apply to it. */
+  public boolean hasLevel(int level) {
+    return level == Option.Level.SOCKET;
+  }
+
+  public void set(Option option, byte[] value) {
+    options.set(option, value);
   }
 
   public final Address local() {
@@ -66,6 +83,11 @@ public abstract class SocketFile extends VirtualFile {
     if (remote == null) {
       throw new Errno(Errno.ENOTCONN);
     }
+    return remote;
+  }
+
+  /** The other end's address, also after the connection has broken. */
+  public final @Nullable Address peerAddress() {
     return remote;
   }
 
@@ -80,21 +102,22 @@ public abstract class SocketFile extends VirtualFile {
     Errno.require(error == 0, takeError());
   }
 
+  static int queueLimit(int backlog) {
+    return backlog < 0 ? MOST_PENDING : Math.min(backlog, MOST_PENDING);
+  }
+
   @Override
   public final byte @Nullable [] read(int most) {
-    Received received = receive(most, false);
-    return received == null ? null : received.bytes;
+    Message received = receive(most, false);
+    if (received == null) {
+      return null;
+    }
+    received.discardFiles();
+    return received.bytes();
   }
 
   @Override
   public final int write(byte[] bytes) {
-    return send(bytes, null);
-  }
-
-  @Override
-  protected void onClose() {
-    if (reserved != null) {
-      host.unbind(this, reserved);
-    }
+    return send(Message.of(bytes, null));
   }
 }

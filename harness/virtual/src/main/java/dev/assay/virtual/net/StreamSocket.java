@@ -1,34 +1,40 @@
 package dev.assay.virtual.net;
 
 import dev.assay.virtual.io.ByteQueue;
+import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Errno;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A TCP socket, or a Unix stream socket. A connection never times out: its data waits behind a cut
- * until that is healed.
- */
-public final class StreamSocket extends SocketFile {
-  /** The bytes that a sender may be ahead of the receiver's reads. */
-  private static final int WINDOW = 1 << 20;
+/** A TCP socket. Its data waits behind a cut until that is healed, or {@link TcpTimers} give up. */
+public final class StreamSocket extends InternetSocket {
+  /** The size of each end's buffer unless the program sets one, as Linux would tune it. */
+  private static final int TUNED_BYTES = 512 << 10;
 
-  private static final int BACKLOG = 4_096;
+  /** A full queue of connections drops a SYN, and this is the first pause before the next. */
+  private static final long SYN_RETRY_NANOS = 1_000_000_000;
 
-  /** Whether closing resets the connection, as with a linger time of 0. */
-  public boolean aborts;
+  private static final int ESTABLISHED = 1;
+  private static final int SYN_SENT = 2;
+  private static final int FIN_WAIT2 = 5;
+  private static final int CLOSE = 7;
+  private static final int CLOSE_WAIT = 8;
+  private static final int LISTEN = 10;
 
   private final ByteQueue received = new ByteQueue();
   private final Deque<StreamSocket> backlog = new ArrayDeque<>();
   private final Deque<Delivery> deliveries = new ArrayDeque<>();
+  private final TcpTimers timers = new TcpTimers(this);
   private State state = State.NEW;
   private @Nullable StreamSocket peer;
   private @Nullable Lane out;
-  private boolean keepsBoundaries;
+  private int mostPending;
   private boolean readEnded;
+  private boolean peerFinished;
   private boolean writeEnded;
 
   /** Whether the process has yet to learn that its {@code connect} succeeded. */
@@ -52,16 +58,7 @@ public final class StreamSocket extends SocketFile {
   }
 
   StreamSocket(NetHost host, int family) {
-    super(host, family);
-  }
-
-  /** Connects two new Unix sockets. With {@code messages}, a read returns one write's data. */
-  public void pairWith(StreamSocket other, boolean messages) {
-    Wire own = host.route(Address.NONE).out();
-    keepsBoundaries = messages;
-    other.keepsBoundaries = messages;
-    open(other, new Lane(own), Address.NONE);
-    other.open(this, new Lane(own), Address.NONE);
+    super(host, family, STREAM);
   }
 
   private void open(StreamSocket other, Lane lane, Address theirs) {
@@ -70,15 +67,27 @@ public final class StreamSocket extends SocketFile {
     remote = theirs;
     state = State.OPEN;
     lane.wire.connections.add(this);
+    lane.onStall = timers::watch;
+    timers.restart();
     changed(OUT);
   }
 
-  public void listen() {
+  @Override
+  public void set(Option option, byte[] value) {
+    super.set(option, value);
+    timers.watch();
+  }
+
+  @Override
+  public void listen(int most) {
     Errno.require(state == State.NEW || state == State.LISTENING, Errno.EINVAL);
     bindIfUnbound();
+    host.requireListenable(this);
+    mostPending = queueLimit(most);
     state = State.LISTENING;
   }
 
+  @Override
   public boolean isListening() {
     return state == State.LISTENING;
   }
@@ -87,12 +96,13 @@ public final class StreamSocket extends SocketFile {
     return state == State.CONNECTING;
   }
 
-  /** The next connection, which stays queued; null if there is none. */
-  public @Nullable StreamSocket pending() {
+  @Override
+  public boolean hasPending() {
     Errno.require(isListening(), Errno.EINVAL);
-    return backlog.peek();
+    return !backlog.isEmpty();
   }
 
+  @Override
   public StreamSocket accept() {
     return backlog.remove();
   }
@@ -112,55 +122,73 @@ public final class StreamSocket extends SocketFile {
   @Override
   public void connect(Address to) {
     Errno.require(state == State.NEW || (state == State.BROKEN && peer == null), Errno.EISCONN);
-    NetHost.Route route = host.route(to);
-    bindIfUnbound();
-    local =
-        family == Address.INET && local.ip() == 0 ? new Address(route.ip(), local.port()) : local;
+    restoreLocal();
+    NetHost.Route route = route(to);
+    local = source(route);
     state = State.CONNECTING;
     readEnded = false;
-    Lane lane = new Lane(route.out());
-    lane.send(0, () -> knock(route, lane, to));
+    Lane lane = new Lane(route.out(), host, route.host());
+    out = lane;
+    lane.onStall = timers::watch;
+    timers.restart();
+    timers.sent();
+    lane.send(0, () -> knock(route, lane, to, SYN_RETRY_NANOS));
+  }
+
+  private boolean isAttempting(Lane lane) {
+    return !isClosed() && isConnecting() && lane.equals(out);
   }
 
   /** The first packet has arrived. The server learns of the connection from the third. */
-  private void knock(NetHost.Route route, Lane lane, Address to) {
-    if (isClosed()) {
+  private void knock(NetHost.Route route, Lane lane, Address to, long retryNanos) {
+    if (!isAttempting(lane)) {
       return;
     }
-    Lane back = new Lane(route.back());
-    if (!(route.host().receiver(true, local, route.target()) instanceof StreamSocket listener)
-        || listener.backlog.size() >= BACKLOG) {
-      back.send(0, () -> broken(Errno.ECONNREFUSED));
-      return;
+    Lane back = new Lane(route.back(), route.host(), host);
+    back.onStall = timers::watch;
+    if (!(route.host().receiver(true, local, route.target()) instanceof StreamSocket listener)) {
+      back.send(0, () -> refused(lane));
+    } else if (listener.backlog.size() > listener.mostPending) {
+      timers.watch();
+      host.network.driver.after(
+          retryNanos, () -> lane.send(0, () -> knock(route, lane, to, 2 * retryNanos)));
+    } else {
+      StreamSocket accepted = new StreamSocket(route.host(), listener.family);
+      accepted.local = route.target();
+      accepted.options.inherit(listener.options);
+      accepted.mayLinger = !listener.reuses();
+      back.send(
+          0,
+          () -> {
+            if (isAttempting(lane)) {
+              open(accepted, lane, to.ip() == 0 ? route.target() : to);
+              newlyOpen = true;
+              accepted.open(this, back, local);
+              lane.send(0, () -> listener.queue(accepted));
+            }
+          });
     }
-    StreamSocket accepted = new StreamSocket(route.host(), family);
-    accepted.local = route.target();
-    accepted.mayLinger = family == Address.INET && !listener.reuses();
-    back.send(
-        0,
-        () -> {
-          if (!isClosed()) {
-            open(accepted, lane, to.ip() == 0 ? route.target() : to);
-            newlyOpen = true;
-            accepted.open(this, back, local);
-            lane.send(0, () -> listener.queue(accepted));
-          }
-        });
+  }
+
+  private void refused(Lane lane) {
+    if (isAttempting(lane)) {
+      broken(Errno.ECONNREFUSED);
+    }
   }
 
   private void queue(StreamSocket accepted) {
-    if (isClosed()) {
-      accepted.aborts = true;
-      accepted.close();
+    if (isClosed() || !isListening()) {
+      accepted.abort();
     } else {
       backlog.add(accepted);
       changed(IN);
     }
   }
 
-  /** The other end's address, also after the connection has broken. */
-  public @Nullable Address peerAddress() {
-    return remote;
+  private void abort() {
+    sendReset();
+    broken(0);
+    close();
   }
 
   @Override
@@ -169,8 +197,14 @@ public final class StreamSocket extends SocketFile {
     return super.remote();
   }
 
+  /** The bytes that it may be ahead of the receiver's reads. */
+  private int window() {
+    long theirs = peer == null ? 0 : peer.options.get(Option.SO_RCVBUF, TUNED_BYTES);
+    return (int) (options.get(Option.SO_SNDBUF, TUNED_BYTES) + theirs);
+  }
+
   @Override
-  public int send(byte[] bytes, @Nullable Address to) {
+  public int send(Message message) {
     throwError();
     if (state == State.CONNECTING) {
       return FULL;
@@ -180,27 +214,28 @@ public final class StreamSocket extends SocketFile {
     if (state != State.OPEN || writeEnded || other == null || lane == null) {
       throw new Errno(Errno.EPIPE);
     }
-    Errno.require(family == Address.INET || !other.isClosed(), Errno.EPIPE);
-    int count = Math.min(bytes.length, WINDOW - unread);
-    if (count < bytes.length && (count == 0 || keepsBoundaries)) {
-      return FULL;
+    byte[] bytes = message.bytes();
+    int count = Math.clamp(window() - (long) unread, 0, bytes.length);
+    if (count == 0) {
+      return bytes.length == 0 ? 0 : FULL;
     }
-    if (count > 0) {
-      byte[] part = count == bytes.length ? bytes : Arrays.copyOf(bytes, count);
-      unread += count;
-      host.network.account(count);
-      Runnable read = lane.wire.show(part, false);
-      lane.send(count, () -> other.arrive(part, read));
-    }
+    byte[] part = count == bytes.length ? bytes : Arrays.copyOf(bytes, count);
+    unread += count;
+    host.network.account(count);
+    Runnable read = lane.wire.show(part, false);
+    timers.sent();
+    lane.send(count, () -> other.arrive(part, read));
     return count;
   }
 
   private void arrive(byte[] bytes, Runnable read) {
+    Objects.requireNonNull(peer).timers.delivered(Objects.requireNonNull(out).isPassable());
     if (isClosed() || state != State.OPEN) {
       host.network.account(-bytes.length);
       host.release(this);
       sendReset();
     } else {
+      timers.heard();
       received.add(bytes);
       deliveries.add(new Delivery(taken + received.size(), read));
       changed(IN);
@@ -210,7 +245,7 @@ public final class StreamSocket extends SocketFile {
   private void sendReset() {
     StreamSocket other = peer;
     if (other != null && out != null) {
-      out.send(0, () -> other.broken(other.readEnded ? Errno.EPIPE : Errno.ECONNRESET));
+      out.sendClosing(() -> other.broken(other.peerFinished ? Errno.EPIPE : Errno.ECONNRESET));
     }
   }
 
@@ -230,17 +265,40 @@ public final class StreamSocket extends SocketFile {
     Objects.requireNonNull(peer).broken(Errno.ECONNRESET);
   }
 
+  boolean canTimeOut() {
+    return !isClosed()
+        && (isConnecting() || (state == State.OPEN && out != null && !out.wire.isLocal));
+  }
+
+  /** Gives up without telling the peer. */
+  void timeOut() {
+    Objects.requireNonNull(out).abandon();
+    broken(Errno.ETIMEDOUT);
+  }
+
+  /** Whether a packet and its answer would both arrive. */
+  boolean reachesPeer() {
+    return out != null
+        && out.isPassable()
+        && peer != null
+        && Objects.requireNonNull(peer.out).isPassable();
+  }
+
+  /** Whether the peer has forgotten the connection, and would answer any packet with a reset. */
+  boolean isHalfOpen() {
+    return peer != null && Objects.requireNonNull(peer.out).isOrphaned();
+  }
+
   @Override
-  public @Nullable Received receive(int most, boolean peek) {
+  public @Nullable Message receive(int most, boolean peek) {
     if (received.size() > 0) {
-      int count = keepsBoundaries ? received.firstSize() : most;
-      return new Received(peek ? received.peek(count) : take(count), null);
+      return Message.of(peek ? received.peek(most) : take(most), null);
     }
-    if (!readEnded) {
+    if (!peerFinished) {
       throwError();
     }
     Errno.require(state != State.NEW && state != State.LISTENING, Errno.ENOTCONN);
-    return readEnded || state == State.BROKEN || most == 0 ? new Received(new byte[0], null) : null;
+    return readEnded || state == State.BROKEN || most == 0 ? Message.of(NOTHING, null) : null;
   }
 
   private byte[] take(int most) {
@@ -260,19 +318,30 @@ public final class StreamSocket extends SocketFile {
   }
 
   private boolean hasRoom() {
-    return unread <= WINDOW / 2;
+    return unread <= window() / 2;
   }
 
   @Override
   public int available() {
+    Errno.require(!isListening(), Errno.EINVAL);
     return received.size();
   }
 
+  @Override
+  public int unsent() {
+    return out == null ? 0 : out.bytes();
+  }
+
+  @Override
   public void shutDown(boolean reading, boolean writing) {
-    if (state == State.LISTENING && reading) {
-      stopListening();
+    if (state == State.LISTENING) {
+      if (reading) {
+        stopListening();
+      }
+    } else if (state == State.CONNECTING) {
+      broken(Errno.ECONNRESET);
     } else {
-      Errno.require(state == State.OPEN, Errno.ENOTCONN);
+      Errno.require(tcpState() != CLOSE, Errno.ENOTCONN);
       readEnded |= reading;
       if (writing) {
         endWriting();
@@ -285,13 +354,39 @@ public final class StreamSocket extends SocketFile {
     StreamSocket other = peer;
     if (!writeEnded && other != null && out != null) {
       writeEnded = true;
-      out.send(0, other::peerEnded);
+      out.sendClosing(other::peerEnded);
     }
   }
 
   private void peerEnded() {
+    if (Objects.requireNonNull(out).isOrphaned()) {
+      sendReset();
+    }
     readEnded = true;
+    peerFinished = true;
     changed(ANY);
+  }
+
+  /** The state as Linux numbers it. */
+  int tcpState() {
+    return switch (state) {
+      case NEW, BROKEN -> CLOSE;
+      case LISTENING -> LISTEN;
+      case CONNECTING -> SYN_SENT;
+      case OPEN ->
+          peerFinished ? (writeEnded ? CLOSE : CLOSE_WAIT) : (writeEnded ? FIN_WAIT2 : ESTABLISHED);
+    };
+  }
+
+  /** A {@code struct tcp_info}. Apart from the state and a listener's queue, it is typical. */
+  public byte[] info() {
+    int segment = Interface.MTU - 52;
+    ByteBuffer info = Bytes.buffer(232).put((byte) tcpState());
+    // tcpi_rto, tcpi_ato, tcpi_snd_mss, tcpi_rcv_mss, tcpi_unacked and tcpi_sacked.
+    info.put(8, Bytes.ofInts(200_000, 40_000, segment, segment, backlog.size(), mostPending));
+    // tcpi_pmtu, tcpi_rcv_ssthresh, tcpi_rtt, tcpi_rttvar, tcpi_snd_ssthresh and tcpi_snd_cwnd.
+    info.put(60, Bytes.ofInts(Interface.MTU, 65_535, 400, 100, Integer.MAX_VALUE, 10, segment));
+    return Bytes.of(info);
   }
 
   @Override
@@ -302,13 +397,11 @@ public final class StreamSocket extends SocketFile {
       case LISTENING -> backlog.isEmpty() ? 0 : IN;
       case CONNECTING -> 0;
       case BROKEN -> IN | OUT | HANG_UP | PEER_ENDED | failed;
-      case OPEN -> {
-        boolean gone = family == Address.UNIX && peer != null && peer.isClosed();
-        yield (received.size() > 0 ? IN : 0)
-            | (readEnded ? IN | PEER_ENDED : 0)
-            | (hasRoom() || writeEnded ? OUT : 0)
-            | (readEnded && (writeEnded || gone) ? HANG_UP : 0);
-      }
+      case OPEN ->
+          (received.size() > 0 ? IN : 0)
+              | (readEnded ? IN | PEER_ENDED : 0)
+              | (hasRoom() || writeEnded ? OUT : 0)
+              | (readEnded && writeEnded ? HANG_UP : 0);
     };
   }
 
@@ -318,16 +411,15 @@ public final class StreamSocket extends SocketFile {
   }
 
   @Override
-  boolean maySharePortWith(SocketFile other) {
-    return (reusesPort && other.reusesPort)
-        || (reusesAddress && other.reusesAddress && !other.receivesFrom(Address.NONE));
+  boolean maySharePortWith(InternetSocket other) {
+    return bothHave(Option.SO_REUSEPORT, other)
+        || (bothHave(Option.SO_REUSEADDR, other) && !other.isListening());
   }
 
   private void stopListening() {
     state = State.NEW;
     while (!backlog.isEmpty()) {
-      backlog.element().aborts = true;
-      backlog.remove().close();
+      backlog.remove().abort();
     }
   }
 
@@ -343,10 +435,10 @@ public final class StreamSocket extends SocketFile {
     forget();
     if (state == State.LISTENING) {
       stopListening();
-    } else if (state == State.OPEN && (aborts || received.size() > 0)) {
+    } else if (state == State.OPEN && (options.aborts() || received.size() > 0)) {
       sendReset();
     } else if (state == State.OPEN) {
-      if (mayLinger && !readEnded) {
+      if (mayLinger && !peerFinished) {
         host.linger(this);
       }
       endWriting();

@@ -19,7 +19,7 @@ public final class Wire {
   private static final long MOST_NANOS = 300_000;
 
   /** TCP's least retransmission timeout. */
-  private static final long RETRANSMISSION_NANOS = 200_000_000;
+  static final long RETRANSMISSION_NANOS = 200_000_000;
 
   private static final int MOST_RETRANSMISSIONS = 5;
 
@@ -40,6 +40,10 @@ public final class Wire {
   private final Link link;
   private final Map<Integer, Active> troubles = new TreeMap<>();
   private final Set<Lane> stalled = new LinkedHashSet<>();
+
+  /** The lanes whose receiver is without power. */
+  private final Set<Lane> unanswered = new LinkedHashSet<>();
+
   private RandomGenerator latencies;
   private RandomGenerator chances;
 
@@ -86,6 +90,24 @@ public final class Wire {
   /** Whether no fault affects it. */
   public boolean isClear() {
     return troubles.isEmpty();
+  }
+
+  /** Whether a fault stops all its packets. */
+  boolean isBlocked() {
+    for (Active active : troubles.values()) {
+      if (active.trouble instanceof LinkTrouble.Cut || active.trouble instanceof LinkTrouble.Hold) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Sends again what a host without power has not answered. */
+  void retransmit() {
+    for (Lane lane : unanswered) {
+      network.driver.after(chances.nextLong(RETRANSMISSION_NANOS), lane::advance);
+    }
+    unanswered.clear();
   }
 
   public void begin(int fault, LinkTrouble trouble) {
@@ -166,8 +188,14 @@ public final class Wire {
           || active.trouble instanceof LinkTrouble.Hold
           || lane.equals(active.caught)) {
         stalled.add(lane);
+        lane.stalled(active.trouble instanceof LinkTrouble.Cut);
         return false;
       }
+    }
+    if (lane.isUnanswered()) {
+      unanswered.add(lane);
+      lane.stalled(true);
+      return false;
     }
     delivered += bytes > 0 ? 1 : 0;
     return true;

@@ -3,9 +3,11 @@ package dev.assay.virtual.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.core.run.ProcessTree;
+import dev.assay.virtual.kernel.Gaps;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -90,6 +92,84 @@ class HostedProgramsIT {
   }
 
   @Test
+  void aThreadThatSpinsLetsTheOthersRunAndRepeats() throws IOException {
+    String script =
+        """
+        exec python3 -c '
+        import threading, time
+        done = []
+        threading.Timer(0.5, done.append, [1]).start()
+        while not done: pass
+        print(time.monotonic())'
+        """;
+    Hosting hosting = new Hosting(folder);
+    Hosting.Result first = hosting.run(script);
+    Hosting.Result second = hosting.run(script);
+    assertThat(first.halt()).isEmpty();
+    assertThat(first.status()).isZero();
+    assertThat(second.output()).isEqualTo(first.output());
+    assertThat(second.fingerprint().hash()).isEqualTo(first.fingerprint().hash());
+  }
+
+  @Test
+  void theProcessorHasNoRandomNumbersOrTheRunSaysSo() throws IOException {
+    // push rbx; mov eax, 1; cpuid; mov eax, ecx; pop rbx; ret
+    Hosting.Result result =
+        python(
+            """
+            import ctypes, mmap
+            code = mmap.mmap(-1, 99, mmap.MAP_PRIVATE, 7)
+            code.write(bytes.fromhex("53b8010000000fa289c85bc3"))
+            query = ctypes.CFUNCTYPE(ctypes.c_uint)(ctypes.addressof(ctypes.c_char.from_buffer(code)))
+            print(query() >> 30 & 1)
+            """);
+    if (Files.readString(Path.of("/proc/cpuinfo")).contains("cpuid_fault")) {
+      assertThat(result.output().strip()).isEqualTo("0");
+    } else {
+      assertThat(result.gaps()).anyMatch(gap -> gap.what().contains("random numbers"));
+    }
+  }
+
+  @Test
+  void aHiddenFileIsAGapAndAnOptionalCallIsAHarmlessOne() throws IOException {
+    Hosting.Result result =
+        python(
+            """
+            import ctypes, os
+            ctypes.CDLL(None).syscall(425, 0, 0)
+            print(open("/proc/self/stat").read().split()[2], os.system("cat /proc/vmstat /proc/none"))
+            """);
+    assertThat(result.output()).endsWith("R 256\n");
+    assertThat(result.gaps())
+        .filteredOn(gap -> !gap.alsoOnLinux())
+        .extracting(Gaps.Met::what)
+        .containsExactly("opened /proc/vmstat, which is hidden here");
+    assertThat(result.gaps()).anyMatch(gap -> gap.what().endsWith("io_uring_setup"));
+  }
+
+  /** The setting belongs to the guest's own network namespace, so a failure would harm nothing. */
+  @Test
+  void aGuestCannotChangeTheKernelsSettings() throws IOException {
+    Hosting.Result result =
+        new Hosting(folder)
+            .run(
+                """
+                file=/proc/sys/net/core/somaxconn
+                (echo 7 >$file) 2>/dev/null || echo refused
+                test -w $file || echo read-only
+                test -e /.assay/proc/sys || echo absent
+                echo 0x31 >/proc/self/coredump_filter && echo x >/var/run/pid && cat /run/pid
+                """);
+    assertThat(result.output().lines()).containsExactly("refused", "read-only", "absent", "x");
+  }
+
+  @Test
+  void aGuestHasAnInterfaceWithItsAddress() throws IOException {
+    Hosting.Result result = new Hosting(folder).run("hostname -I; cat /sys/class/net/eth0/mtu");
+    assertThat(result.output().lines()).containsExactly("10.77.0.11 ", "1500");
+  }
+
+  @Test
   void aProgramCannotReachARealSocket() throws IOException {
     try (ServerSocket real = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "(\"127.0.0.1\", " + real.getLocalPort() + ")";
@@ -102,13 +182,13 @@ class HostedProgramsIT {
   @CsvSource(
       delimiter = '|',
       textBlock =
-          """
-          import ctypes; ctypes.CDLL(None).fanotify_init()   | made the system call fanotify_init,
+"""
+          import ctypes; ctypes.CDLL(None).msgget(0, 0)     | made the system call msgget,
           import ctypes; ctypes.CDLL(None).unshare(1 << 28) | made the system call unshare,
           import os; os.kill(os.getpid(), 19)               | kill with SIGSTOP
           import os; os.mkdir("/usr/assay-test")            | tried to change /usr/assay-test
-          while True: pass                                  | computed for 2 s without a system call
-          """)
+          any(each < 0 for each in range(1 << 60))          | computed for 2 s without a system call
+""")
   void aGapEndsTheRunAndNamesAnotherHosting(String code, String reason) throws IOException {
     Hosting.Result result = python(code);
     assertThat(result.halt()).startsWith("Node n1 ").contains(reason, "--cluster namespace");
@@ -121,7 +201,7 @@ class HostedProgramsIT {
       textBlock =
           """
           processes=20 | for i in $(seq 99); do sleep 99 & done; wait          | 20 processes
-          memory=20m   | python3 -c 'a = b"x" * (99 << 20); any(iter(int, 1))' | 20 MiB of memory
+          memory=20m   | python3 -c 'a = b"x" * (99 << 20); any(each < 0 for each in range(1 << 60))' | 20 MiB of memory
           disk=1m      | seq 999999 >a; while :; do sleep 0.01; done | 1 MiB of disk
           """,
       quoteCharacter = '`')

@@ -7,6 +7,7 @@ import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.disk.PowerSwitch;
 import dev.assay.cluster.linux.Program;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
@@ -91,6 +92,7 @@ final class Hosting {
         throw new UncheckedIOException(e);
       }
     });
+    RunFiles.delete(nodes.resolveSibling("tmp"));
     return Objects.requireNonNull(result.get());
   }
 

@@ -30,7 +30,7 @@ class WireTest {
   @BeforeEach
   void listen() {
     listener.bind(SERVER);
-    listener.listen();
+    listener.listen(9);
     receiver.bind(SERVER);
   }
 
