@@ -33,7 +33,8 @@ final class Spinning {
   private final Tracer tracer;
 
   /**
-   * Where a thread's cycle begins. {@code rest} is a hash of its vector registers and its stack.
+   * Where a thread's cycle begins. {@code rest} is a hash of all states on the way, of its vector
+   * registers and of its stack.
    */
   record Cycle(List<Long> state, int rest, int steps) {}
 
@@ -110,11 +111,12 @@ final class Spinning {
 
   /** Executes so many instructions, and describes where that leads. */
   private Cycle lap(int tid, int steps) throws Left {
+    int rest = 0;
     for (int done = 0; done < steps; done++) {
-      var _ = step(tid);
+      rest = 31 * rest + step(tid).hashCode();
     }
     Registers now = tracer.registers(tid);
-    int rest = Arrays.hashCode(tracer.floatingPoint(tid));
+    rest = 31 * rest + Arrays.hashCode(tracer.floatingPoint(tid));
     try {
       long top = now.get(Registers.RSP) - RED_ZONE_BYTES;
       rest = 31 * rest + Arrays.hashCode(tracer.read(tid, top, STACK_BYTES));

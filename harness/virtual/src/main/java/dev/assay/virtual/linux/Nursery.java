@@ -1,6 +1,7 @@
 package dev.assay.virtual.linux;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
