@@ -140,7 +140,7 @@ final class NamespaceIT {
     long uid = Sandbox.Owner.current().uid();
     String look =
         "echo uid=$(id -u) $(hostname) $(getent hosts n3); ip route; ip -6 address show eth0; "
-            + "port=%s; mkdir /tmp/$port.lock /dev/shm/$port.lock || exit; "
+            + "port=%s; mkdir /tmp/$port.lock /dev/shm/$port.lock /run/$port.lock || exit; "
                 .formatted(folder.getFileName());
     List<String> user = withoutRoot(store(look, "--faults", "none", "--time-limit", "1s"));
     assertThat(Program.run("", user)).contains("\nvalid: ");
