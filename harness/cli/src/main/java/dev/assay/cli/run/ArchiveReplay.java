@@ -34,6 +34,16 @@ record ArchiveReplay(ArchivedFinding finding, RunListener listener) {
                     : ""));
   }
 
+  private static String tried(NearbySearch.Result result, Trials trials) {
+    return "%s near the finding, of which %d were valid, with %s and %s in %d s."
+        .formatted(
+            Wording.count(result.runs(), "run"),
+            result.valid(),
+            Wording.count(result.faults(), "proven fault"),
+            Wording.count(result.operations(), "successful operation"),
+            trials.elapsedNanos() / 1_000_000_000);
+  }
+
   /** Call if the replay had no violation. Returns the exit code. */
   int searchNearby(boolean differs, Path out, boolean json, PrintStream text)
       throws IOException, InterruptedException {
@@ -56,14 +66,7 @@ record ArchiveReplay(ArchivedFinding finding, RunListener listener) {
     String verdict = found != null ? "INVALID" : tested ? "valid" : "unknown";
     String unfixed =
         astray && found == null ? " That shows no fix, since the programs are the same." : "";
-    String tried =
-        "%s near the finding, of which %d were valid, with %s and %s in %d s."
-            .formatted(
-                Wording.count(result.runs(), "run"),
-                result.valid(),
-                Wording.count(result.faults(), "proven fault"),
-                Wording.count(result.operations(), "successful operation"),
-                trials.elapsedNanos() / 1_000_000_000);
+    String tried = tried(result, trials);
     String reason =
         (found == null ? "No violation in " : "A violation after ")
             + tried

@@ -94,7 +94,6 @@ public final class RunSpecJson {
     static RunFile of(RunDescription run) {
       RunSpec spec = run.spec();
       RunSpec.Own own = spec.own();
-
       return new RunFile(
           spec.system(),
           spec.cluster(),
@@ -134,20 +133,6 @@ public final class RunSpecJson {
     }
 
     RunDescription description() {
-      RunSpec.Own own =
-          new RunSpec.Own(
-              endpoints,
-              client,
-              plugin,
-              server,
-              consistency,
-              faultCommands,
-              nodeNames,
-              faultTimeoutMillis,
-              connect,
-              file,
-              compose,
-              hosts);
       RunSpec spec =
           new RunSpec(
               system,
@@ -161,7 +146,7 @@ public final class RunSpecJson {
               seed,
               bug,
               settings,
-              own,
+              own(),
               new FaultPolicy(
                   range(faultDurationMillis),
                   range(faultIntervalMillis),
@@ -173,6 +158,22 @@ public final class RunSpecJson {
       plan.forEach(fault -> requirePlain(List.copyOf(fault.parameters().values())));
       return new RunDescription(
           dated(spec), faultWords, started, versions, plan, unavailable, virtual);
+    }
+
+    private RunSpec.Own own() {
+      return new RunSpec.Own(
+          endpoints,
+          client,
+          plugin,
+          server,
+          consistency,
+          faultCommands,
+          nodeNames,
+          faultTimeoutMillis,
+          connect,
+          file,
+          compose,
+          hosts);
     }
 
     private RunSpec dated(RunSpec spec) {

@@ -59,7 +59,8 @@ final class FindingArchiveTest {
     Files.writeString(
         files.history(),
         """
-        {"index":0,"time":91234567,"type":"event","process":"n1","f":"died","value":{"detail":"a\\"b-c 123456"}}
+        {"index":0,"time":91234567,"type":"event","process":"n1","f":"died",\
+        "value":{"detail":"a\\"b-c 123456"}}
         """);
     PackedValues values =
         PackedValues.of(spec, settings -> Collections.disjoint(settings.keySet(), needed));
@@ -92,7 +93,8 @@ final class FindingArchiveTest {
         """
         settings: {licence: tunafish1, size: large, api-token: tunafish2}
         environment: {DSN: tunafish3, MODE: quick, DB_PASSWORD: tunafish4, DATA: "{{data}}"}
-        groups: {meta: {port: 2, command: serve, client: {program: c}, environment: {DSN: tunafish5}}}
+        groups:
+          meta: {port: 2, command: serve, client: {program: c}, environment: {DSN: tunafish5}}
         """;
     assertThat(pack(yaml, Set.of("size", "env.MODE", "env.DB_PASSWORD")))
         .containsExactly("env.MODE", "size");
