@@ -61,6 +61,7 @@ def options() -> None:
         show("linger", lambda: accepted.getsockopt(SOL_SOCKET, socket.SO_LINGER, 8))
         show("kinds", lambda: [server.getsockopt(SOL_SOCKET, name) for name in
                                (socket.SO_TYPE, socket.SO_DOMAIN, socket.SO_PROTOCOL, socket.SO_ACCEPTCONN)])
+        show("receive queue", lambda: accepted.getsockopt(SOL_SOCKET, 56))
         show("states", lambda: [each.getsockopt(IPPROTO_TCP, socket.TCP_INFO, 1) for each in (server, client, socket.socket())])
         show("unsent", lambda: fcntl.ioctl(client, 0x5411, bytes(4)))
         accepted.close()

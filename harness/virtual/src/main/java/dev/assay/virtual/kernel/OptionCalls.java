@@ -29,6 +29,7 @@ final class OptionCalls {
   private static final Key SO_ACCEPTCONN = new Key(Level.SOCKET, 30);
   private static final Key SO_PROTOCOL = new Key(Level.SOCKET, 38);
   private static final Key SO_DOMAIN = new Key(Level.SOCKET, 39);
+  private static final Key SO_INCOMING_NAPI_ID = new Key(Level.SOCKET, 56);
   private static final Key TCP_INFO = new Key(Level.TCP, 11);
   private static final Key TCP_CONGESTION = new Key(Level.TCP, 13);
 
@@ -143,6 +144,10 @@ final class OptionCalls {
   private static byte @Nullable [] readOnly(SocketFile socket, Key key) {
     if (key.equals(SO_PEERCRED)) {
       return socket instanceof UnixSocket unix ? unix.peerCredentials() : Bytes.ofInts(0, -1, -1);
+    }
+    if (key.equals(SO_INCOMING_NAPI_ID)) {
+      // No device has a receive queue of its own.
+      return Bytes.ofInts(0);
     }
     if (socket instanceof StreamSocket stream && key.level == Level.TCP) {
       byte[] algorithm = Arrays.copyOf(Bytes.ofText("cubic"), 16);
