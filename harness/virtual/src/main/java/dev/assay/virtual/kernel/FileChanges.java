@@ -6,9 +6,11 @@ import dev.assay.cluster.disk.FileStatus;
 import dev.assay.virtual.io.Inotify;
 import dev.assay.virtual.linux.RealStat;
 import dev.assay.virtual.linux.RootFolder;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,18 @@ public final class FileChanges {
               var _ = table.replace(real, status, now);
             }
           });
+    }
+  }
+
+  /** The harness has filled {@code /run} again, perhaps with the inodes of files that are gone. */
+  void rebooted(Guest guest) {
+    String[] names = new File(GuestPaths.real(guest, "/run")).list();
+    for (String name : Objects.requireNonNullElse(names, new String[0])) {
+      RealStat real = GuestPaths.stat(guest, "/run/" + name);
+      FileState stale = real == null ? null : table.find(real.key());
+      if (stale != null) {
+        table.forget(stale);
+      }
     }
   }
 

@@ -95,5 +95,6 @@ final class FileTable {
 
   void forget(FileState state) {
     kept.remove(state.key, state);
+    seen.remove(state.key, state);
   }
 }

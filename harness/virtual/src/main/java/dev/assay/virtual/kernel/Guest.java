@@ -104,6 +104,7 @@ public final class Guest {
       off = false;
       bootId = null;
       kernel.root.reboot(name);
+      kernel.files.rebooted(this);
       kernel.fibers.onDriver(this::removeObjects);
       host.powerOn();
     }

@@ -123,6 +123,22 @@ class DurabilityIT {
   }
 
   @Test
+  void theFoldersOfRunInheritNothingFromLostFiles() throws IOException {
+    String before =
+        """
+        for number in range(100):
+            os.mkdir(f"/run/lost{number}"), os.utime(f"/run/lost{number}", (1, 1))
+        for name in os.listdir("/run"):
+            os.utime("/run/" + name, (1, 1), follow_symlinks=False)
+        """;
+    String after =
+        """
+        print([name for name in os.listdir("/run") if os.lstat("/run/" + name).st_mtime == 1])
+        """;
+    assertThat(run(before, after)).containsExactly("[]");
+  }
+
+  @Test
   void aFileThatComesBackHasItsTimesNumberAndKind() throws IOException {
     String describe =
         """

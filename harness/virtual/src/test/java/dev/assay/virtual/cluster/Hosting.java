@@ -134,7 +134,9 @@ final class Hosting {
         status = await(machine, kernel, job, halt);
       }
       if (!afterPowerLoss.isEmpty()) {
+        guest.powerOff();
         PowerSwitch.cut(Objects.requireNonNull(direct.get("n1")));
+        guest.powerOn();
         kernel.files.starting(guest, List.of());
         Command again = layout.hosted(List.of("sh", "-c", afterPowerLoss), Map.of());
         List<VirtualFile> streams = List.of(new Pipe().reader, output, output);
