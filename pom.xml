@@ -76,7 +76,7 @@
     <long.test.compiler>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</long.test.compiler>
     <long.test.forks>2</long.test.forks>
     <!-- The tags of the tests to skip: by default, all long tests. -->
-    <tests.left>judges|simulation|runs|outside|mutants</tests.left>
+    <tests.left>judges|simulation|runs|slow|outside|mutants</tests.left>
     <unit.tests.left>${tests.left}</unit.tests.left>
     <!-- A test selected by name is in one module, but -am also builds other modules. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -647,6 +647,48 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Marks each module whose tests have passed. .ci/run reads and removes the marks. -->
+    <profile>
+      <id>ci</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>passed</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>touch</executable>
+                  <workingDirectory>${project.build.directory}</workingDirectory>
+                  <commandlineArgs>ci-passed</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- With -Dci.resume, a marked module is not tested again. -->
+    <profile>
+      <id>passed</id>
+      <activation>
+        <property>
+          <name>ci.resume</name>
+        </property>
+        <file>
+          <exists>${basedir}/target/ci-passed</exists>
+        </file>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+        <skipITs>true</skipITs>
+      </properties>
     </profile>
     <!-- Compiles code and tests with Error Prone and NullAway. .ci/Lint.java reads these options. -->
     <profile>

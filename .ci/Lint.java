@@ -1,8 +1,14 @@
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 
@@ -16,7 +22,8 @@ import javax.tools.ToolProvider;
 final class Lint {
   private Lint() {}
 
-  public static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments)
+      throws IOException, InterruptedException, ExecutionException {
     String pom = Files.readString(Path.of("pom.xml"));
     List<String> options = new ArrayList<>(elements(pom, "arg"));
     options.removeIf(option -> option.startsWith("-J"));
@@ -25,10 +32,16 @@ final class Lint {
     }
     options.addAll(List.of("-Werror", "-Xlint:-path", "-implicit:none", "-d", "target/lint"));
     options.addAll(List.of("-processorpath", System.getProperty("java.class.path")));
-    boolean clean = true;
+    List<Callable<Boolean>> checks = new ArrayList<>();
     for (String module : elements(pom, "module")) {
-      clean &= check(Path.of(module), "main", "compile", options);
-      clean &= check(Path.of(module), "test", "testCompile", options);
+      checks.add(() -> check(Path.of(module), "main", "compile", options));
+      checks.add(() -> check(Path.of(module), "test", "testCompile", options));
+    }
+    boolean clean = true;
+    try (var threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+      for (Future<Boolean> each : threads.invokeAll(checks)) {
+        clean &= each.get();
+      }
     }
     System.exit(clean ? 0 : 1);
   }
@@ -46,9 +59,12 @@ final class Lint {
     words.add("-cp");
     words.add(target.resolve("classes") + ":" + Files.readString(target.resolve("classpath")));
     words.addAll(sources);
-    System.out.printf("%s (%s): %d files%n", module, folder, sources.size());
+    ByteArrayOutputStream messages = new ByteArrayOutputStream();
     String[] all = words.toArray(String[]::new);
-    return ToolProvider.getSystemJavaCompiler().run(null, null, null, all) == 0;
+    int status = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, all);
+    String text = messages.toString(Charset.defaultCharset());
+    System.out.print("lint: %s (%s): %d files%n%s".formatted(module, folder, sources.size(), text));
+    return status == 0;
   }
 
   private static List<String> elements(String xml, String name) {

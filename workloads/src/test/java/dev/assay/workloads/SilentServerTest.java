@@ -37,7 +37,7 @@ class SilentServerTest {
     BuiltInWorkload workload = Workloads.named(name);
     run.run(
         name,
-        0,
+        500,
         1,
         (_, node) -> workload.client(new Outage(run, run.service.open(node), reply), "run"));
 

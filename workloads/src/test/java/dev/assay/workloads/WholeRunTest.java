@@ -55,6 +55,7 @@ class WholeRunTest {
         "set-full",
         "total-queue"
       })
+  @Tag("slow")
   void aCorrectServiceWithLostRepliesIsValidToo(String name) {
     for (long seed = 1; seed <= 3; seed++) {
       VirtualRun fresh = new VirtualRun();

@@ -64,6 +64,7 @@ final class BoundedRunIT {
     "leader, python3 hostile.py daemons, processes: 40, Node n2 exceeded its bound of 40 processes",
     "program, python3 hostile.py memory, memory: 96m, A client program of n2 exceeded its bound"
   })
+  @Tag("slow")
   void theRunEndsUnknownAndNamesTheOffenderAndTheKey(
       String key, String hostile, String bound, String message) throws Exception {
     spoil(key, hostile, "bounds: {" + bound + "}");

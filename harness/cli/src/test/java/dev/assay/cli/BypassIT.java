@@ -17,6 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** A store without failover whose nodes may talk past the proxy, from command to report. */
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class BypassIT {
   private static final String CAUSE = "datagrams reach n1 on UDP port %d, bypassing Assay's proxy";
 

@@ -116,6 +116,7 @@ final class CauseIT {
 
   @ParameterizedTest
   @MethodSource("violations")
+  @Tag("slow")
   void theDiagramShowsEachKindOfViolation(
       String before, String failover, String schedule, String expected)
       throws IOException, InterruptedException {
@@ -194,6 +195,7 @@ final class CauseIT {
   }
 
   @Test
+  @Tag("slow")
   void aShrunkFindingReplaysElsewhereAndAFixIsSearched() throws IOException, InterruptedException {
     String faults = "workload=set; pause 200 100 roles=n3; power-loss 1000 200 roles=n1";
     Path run = violate("echo {{set.password}}", "none", faults, " --set password=" + PASSWORD);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @EnabledOnOs(OS.LINUX)
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class CheckLimitsIT {
 
   private static final long MOST_MEGABYTES = 700;

@@ -53,6 +53,7 @@ final class DescriptionIT {
   }
 
   @Test
+  @Tag("slow")
   void etcdIsValidUnderPartitionsAndKillsFromItsDescriptionAlone() throws Exception {
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");
     Path file = SourceTree.ofProject().root().resolve("examples/servers/etcd/assay.yaml");
@@ -86,13 +87,18 @@ final class DescriptionIT {
   @Test
   void aSuiteTakesTheFilesWorkloadsAndNamesTheFaultsThatMissItsClients() throws Exception {
     skeleton();
-    assertThat(assay(0, "suite --file my/assay.yaml --faults none --time-limit 2s --seeds 1"))
+    assertThat(
+            assay(
+                0,
+                "suite --file my/assay.yaml --cluster virtual --faults none --time-limit 2s --seeds"
+                    + " 1"))
         .contains(": 1 runs");
     assertThat(assay(64, "run --file my/assay.yaml --faults isolate-clients"))
         .contains("follow the leader");
   }
 
   @Test
+  @Tag("slow")
   void postgresAtRepeatableReadHasSnapshotIsolationAndWriteSkew() throws Exception {
     assumeTrue(Program.isThere("pg_ctlcluster"), "PostgreSQL is not installed");
     Files.copy(CatalogueTest.SERVERS.resolve("postgres/assay.yaml"), folder.resolve("pg.yaml"));
@@ -140,12 +146,17 @@ final class DescriptionIT {
     skeleton(
         "command: exec", "command: mkdir {{data}}/once || test {{name}} != n2 || exit 3; exec",
         "recovery: 30s", "recovery: 15s");
-    assertThat(assay(1, "run --file my/assay.yaml --faults kill-all --time-limit 3s --seed 1"))
+    assertThat(
+            assay(
+                1,
+                "run --file my/assay.yaml --cluster virtual --faults kill-all --time-limit 3s"
+                    + " --seed 1"))
         .containsPattern("n2: down \\(cannot connect.*its log ends: .*File exists");
   }
 
   @ParameterizedTest
   @CsvSource({"bank, safe, 0", "bank, weak, 1", "kafka, weak, 1", "kafka-txn, safe, 0"})
+  @Tag("slow")
   void aClientProgramRunsBanksAndLogs(String workload, String mode, int code) throws Exception {
     Files.copy(
         Path.of("src/test/resources/programs/sqlite_client.py"), folder.resolve("client.py"));

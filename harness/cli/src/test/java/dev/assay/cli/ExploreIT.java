@@ -64,6 +64,7 @@ final class ExploreIT {
   }
 
   @Test
+  @Tag("slow")
   void aScheduleCrashesANodeAtACallOfItsRestartOrOfItsFirstStart() throws Exception {
     describeFragileServer();
     String run = "run --file my/assay.yaml --nodes 1 --schedule s";
@@ -115,6 +116,7 @@ final class ExploreIT {
   }
 
   @Test
+  @Tag("slow")
   void aSearchThatOnlyLearnedIsUnknownAndIsResumedWhereItStopped() throws Exception {
     String explore =
         "explore --faults mixed --time-budget 1s --parallel 1 --shard 1/2 --seed 7 --workload lock";

@@ -53,6 +53,7 @@ final class GroupsIT {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void faultsHitBothGroupsInNamespaces() throws Exception {
     assumeTrue(Files.exists(Path.of("/usr/bin/python3")), "it needs python3");
     String store = " " + STORE + ":n1";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
 @Order(8)
+@Tag("slow")
 final class KilledDockerRunIT {
   private static final String REQUIRED = "ASSAY_REQUIRE_DOCKER";
   private static final Duration LIMIT = Duration.ofMinutes(2);

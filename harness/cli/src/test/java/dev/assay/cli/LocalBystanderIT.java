@@ -36,6 +36,7 @@ final class LocalBystanderIT {
   }
 
   @Test
+  @Tag("slow")
   void noFaultInNamespacesHarmsABystanderAndNorDoesCtrlC() throws Exception {
     assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
     everyFault("namespace", Sandbox.here().capabilities());
@@ -64,6 +65,7 @@ final class LocalBystanderIT {
     "nats, nats-server",
     "redis, redis-server"
   })
+  @Tag("slow")
   void aRunListensOnlyOnLoopbackAndTheCleanupAfterItsKillSparesABystander(
       String system, String program) throws Exception {
     assumeTrue(Program.isThere(program) && Program.isThere("ss"), "needs ss and " + program);

@@ -58,6 +58,7 @@ final class NamespaceIT {
   }
 
   @Test
+  @Tag("slow")
   void aPartitionHoldsOnAPortThatTheHarnessDoesNotKnow() throws Exception {
     AssayProcess run =
         AssayProcess.run(
@@ -86,6 +87,7 @@ final class NamespaceIT {
   }
 
   @Test
+  @Tag("slow")
   void theReferenceServerSurvivesProvenFaults() throws Exception {
     AssayProcess run =
         AssayProcess.run(
@@ -205,6 +207,7 @@ final class NamespaceIT {
   }
 
   @Test
+  @Tag("slow")
   void trialsShareACleanSandboxAndNothingOutlivesItsKilledRecorder() throws Exception {
     Path seen = Files.createFile(folder.resolve("seen"));
     Process harness = searchThatInspectsItsSandbox();

@@ -83,6 +83,7 @@ class OtherServersIT {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void transactionsAreCheckedAtTheClaimedOrRequestedLevel() throws Exception {
     need("python3");
     String run = shared("--nodes 1 --workload list-append --faults none --time-limit 2s");
@@ -95,6 +96,7 @@ class OtherServersIT {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void declaredServerCapabilitiesEnableTheFaultsThatNeedThem() throws Exception {
     need("python3");
     assertThat(

@@ -77,6 +77,7 @@ class OwnServerIT {
   }
 
   @Test
+  @Tag("slow")
   void aCorrectServerIsValidUnderAllFaults() throws IOException, InterruptedException {
     AssayProcess run = plugin("--time-limit", "15s", "--seed", "11", "--json");
     assertThat(run.exitCode()).as(run.err()).isZero();
@@ -85,6 +86,7 @@ class OwnServerIT {
   }
 
   @Test
+  @Tag("slow")
   void itRunsInAContainerToo() throws IOException, InterruptedException {
     AssayProcess run =
         plugin("--cluster", "docker", "--time-limit", "12s", "--seed", "11", "--json");
@@ -98,6 +100,7 @@ class OwnServerIT {
   /** Until the bug shows, however few operations a busy machine allows. */
   @ParameterizedTest
   @ValueSource(strings = {"stale", "lost"})
+  @Tag("slow")
   void aRunEndsEarlyOnceAGuaranteeIsViolated(String bug) throws IOException, InterruptedException {
     AssayProcess run =
         plugin("--time-limit", "90s", "--faults", "none", "--set", "bug=" + bug, "--stop-early");
@@ -125,6 +128,7 @@ class OwnServerIT {
   }
 
   @Test
+  @Tag("slow")
   void theSuiteRunsTheWorkloadsThatTheServerSupports() throws IOException, InterruptedException {
     AssayProcess good = suite("4s", "--faults", "kill");
     assertThat(good.exitCode()).as(good.err()).isZero();
@@ -139,6 +143,7 @@ class OwnServerIT {
   }
 
   @Test
+  @Tag("slow")
   void aPowerLossLosesWritesAcknowledgedBeforeFsync() throws IOException, InterruptedException {
     AssayProcess run =
         plugin(
@@ -248,6 +253,7 @@ class OwnServerIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"dies", "rubbish", "strange-id"})
+  @Tag("slow")
   void aMisbehavingProgramNeverCausesAFalseVerdict(String habit)
       throws IOException, InterruptedException {
     Path place = place();
@@ -266,6 +272,7 @@ class OwnServerIT {
   }
 
   @Test
+  @Tag("slow")
   void theClientInPythonWorks() throws IOException, InterruptedException {
     assumeTrue(
         new ProcessBuilder("sh", "-c", "command -v python3").start().waitFor() == 0,

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The example workload, built outside the checkout as its README describes. */
 @Tag("runs")
+@Tag("slow")
 final class OwnWorkloadIT {
   @TempDir private Path folder;
 

@@ -80,6 +80,7 @@ class RunningClustersIT {
   @ParameterizedTest
   @CsvSource({"kill-leader", "rolling-restart"})
   @Tag("runs")
+  @Tag("slow")
   void aFailedHealLeavesOnlyItsOwnNodeDownAndNamesIt(String fault) throws Exception {
     need("etcd");
     String output =
@@ -103,6 +104,7 @@ class RunningClustersIT {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void unhealedFaultsAreListedAfterAnInterruption() throws Exception {
     // SIGTERM takes the same path as Ctrl-C, which a build in the background would ignore.
     need("etcd");

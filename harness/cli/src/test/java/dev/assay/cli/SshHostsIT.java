@@ -138,6 +138,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void theHostsHaveNeitherJavaNorTheCheckoutNorAServer() throws Exception {
     String script =
         "ls -A %s %s 2>/dev/null | grep -v :; test ! -s %s || echo etcd"
@@ -167,6 +168,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void etcdIsValidOnFiveHostsOfWhichOneHasNoCgroups() throws Exception {
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");
     Files.writeString(
@@ -185,6 +187,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void zooKeeperIsValidAlthoughItsStatusIsInItsData() throws Exception {
     assertValid(THREE + "--system zookeeper --workload set --time-limit 10s");
   }
@@ -202,6 +205,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void aDefaultRunHasStretchesAndLeavesNothingBehind() throws Exception {
     var _ = assay(0, "run " + THREE + "--time-limit 20s");
     assertThat(assertStretches().elections()).isPositive();
@@ -209,6 +213,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void aDescribedServerIsValidUnderTheOverlappingFaultsOfAStretch() throws Exception {
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");
     Files.writeString(
@@ -233,6 +238,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void aSeededBugIsCaughtAndItsDataAreCollected() throws Exception {
     assertThat(assay(1, "run --hosts h1,h2,h3 --bug reply-before-commit --seed 7 --rate 150"))
         .containsPattern("durable +invalid");
@@ -241,6 +247,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void aSeededBugThatNeedsAPowerLossIsCaught() throws Exception {
     // By itself, a power loss blocks syncs for 50 ms, in which a busy machine may answer no write.
     Files.writeString(
@@ -297,6 +304,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void rulesCoverEverySocketOfANodeAndNoOtherUntilTheHarnessIsKilled() throws Exception {
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");
     Process run =
@@ -341,6 +349,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void aServerThatLeavesItsCgroupIsCutOffAfterAWarningUntilCtrlC() throws Exception {
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");
     String leave =
@@ -368,6 +377,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void aDroppedConnectionDuringAPauseMakesTheRunUnknownAndTheHostHealsItself() throws Exception {
     Process run = during("", "pause 500 300000 roles=n3");
     var _ = hosts().run("", "ip route add blackhole 10.45.0.13");
@@ -381,6 +391,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void aHoldSparesOtherProgramsAndEndsEvenIfTheAgentIsKilled() throws Exception {
     String minutes = "time:9999+".repeat(9) + "time:9999";
     Process run = during("", "partition-one 10 10 stretch=1 roles=n3 hold=true until=" + minutes);
@@ -401,6 +412,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void aFullDiskOnAHostIsNotBlamedOnTheServer() throws Exception {
     String runs = ".assay/10.45.0.15/runs";
     var _ =
@@ -425,6 +437,7 @@ final class SshHostsIT {
         "h3=10.45.0.99 | 75 | 10.45.0.99 is not an address of this host",
         "-oProxyCommand=x | 64 | --hosts takes [USER@]HOST"
       })
+  @Tag("slow")
   void aProblemWithAHostIsOneLine(String names, int code, String message) throws Exception {
     assertThat(assay(code, "run --faults isolate-clients --hosts=" + names).lines())
         .singleElement()
@@ -433,6 +446,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void doctorReportsEachHostInOneLine() throws Exception {
     assertThat(assay(75, "doctor --hosts refused --json"))
         .contains("{\"fault\":\"kill\",\"why\":\"the host is unusable\"}");
@@ -452,6 +466,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void withoutSudoTheFaultsThatNeedRootAreNamedAndTheClockOffsetIsMeasured() throws Exception {
     assumeTrue(NodeClocks.lack().isEmpty(), NodeClocks.lack());
     assertThat(assay(0, "run --hosts h6 --time-limit 8s --rate 100 --seed 1"))
@@ -461,6 +476,7 @@ final class SshHostsIT {
   }
 
   @Test
+  @Tag("slow")
   void aSuiteAfterASearchCopiesNothingAndConnectsOnce() throws Exception {
     assertThat(assay(2, "explore --hosts h3 --faults kill,disk-slow --time-budget 1s --seed 1"))
         .containsPattern("valid +learn");

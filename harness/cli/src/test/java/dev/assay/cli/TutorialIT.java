@@ -35,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
+@Tag("slow")
 final class TutorialIT {
   private static final Pattern BLOCK = Pattern.compile("(?sm)^```(\\w*)\n(.*?)^```$");
   private static final Pattern FILE = Pattern.compile("# (\\S+)\n");

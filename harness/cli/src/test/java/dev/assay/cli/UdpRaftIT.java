@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each bug of {@code examples/udp-raft} needs one kind of fault, which the search must reach. */
 @Tag("runs")
 @Tag("mutants")
+@Tag("slow")
 final class UdpRaftIT {
   private static final Path EXAMPLE = SourceTree.ofProject().root().resolve("examples/udp-raft");
 

@@ -107,6 +107,7 @@ final class AssayTestIT {
   }
 
   @Test
+  @Tag("slow")
   void aServerOfTheClassPathIsRunUnderFaults() {
     Ran ran = Ran.method(Examples.class, "isGood(dev.assay.junit.AssayRun)");
     assertThat(ran.ends()).isEmpty();
@@ -124,6 +125,7 @@ final class AssayTestIT {
   }
 
   @Test
+  @Tag("slow")
   void aDescriptionFileDefinesTheSystemUnderTest() {
     assumeTrue(
         Sandbox.here().lack().isEmpty() && Program.isThere("python3"),
@@ -171,16 +173,19 @@ final class AssayTestIT {
   }
 
   @Test
+  @Tag("slow")
   void aServerOfTheClassPathIsRunInAContainer() throws IOException {
     passesInContainers("isGoodInAContainer(dev.assay.junit.AssayRun)");
   }
 
   @Test
+  @Tag("slow")
   void assaysOwnSystemsAreRunInContainers() throws IOException {
     passesInContainers("isContained");
   }
 
   @Test
+  @Tag("slow")
   void aWorkloadIsFoundOnTheClassPath() {
     Ran ran = Ran.method(Examples.class, "hasItsOwnWorkload");
     assertThat(ran.ends()).isEmpty();
@@ -188,6 +193,7 @@ final class AssayTestIT {
   }
 
   @Test
+  @Tag("slow")
   void assaysOwnSystemsAreFoundThroughTheVariable() {
     Ran ran = Ran.method(Examples.class, "isTheReference");
     assertThat(ran.ends()).isEmpty();

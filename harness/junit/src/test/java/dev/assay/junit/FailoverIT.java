@@ -10,6 +10,7 @@ import org.junit.platform.engine.TestExecutionResult.Status;
 
 /** A store that lives by its first node, on real processes. */
 @Tag("runs")
+@Tag("slow")
 final class FailoverIT {
   /** The same, and honest. */
   static final class Honest extends ForwardingStore {

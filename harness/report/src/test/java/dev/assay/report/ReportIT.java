@@ -85,6 +85,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void zoomsByKeyWheelAndButtonAndDescribesTheItemUnderThePointer() throws IOException {
     Browser browser = opened(Samples.invalid(20_000));
     browser.evaluate("document.getElementById('timeline-canvas').focus()");
@@ -102,6 +103,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void isNotHarmedByHostileText() throws IOException {
     Browser browser = opened(Samples.hostile());
     assertThat(browser.evaluate("document.querySelectorAll('img').length").asInt()).isZero();
@@ -109,6 +111,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void anAddressWithoutALineLeadsToNoOperation() throws IOException {
     Browser browser = opened(of(twoWrites(0, 30_000)));
     String whole = browser.evaluate(RANGE).asString();
@@ -118,6 +121,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void theCommandThatComparesRunsIsOneThatAShellUnderstands() throws IOException {
     Path results = Files.createDirectory(Objects.requireNonNull(folder).resolve("it's $HOME"));
     SampleRuns.write(results, 1, "valid", "set");
@@ -134,6 +138,7 @@ final class ReportIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"nothing", "one", "at once", "for ever"})
+  @Tag("slow")
   void opensRunsOfAnyLengthAndTheirAddresses(String run) throws IOException {
     long last = Long.MAX_VALUE / 1_000_000 - 1;
     List<Entry> history =
@@ -170,6 +175,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void drawsTheCycleOfAnExternalHistory() throws IOException {
     Path fresh = Objects.requireNonNull(folder);
     Browser browser =
@@ -181,6 +187,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void filtersByKindKeyOutcomeAndClientButAlwaysShowsTheCounterexample() throws IOException {
     Browser browser = opened(Samples.invalid(20_000));
     browser.evaluate(choose("kind", "read"));
@@ -195,6 +202,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void anAddressLeadsToAMomentAnOperationAndAFilter() throws IOException {
     Browser browser = opened(Samples.invalid(20_000));
     browser.evaluate("location.hash = 't=16400000-16600000&kind=write'");
@@ -210,6 +218,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void goesToAnEventOfTheCounterexampleByItsLineAndByKey() throws IOException {
     Browser browser = opened(Samples.toldTwice());
     browser.evaluate("document.querySelector('.operations a[href=\"#op=3\"]').click()");
@@ -231,6 +240,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void stepsThroughTheCounterexampleVisuallyAndInTextExceptWhileTyping() throws IOException {
     Browser browser = opened(Samples.invalid(2_000));
     String before = browser.evaluate(RANGE).asString();
@@ -249,6 +259,7 @@ final class ReportIT {
 
   /** A run of which one operation in thirty is unknown must not look as if all were. */
   @Test
+  @Tag("slow")
   void unknownOperationsAreHatchedAndDoNotHideOthers() throws IOException {
     Browser browser = opened(Samples.invalid(100_000));
     String solid =
@@ -258,8 +269,9 @@ final class ReportIT {
           const pen = canvas.getContext('2d');
           const [w, h] = [canvas.width, canvas.height];
           const at = pen.getImageData(0, 0, w, h).data;
-          const is = (x, y, colour) =>
-            colour.every((c, i) => Math.abs(at[4 * (y * w + x) + i] - c) < 9);
+          const near = (i, c) => at[i] > c - 9 && at[i] < c + 9;
+          const is = (x, y, c, i = 4 * (y * w + x)) =>
+            near(i, c[0]) && near(i + 1, c[1]) && near(i + 2, c[2]);
           const longest = { info: 0, ok: 0 };
           const colours = { info: [209, 138, 30], ok: [63, 127, 191] };
           for (const name of ['info', 'ok']) {
@@ -325,6 +337,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void neverScrollsSidewaysOnAPhone() throws IOException {
     Browser browser = opened(Samples.invalid(2_000));
     browser.resize(390, 800);
@@ -333,6 +346,7 @@ final class ReportIT {
   }
 
   @Test
+  @Tag("slow")
   void isNotWiderThanTheSheetWhenPrinted() throws IOException {
     Browser browser = opened(longAnswers());
     browser.resize(794, 1_123);

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code reconfig} on real processes, with ZooKeeper's and Curator's clients. */
 @Tag("runs")
+@Tag("slow")
 final class ReconfigIT {
   @TempDir private Path folder;
 

@@ -24,6 +24,7 @@ class MutantTest {
   }
 
   @Tag("judges")
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("dev.assay.checker.mutants.Mutant#all")
   void everyMutantCompiles(Mutant mutant, @TempDir Path folder) throws IOException {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands on ensembles that run. */
 @Tag("runs")
+@Tag("slow")
 final class RunningRingIT {
   @TempDir private Path folder = Path.of("");
 

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A system that brings its images along, one for each version. Skipped without an engine. */
 @Timeout(120)
 @Tag("runs")
+@Tag("slow")
 final class OwnImagesIT {
   private static final String OLDER = "assay-it-older:" + ProcessHandle.current().pid();
 

@@ -97,6 +97,7 @@ class FaultPairsTest {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void anyTwoFaultsOnOneNodeHealCompletely() throws InterruptedException, ExecutionException {
     long seed = Long.getLong("assay.seed", System.nanoTime());
     System.out.println("meetings of seed " + seed);

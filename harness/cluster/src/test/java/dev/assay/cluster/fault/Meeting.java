@@ -324,7 +324,12 @@ final class Meeting implements AutoCloseable {
     try {
       if (!pressure.join(LIMIT)
           || !Deadline.in(LIMIT).poll(() -> lives.stream().noneMatch(ServingNode.Lived::running))) {
-        throw new IOException("a thread still runs after " + LIMIT.toSeconds() + " s");
+        throw new IOException(
+            "%s still runs after %s s, after these steps: %s"
+                .formatted(
+                    pressure.isAlive() ? "the kernel's thread" : "a server",
+                    LIMIT.toSeconds(),
+                    story()));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

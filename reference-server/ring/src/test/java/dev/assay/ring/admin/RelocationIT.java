@@ -112,6 +112,7 @@ final class RelocationIT {
 
   @Test
   @Tag("simulation")
+  @Tag("slow")
   void nothingIsLostAndNothingHasTwoOwnersWhereverItIsKilled() throws Exception {
     try (Client holder = Client.of(ring.router());
         Client reader = Client.of(ring.router())) {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("simulation")
+@Tag("slow")
 final class TrialTest {
   private static final int SETS = 100;
   private static final int PATHS = 100_000;

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients and servers prove who they are, or are turned away. */
 @Tag("simulation")
+@Tag("slow")
 class TlsIT {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final int GET_DATA = 4;

@@ -155,6 +155,7 @@ final class EtcdSystemIT {
   }
 
   @Test
+  @Tag("slow")
   void aMemberLeavesAndANewOneTakesItsPlace() throws IOException, InterruptedException {
     FaultAction change =
         new FaultAction(0, ActionKind.MEMBERSHIP, List.of("n2"), List.of(), Map.of());
@@ -198,6 +199,7 @@ final class EtcdSystemIT {
 
   /** As when the request to take it out was answered by nobody, and carried out all the same. */
   @Test
+  @Tag("slow")
   void aMemberThatIsTakenOutLateComesBackAsANewOne() throws IOException, InterruptedException {
     FaultAction pause =
         new FaultAction(0, ActionKind.PAUSE, List.of("n1", "n3"), List.of(), Map.of());
@@ -215,6 +217,7 @@ final class EtcdSystemIT {
   }
 
   @Test
+  @Tag("slow")
   void aMemberThatRestartsAloneRunsWithoutBeingAwaited() throws IOException, InterruptedException {
     FaultAction one = new FaultAction(0, ActionKind.KILL, List.of("n1"), List.of(), Map.of());
     FaultAction others =
@@ -363,6 +366,7 @@ final class EtcdSystemIT {
   }
 
   @Test
+  @Tag("slow")
   void everyNodeCanBeCutOffAndNoConnectionBypassesTheGateway() throws Exception {
     int id = 0;
     for (String node : cluster().nodes()) {

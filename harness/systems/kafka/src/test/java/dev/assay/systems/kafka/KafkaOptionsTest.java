@@ -49,7 +49,7 @@ class KafkaOptionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"linger.ms, 5, 3000", "linger.ms, 1500, 3500", "request.timeout.ms, 30000, 30000"})
+  @CsvSource({"linger.ms, 5, 3000", "linger.ms, 1500, 3500", "request.timeout.ms, 4000, 4000"})
   void theDeliveryTimeoutAllowsOneAttempt(String name, String value, int millis) {
     KafkaOptions options = new KafkaOptions(Map.of("producer." + name, value));
     options.validate();

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A real node whose clock is wrong, as its own virtual machine says it. */
 @Timeout(120)
 @Tag("runs")
+@Tag("slow")
 final class ClockFaultsIT {
   private static final DateTimeFormatter SAID = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
   private static final Duration HOUR = Duration.ofHours(1);

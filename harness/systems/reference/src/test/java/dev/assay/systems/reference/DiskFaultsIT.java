@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three real nodes on disks that fail. Skipped where there can be none, but in CI. */
 @Timeout(240)
 @Tag("runs")
+@Tag("slow")
 final class DiskFaultsIT {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int WRITES = 40;

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three nodes in containers, broken and healed. Skipped where there is no engine, but in CI. */
 @Timeout(300)
 @Tag("runs")
+@Tag("slow")
 final class DockerClusterIT {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final List<String> ONE = List.of("n1");

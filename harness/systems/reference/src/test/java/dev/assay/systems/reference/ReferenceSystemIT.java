@@ -226,6 +226,7 @@ final class ReferenceSystemIT {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void aLeaderThatIsCutOffServesNoMoreAndJoinsAgain() throws Exception {
     untilDone("n1", new Request.Create(PATH, bytes("before"), Mode.PERSISTENT));
     String old = leader().orElseThrow();
@@ -242,6 +243,7 @@ final class ReferenceSystemIT {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void aPausedLeaderIsReplaced() throws Exception {
     untilDone("n1", new Request.Create(PATH, bytes("before"), Mode.PERSISTENT));
     String old = leader().orElseThrow();
@@ -256,6 +258,7 @@ final class ReferenceSystemIT {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void allNodesKilledAtOnceKeepWhatWasAcknowledged() throws Exception {
     untilDone("n1", new Request.Create(PATH, bytes("kept"), Mode.PERSISTENT));
     FaultAction kill = new FaultAction(0, ActionKind.KILL, cluster.nodes(), List.of(), Map.of());
@@ -270,6 +273,7 @@ final class ReferenceSystemIT {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void delaysAndResetsAreProvenOnLinksOfServers() throws Exception {
     List<Link> links = around("n1", cluster.nodes());
     FaultAction delay =
@@ -284,6 +288,7 @@ final class ReferenceSystemIT {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void partitionedClientsLoseTheirConnectionButNotTheirSession() throws Exception {
     Coordination session = open("n2");
     assertThat(submit(session, new Request.Create(PATH, bytes("0"), Mode.PERSISTENT)))

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("runs")
 @ParameterizedClass
 @EnumSource(Transport.class)
+@Tag("slow")
 final class ZooKeeperSessionIT {
   private static final int TIMEOUT_MILLIS = 4_000;
   private static final Duration LIMIT = Duration.ofSeconds(15);

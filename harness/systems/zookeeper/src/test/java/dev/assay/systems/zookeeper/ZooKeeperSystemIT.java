@@ -172,6 +172,7 @@ final class ZooKeeperSystemIT {
    * restart both ends of each pair have called the other.
    */
   @Test
+  @Tag("slow")
   void everyNodeCanBeCutOffAndNoConnectionBypassesTheProxy() throws Exception {
     int id = 0;
     for (String node : cluster.nodes()) {
