@@ -60,6 +60,11 @@ def files() -> None:
     print(read("/sys/class/net/lo/mtu").strip(), "lo:" in read("/proc/net/dev"))
     with socket.create_server(("127.0.0.1", 0)) as server:
         print(f"0100007F:{server.getsockname()[1]:04X} 00000000:0000 0A" in read("/proc/net/tcp"))
+        link = os.readlink(f"/proc/self/fd/{server.fileno()}")
+        print(link[:8], f" {link[8:-1]} " in read("/proc/net/tcp"))
+    print(len({os.readlink(f"/dev/fd/{end}") for end in os.pipe() + os.pipe()}))
+    fails("readlink", b".", buffer(9), 9)
+    fails("readlinkat", 999, b"1", buffer(9), 9)
     show("missing", lambda: read(f"/proc/{NO_PROCESS}/stat"))
 
 

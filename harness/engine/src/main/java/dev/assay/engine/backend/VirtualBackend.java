@@ -280,7 +280,10 @@ final class VirtualBackend extends RealBackend {
             .replace(files.folder().toAbsolutePath().normalize() + "/", "")
             .replace(files.folder() + "/", "");
     if (new GapExcuses(append(files, Events.NOT_STARTED, relative)).failedStart().isEmpty()) {
-      throw new NotStartedException(notStarted(recording.test().spec(), reason, files));
+      throw new NotStartedException(
+          notStarted(recording.test().spec(), reason, files)
+              + " (on virtual time, Linux is emulated and nodes never run as root; compare with"
+              + " --cluster namespace)");
     }
   }
 

@@ -57,6 +57,10 @@ public final class Pipe {
 
   /** One open file description of the pipe. */
   public final class End extends VirtualFile {
+    public final Pipe pipe() {
+      return Pipe.this;
+    }
+
     public final boolean reads;
     public final boolean writes;
 

@@ -23,7 +23,7 @@ final class CallTable {
           setpgid getpgid getpgrp arch_prctl set_robust_list get_robust_list getrlimit setrlimit
           prlimit64 ioprio_get ioprio_set sched_getparam sched_setparam
           sched_getscheduler sched_get_priority_max sched_get_priority_min umask lseek pread64
-          preadv readahead fadvise64 access faccessat faccessat2 readlink readlinkat getcwd chdir
+          preadv readahead fadvise64 access faccessat faccessat2 getcwd chdir
           fchdir getxattr lgetxattr
           fgetxattr listxattr llistxattr flistxattr restart_syscall shmdt setfsuid setfsgid
           """);
@@ -66,6 +66,7 @@ final class CallTable {
     PollCalls.addTo(this);
     OpenCalls.addTo(this);
     PathCalls.addTo(this);
+    LinkCalls.addTo(this);
     AttributeCalls.addTo(this);
     MetadataCalls.addTo(this);
     FileCalls.addTo(this);

@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.system.Bounds;
+import dev.assay.virtual.io.Pipe;
 import dev.assay.virtual.io.VirtualFile;
 import dev.assay.virtual.linux.CoreFile;
 import dev.assay.virtual.linux.Nursery;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -65,6 +67,7 @@ public final class Guest {
 
   long busyNanos;
   boolean scheduled;
+  private final Map<Pipe, Integer> pipeNumbers = new WeakHashMap<>();
   private boolean off;
   private byte @Nullable [] bootId;
   private Seed seed;
@@ -118,6 +121,11 @@ public final class Guest {
     }
     segments.clear();
     semaphores.clear();
+  }
+
+  /** Numbers the pipes in the order in which it first asks. */
+  int pipeNumber(Pipe pipe) {
+    return pipeNumbers.computeIfAbsent(pipe, _ -> host.nextName());
   }
 
   byte[] bootId() {

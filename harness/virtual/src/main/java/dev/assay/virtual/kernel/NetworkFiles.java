@@ -6,6 +6,7 @@ import dev.assay.virtual.net.Address;
 import dev.assay.virtual.net.Interface;
 import dev.assay.virtual.net.NetHost;
 import dev.assay.virtual.net.SocketFile;
+import dev.assay.virtual.net.UnixSocket;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class NetworkFiles {
   private static final String LOOPBACK6 = "0".repeat(31) + "1";
   private static final String ANY6 = "0".repeat(32);
+
+  /** The flag of a listener in {@code /proc/net/unix}. */
+  private static final int ACCEPTS = 0x10000;
 
   private NetworkFiles() {}
 
@@ -31,6 +35,10 @@ final class NetworkFiles {
       case "net/tcp6" -> sockets(guest, Address.INET6, SocketFile.STREAM);
       case "net/udp" -> sockets(guest, Address.INET, SocketFile.DATAGRAM);
       case "net/udp6" -> sockets(guest, Address.INET6, SocketFile.DATAGRAM);
+      case "net/raw", "net/raw6" -> sockets(guest, Address.INET, SocketFile.RAW);
+      case "net/unix" -> unixSockets(guest);
+      case "net/packet" -> "sk RefCnt Type Proto Iface R Rmem User Inode\n";
+      case "net/netlink" -> "sk Eth Pid Groups Rmem Wmem Dump Locks Drops Inode\n";
       default -> null;
     };
   }
@@ -90,8 +98,22 @@ final class NetworkFiles {
                 address(each.remote(), family),
                 each.state(),
                 Namespaces.USER,
-                each.local().port()));
+                each.number()));
       }
+    }
+    return text.toString();
+  }
+
+  private static String unixSockets(Guest guest) {
+    StringBuilder text = new StringBuilder("Num RefCount Protocol Flags Type St Inode Path\n");
+    for (UnixSocket each : guest.host.namedSockets()) {
+      text.append(
+          "0000000000000000: 00000002 00000000 %08X %04X 01 %s %s\n"
+              .formatted(
+                  each.isListening() ? ACCEPTS : 0,
+                  each.type,
+                  each.number,
+                  each.local().path().replace('\0', '@')));
     }
     return text.toString();
   }

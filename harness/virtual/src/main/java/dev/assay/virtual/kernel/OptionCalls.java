@@ -56,14 +56,12 @@ final class OptionCalls {
 
   /**
    * Programs probe for these, since older kernels lack them or they need privileges: SO_PEERSEC,
-   * SO_SNDBUFFORCE, SO_RCVBUFFORCE, SO_MARK, SO_BUSY_POLL, SO_PEERGROUPS, SO_ZEROCOPY,
-   * SO_PEERPIDFD, TCP_ULP, TCP_INQ, TCP_IS_MPTCP and NETLINK_GET_STRICT_CHK.
+   * SO_MARK, SO_BUSY_POLL, SO_PEERGROUPS, SO_ZEROCOPY, SO_PEERPIDFD, TCP_ULP, TCP_INQ, TCP_IS_MPTCP
+   * and NETLINK_GET_STRICT_CHK.
    */
   private static final Set<Key> OPTIONAL =
       Set.of(
           new Key(Level.SOCKET, 31),
-          new Key(Level.SOCKET, 32),
-          new Key(Level.SOCKET, 33),
           new Key(Level.SOCKET, 36),
           new Key(Level.SOCKET, 46),
           new Key(Level.SOCKET, 59),
@@ -74,7 +72,7 @@ final class OptionCalls {
           new Key(Level.TCP, 43),
           new Key(Level.NETLINK, 12));
 
-  private static final List<Integer> PRIVILEGED = List.of(32, 33, 36, 46);
+  private static final List<Integer> PRIVILEGED = List.of(36, 46);
 
   private OptionCalls() {}
 

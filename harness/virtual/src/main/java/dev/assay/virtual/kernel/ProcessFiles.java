@@ -100,8 +100,8 @@ final class ProcessFiles {
     text.append("State:\t").append(state()).append('\n');
     copy(text, "Tgid Ngid Pid PPid");
     text.append(
-        "TracerPid:\t0\nUid:\t%s\t%<s\t%<s\t%<s\nGid:\t%<s\t%<s\t%<s\t%<s\nFDSize:\t256\nGroups:\t\n"
-            .formatted(Namespaces.USER));
+        "TracerPid:\t0\nUid:%s\nGid:%<s\nFDSize:\t256\nGroups:\t\n"
+            .formatted(("\t" + Namespaces.USER).repeat(4)));
     copy(text, "NStgid NSpid NSpgid NSsid");
     for (String name : List.of("VmPeak", "VmSize")) {
       MachineFiles.line(text, name, VIRTUAL_BYTES);

@@ -130,8 +130,7 @@ final class SocketCalls {
   private static long bind(Call call, SocketFile socket) {
     Address address = SocketNames.read(call, socket, call.arg(1), call.intArg(2));
     if (!(socket instanceof UnixSocket unix) || !SocketNames.isFile(address)) {
-      socket.bind(address);
-      return 0;
+      return bindAddress(call, socket, address);
     }
     Errno.require(!unix.isBound(), Errno.EINVAL);
     String path = SocketNames.path(call, address);
@@ -140,6 +139,18 @@ final class SocketCalls {
       unix.bind(address, SocketNames.file(call, address));
     }
     return result == -Errno.EEXIST ? -Errno.EADDRINUSE : result;
+  }
+
+  private static long bindAddress(Call call, SocketFile socket, Address address) {
+    try {
+      socket.bind(address);
+      return 0;
+    } catch (Errno refused) {
+      if (refused.code == Errno.EADDRNOTAVAIL && socket.options.isOn(Option.IP_FREEBIND)) {
+        call.noteGap("bound a foreign address with IP_FREEBIND, which fails here");
+      }
+      throw refused;
+    }
   }
 
   private static long listen(Call call, SocketFile socket) {

@@ -39,12 +39,13 @@ final class SpecialFiles {
   private static final Pattern STABLE =
       Pattern.compile(
           "/proc/(\\d+(/task/\\d+)?/(exe|maps|cmdline|environ|comm|limits|auxv|children|fd/\\d+"
-              + "|oom_score_adj|oom_adj|coredump_filter)|sys/(?!kernel/random|fs/\\w+-(nr|state)).*)");
+              + "|oom_score_adj|oom_adj|coredump_filter)"
+              + "|sys/(?!kernel/random|fs/\\w+-(nr|state)).*)");
 
   /** Whether Linux has these depends on its configuration. */
   private static final Pattern OPTIONAL =
       Pattern.compile(
-          "/proc/(cgroups|config\\.gz|kallsyms|modules|pressure/.*|driver/.*|xen/.*|vz/.*|net/.*6"
+          "/proc/(cgroups|config\\.gz|kallsyms|modules|pressure/.*|driver/.*|xen/.*|vz/.*|net/.*(6|lite)"
               + "|\\d+/(task/\\d+/)?(attr/.*|ns/.*|[ug]id_map|setgroups|loginuid|cpuset|numa_maps"
               + "|smaps.*|pagemap|schedstat|sched|wchan|stack|autogroup))");
 

@@ -31,6 +31,7 @@ final class Startup {
           """
           open openat close read stat lstat fstat newfstatat statx statfs fstatfs getdents64 ioctl
           fcntl futex set_tid_address rseq sysinfo uname sched_getaffinity epoll_create1 mmap
+          readlink readlinkat
           """);
   private static final List<Integer> WAITING =
       Sys.numbers(

@@ -3,6 +3,7 @@ package dev.assay.virtual.net;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.virtual.linux.Errno;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ public final class NetHost {
   record Route(NetHost host, Address target, Address source, Wire out, Wire back) {}
 
   /** A line of {@code /proc/net/tcp} or its like. {@code state} is TCP's. */
-  public record Entry(int family, int type, Address local, Address remote, int state) {}
+  public record Entry(int family, int type, Address local, Address remote, int state, int number) {}
 
   NetHost(Network network, String name, int ip) {
     this.network = network;
@@ -70,8 +71,8 @@ public final class NetHost {
     return new DatagramSocket(this, family);
   }
 
-  /** A number for a socket that has asked for any name. */
-  int nextName() {
+  /** A new number for a socket or a pipe. */
+  public int nextName() {
     return ++names;
   }
 
@@ -205,6 +206,14 @@ public final class NetHost {
     return receiver(true, Address.NONE, address) != null;
   }
 
+  /** Its Unix sockets that have a name. */
+  public List<UnixSocket> namedSockets() {
+    return network.unixSockets.values().stream()
+        .filter(each -> each.host.equals(this))
+        .sorted(Comparator.comparingInt(each -> each.number))
+        .toList();
+  }
+
   /** Its listeners, connections and bound UDP sockets. */
   public List<Entry> sockets() {
     Set<InternetSocket> all = new LinkedHashSet<>();
@@ -217,7 +226,12 @@ public final class NetHost {
       int state = each instanceof StreamSocket tcp ? tcp.tcpState() : each.remote == null ? 7 : 1;
       entries.add(
           new Entry(
-              each.family, each.type, each.local, each.remote == null ? none : each.remote, state));
+              each.family,
+              each.type,
+              each.local,
+              each.remote == null ? none : each.remote,
+              state,
+              each.number));
     }
     return entries;
   }

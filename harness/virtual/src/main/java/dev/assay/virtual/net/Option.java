@@ -18,6 +18,8 @@ public enum Option {
   SO_PASSCRED(Level.SOCKET, 16, Kind.FLAG),
   SO_RCVTIMEO(Level.SOCKET, 20, Kind.TIME),
   SO_SNDTIMEO(Level.SOCKET, 21, Kind.TIME),
+  SO_SNDBUFFORCE(Level.SOCKET, 32, Kind.BUFFER),
+  SO_RCVBUFFORCE(Level.SOCKET, 33, Kind.BUFFER),
   TCP_KEEPIDLE(Level.TCP, 4, 1, 32_767, 7_200),
   TCP_KEEPINTVL(Level.TCP, 5, 1, 32_767, 75),
   TCP_KEEPCNT(Level.TCP, 6, 1, 127, 9),
@@ -59,6 +61,9 @@ public enum Option {
   IPV6_DONTFRAG(Level.IPV6, 62, Kind.FLAG),
   NETLINK_CAP_ACK(Level.NETLINK, 10, Kind.FLAG),
   NETLINK_EXT_ACK(Level.NETLINK, 11, Kind.FLAG),
+
+  // This affects only a bind to a foreign address, which is then a gap.
+  IP_FREEBIND(Level.IP, 15, Kind.FLAG),
 
   // These ask for ICMP errors, which any network may drop.
   IP_RECVERR(Level.IP, 11, Kind.FLAG),

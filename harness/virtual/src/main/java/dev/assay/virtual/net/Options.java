@@ -11,6 +11,7 @@ public final class Options {
   /** Linux's default size of a buffer, and the most that a program may ask for. */
   static final int BUFFER_BYTES = 212_992;
 
+  private static final int MOST_FORCED_BYTES = 32 << 20;
   private static final int LEAST_SEND_BYTES = 4_608;
   private static final int LEAST_RECEIVE_BYTES = 2_304;
   private static final long SECOND = 1_000_000_000;
@@ -51,14 +52,26 @@ public final class Options {
         switch (option.kind) {
           case FLAG -> number == 0 ? 0 : 1;
           case NUMBER -> number(option, number);
-          case BUFFER ->
-              Math.max(
-                  option == Option.SO_SNDBUF ? LEAST_SEND_BYTES : LEAST_RECEIVE_BYTES,
-                  2 * Math.min(Integer.toUnsignedLong(number), BUFFER_BYTES));
+          case BUFFER -> Integer.toUnsignedLong(number);
           case LINGER -> number == 0 ? 0 : (long) in.getInt() << Integer.SIZE | 1;
           case TIME -> nanos(in.getLong(0), in.getLong(Long.BYTES));
         };
-    values.put(option, parsed);
+    if (option.kind == Option.Kind.BUFFER) {
+      setBuffer(option, parsed);
+    } else {
+      values.put(option, parsed);
+    }
+  }
+
+  /** Linux doubles the size. Only root may force a larger one there, but any guest may here. */
+  private void setBuffer(Option option, long bytes) {
+    boolean sending = option == Option.SO_SNDBUF || option == Option.SO_SNDBUFFORCE;
+    boolean forced = option == Option.SO_SNDBUFFORCE || option == Option.SO_RCVBUFFORCE;
+    values.put(
+        sending ? Option.SO_SNDBUF : Option.SO_RCVBUF,
+        Math.max(
+            sending ? LEAST_SEND_BYTES : LEAST_RECEIVE_BYTES,
+            2 * Math.min(bytes, forced ? MOST_FORCED_BYTES : BUFFER_BYTES)));
   }
 
   private static int number(Option option, int value) {

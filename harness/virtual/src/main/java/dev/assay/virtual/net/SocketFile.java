@@ -18,6 +18,10 @@ public abstract class SocketFile extends VirtualFile {
 
   public final int family;
   public final int type;
+
+  /** Stands for its inode in {@code /proc}. */
+  public final int number;
+
   public final Options options = new Options();
 
   final NetHost host;
@@ -29,6 +33,7 @@ public abstract class SocketFile extends VirtualFile {
     this.host = host;
     this.family = family;
     this.type = type;
+    this.number = host.nextName();
     this.local = family == Address.INET6 ? Address.NONE6 : Address.NONE;
   }
 

@@ -1,7 +1,9 @@
 package dev.assay.virtual.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.cluster.linux.Program;
 import dev.assay.core.run.ProcessTree;
 import dev.assay.virtual.kernel.Gaps;
 import java.io.IOException;
@@ -120,7 +122,8 @@ class HostedProgramsIT {
             import ctypes, mmap
             code = mmap.mmap(-1, 99, mmap.MAP_PRIVATE, 7)
             code.write(bytes.fromhex("53b8010000000fa289c85bc3"))
-            query = ctypes.CFUNCTYPE(ctypes.c_uint)(ctypes.addressof(ctypes.c_char.from_buffer(code)))
+            start = ctypes.addressof(ctypes.c_char.from_buffer(code))
+            query = ctypes.CFUNCTYPE(ctypes.c_uint)(start)
             print(query() >> 30 & 1)
             """);
     if (Files.readString(Path.of("/proc/cpuinfo")).contains("cpuid_fault")) {
@@ -137,7 +140,8 @@ class HostedProgramsIT {
             """
             import ctypes, os
             ctypes.CDLL(None).syscall(425, 0, 0)
-            print(open("/proc/self/stat").read().split()[2], os.system("cat /proc/vmstat /proc/none"))
+            state = open("/proc/self/stat").read().split()[2]
+            print(state, os.system("cat /proc/vmstat /proc/none"))
             """);
     assertThat(result.output()).endsWith("R 256\n");
     assertThat(result.gaps())
@@ -167,6 +171,20 @@ class HostedProgramsIT {
   void aGuestHasAnInterfaceWithItsAddress() throws IOException {
     Hosting.Result result = new Hosting(folder).run("hostname -I; cat /sys/class/net/eth0/mtu");
     assertThat(result.output().lines()).containsExactly("10.77.0.11 ", "1500");
+  }
+
+  @Test
+  void theOwnerOfAListenerCanBeFound() throws IOException {
+    assumeTrue(Program.isThere("ss"), "ss is not installed");
+    Hosting.Result result =
+        python(
+            """
+            import os, socket
+            server = socket.create_server(("", 4444))
+            os.system("ss -nlpH sport = :4444")
+            """);
+    assertThat(result.output()).containsPattern("LISTEN .*:4444 .*python3.*,pid=2,fd=3");
+    assertThat(result.gaps()).allMatch(Gaps.Met::alsoOnLinux);
   }
 
   @Test
@@ -201,7 +219,7 @@ class HostedProgramsIT {
       textBlock =
           """
           processes=20 | for i in $(seq 99); do sleep 99 & done; wait          | 20 processes
-          memory=20m   | python3 -c 'a = b"x" * (99 << 20); any(each < 0 for each in range(1 << 60))' | 20 MiB of memory
+          memory=20m   | python3 -c 'a = b"x" * (99 << 20); sum(range(9**18))' | 20 MiB of memory
           disk=1m      | seq 999999 >a; while :; do sleep 0.01; done | 1 MiB of disk
           """,
       quoteCharacter = '`')

@@ -101,60 +101,58 @@ final class Hosting {
     Fingerprint fingerprint = new Fingerprint(expected);
     RootFolder root = layout.root(List.of(), List.of(script));
     Map<String, DirectDisk> direct = new TreeMap<>();
-    StringBuilder halt = new StringBuilder();
-    Output output = new Output();
-    output.retain();
-    try (var _ =
-            NodeDisks.direct(
-                disk ? Set.of(ActionKind.POWER_LOSS) : Set.of(), List.of(plan(nodes)), direct);
-        Kernel kernel =
-            new Kernel(
-                machine.timeline,
-                machine.fibers,
-                root,
-                fingerprint,
-                new Seed(seed),
-                machine.began(),
-                Instant.parse("2026-01-01T00:00:00Z"));
+    Set<ActionKind> faults = disk ? Set.of(ActionKind.POWER_LOSS) : Set.of();
+    try (var _ = NodeDisks.direct(faults, List.of(plan(nodes)), direct);
+        Kernel kernel = kernel(machine, root, fingerprint);
         machine) {
+      Shell shell = new Shell(machine, kernel, layout, new Output(), new StringBuilder());
+      shell.output.retain();
       kernel.open(List.of(Layout.HELPERS, "n1"));
-      kernel.onHalt(why -> halt.append(why.reason()));
+      kernel.onHalt(why -> shell.halt.append(why.reason()));
       direct.values().forEach(each -> kernel.mount("/assay/n1/data", each));
       Guest helpers = kernel.add(Layout.HELPERS, Layout.ip(1), Bounds.parse(""));
       Guest guest = kernel.add("n1", Layout.ip(11), Bounds.parse(bounds));
-      Command command = layout.hosted(List.of("sh", "-c", script), Map.of());
       int status = -1;
       for (int left = Math.max(1, clients); left > 0; left--) {
-        Job job =
-            machine.start(
-                clients > 0 ? helpers : guest,
-                command,
-                "/assay/n1/data",
-                List.of(new Pipe().reader, output, output));
-        status = await(machine, kernel, job, halt);
+        status = shell.run(clients > 0 ? helpers : guest, script);
       }
       if (!afterPowerLoss.isEmpty()) {
-        guest.powerOff();
-        PowerSwitch.cut(Objects.requireNonNull(direct.get("n1")));
-        guest.powerOn();
-        kernel.files.starting(guest, List.of());
-        Command again = layout.hosted(List.of("sh", "-c", afterPowerLoss), Map.of());
-        List<VirtualFile> streams = List.of(new Pipe().reader, output, output);
-        status =
-            await(machine, kernel, machine.start(guest, again, "/assay/n1/data", streams), halt);
+        shell.losePower(guest, Objects.requireNonNull(direct.get("n1")));
+        status = shell.run(guest, afterPowerLoss);
       }
       if (cores != null) {
         var _ = guest.writeCores(cores, root::real);
       }
+      return shell.result(status, fingerprint);
+    }
+  }
+
+  private Kernel kernel(VirtualMachine machine, RootFolder root, Fingerprint fingerprint) {
+    Instant date = Instant.parse("2026-01-01T00:00:00Z");
+    return new Kernel(
+        machine.timeline, machine.fibers, root, fingerprint, new Seed(seed), machine.began(), date);
+  }
+
+  private record Shell(
+      VirtualMachine machine, Kernel kernel, Layout layout, Output output, StringBuilder halt) {
+    int run(Guest guest, String script) throws IOException {
+      Command command = layout.hosted(List.of("sh", "-c", script), Map.of());
+      List<VirtualFile> streams = List.of(new Pipe().reader, output, output);
+      return await(machine, kernel, machine.start(guest, command, "/assay/n1/data", streams), halt);
+    }
+
+    void losePower(Guest guest, DirectDisk disk) throws IOException {
+      guest.powerOff();
+      PowerSwitch.cut(disk);
+      guest.powerOn();
+      kernel.files.starting(guest, List.of());
+    }
+
+    Result result(int status, Fingerprint fingerprint) {
       String text = output.bytes.toString(StandardCharsets.UTF_8);
+      long nanos = machine.timeline.now();
       return new Result(
-          text,
-          status,
-          halt.toString(),
-          fingerprint,
-          machine.timeline.now(),
-          kernel.gaps.all(),
-          kernel.usedCalls());
+          text, status, halt.toString(), fingerprint, nanos, kernel.gaps.all(), kernel.usedCalls());
     }
   }
 
