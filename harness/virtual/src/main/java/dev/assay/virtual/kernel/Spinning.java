@@ -30,6 +30,14 @@ final class Spinning {
   private static final int STACK_BYTES = 512;
   private static final int RED_ZONE_BYTES = 128;
 
+  /** The prefixes of a repeated instruction, and of one with 64 bits. */
+  private static final byte REP = (byte) 0xf3;
+
+  private static final byte WIDE = 0x48;
+
+  /** The high bits of the string instructions. */
+  private static final int STRING = 0xa0;
+
   private final Tracer tracer;
 
   /**
@@ -126,11 +134,23 @@ final class Spinning {
     return new Cycle(now.state(), rest, steps);
   }
 
+  /** A string instruction with {@code rep}, as in {@code memset}, would take a step for each byte. */
   private List<Long> step(int tid) throws Left {
-    Stop stop = tracer.stepInstruction(tid);
+    long before = tracer.registers(tid).get(Registers.RIP);
+    Registers now = stopped(tid, tracer.stepInstruction(tid));
+    if (now.get(Registers.RIP) == before) {
+      byte[] code = tracer.read(tid, before, 2);
+      if (code[0] == REP && (code[1] == WIDE || (code[1] & 0xf0) == STRING)) {
+        now = stopped(tid, tracer.runTo(tid, before + (code[1] == WIDE ? 3 : 2)));
+      }
+    }
+    return now.state();
+  }
+
+  private Registers stopped(int tid, Stop stop) throws Left {
     if (stop.ended() || stop.event() != 0 || stop.signal() != Stop.SIGTRAP) {
       throw new Left(stop);
     }
-    return tracer.registers(tid).state();
+    return tracer.registers(tid);
   }
 }

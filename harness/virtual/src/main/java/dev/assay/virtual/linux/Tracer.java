@@ -42,6 +42,7 @@ public final class Tracer {
   /** SYSGOOD, FORK, VFORK, CLONE, EXEC, EXIT and SECCOMP. */
   private static final int EVENTS = 0xdf;
 
+  private static final long BREAKPOINT = 0xcc;
   private static final int ALL_THREADS = 0x40000000;
   private static final int PAGE = 4_096;
 
@@ -138,6 +139,21 @@ public final class Tracer {
   public Stop stepInstruction(int tid) {
     request(SINGLE_STEP, tid, 0, 0);
     return awaitQuietly(tid);
+  }
+
+  /** Like {@link #stepInstruction}, but runs until the thread reaches this address. */
+  public Stop runTo(int tid, long address) {
+    long code = patch(tid, address, BREAKPOINT);
+    request(CONTINUE, tid, 0, 0);
+    Stop stop = awaitQuietly(tid);
+    if (!stop.ended()) {
+      var _ = patch(tid, address, code);
+      Registers now = registers(tid);
+      if (now.get(Registers.RIP) == address + 1) {
+        set(tid, now.with(Registers.RIP, address));
+      }
+    }
+    return stop;
   }
 
   /** Counts a stop. */
