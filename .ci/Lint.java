@@ -61,10 +61,10 @@ final class Lint {
     words.addAll(sources);
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     String[] all = words.toArray(String[]::new);
-    int status = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, all);
+    int code = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, all);
     String text = messages.toString(Charset.defaultCharset());
     System.out.print("lint: %s (%s): %d files%n%s".formatted(module, folder, sources.size(), text));
-    return status == 0;
+    return code == 0;
   }
 
   private static List<String> elements(String xml, String name) {

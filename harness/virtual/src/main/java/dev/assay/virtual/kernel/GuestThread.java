@@ -31,6 +31,9 @@ final class GuestThread {
   /** Where it was stopped, if it spins. */
   Spinning.@Nullable Cycle cycle;
 
+  /** The length of its latest cycle. */
+  int cycleSteps;
+
   /** The processor time that it has used, and the monotonic clock at its start. */
   long busyNanos;
 

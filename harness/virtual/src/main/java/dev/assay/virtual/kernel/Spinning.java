@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The watchdog reports a thread that has computed for a while, and this class single-steps it.
  * If its registers repeat, it is in a cycle. The thread is then stopped at the cycle's least state,
  * which does not depend on when the watchdog looked, so the run stays deterministic. A loop may
- * still make progress in memory, so two looks must find the same state and stack.
+ * still make progress in memory, so two looks must find the same state and stack. A count of its
+ * turns in memory, as MongoDB keeps, is the one thing that may differ between runs.
  */
 final class Spinning {
   /** The result of {@link #resume} for a thread that was stopped in its cycle. */
@@ -70,7 +71,8 @@ final class Spinning {
       thread.cycle =
           known != null && signal == 0 && known.equals(lap(thread.tid, known.steps))
               ? known
-              : watch(thread.tid, signal, known);
+              : watch(thread.tid, signal, known, Math.max(FIRST_STEPS, 2 * thread.cycleSteps));
+      thread.cycleSteps = thread.cycle.steps;
       return SPINS;
     } catch (Left left) {
       return new Stop(left.status);
@@ -79,9 +81,9 @@ final class Spinning {
     }
   }
 
-  private Cycle watch(int tid, int signal, @Nullable Cycle known) throws Left {
+  private Cycle watch(int tid, int signal, @Nullable Cycle known, int firstSteps) throws Left {
     Cycle previous = known;
-    for (int steps = FIRST_STEPS, deliver = signal; ; deliver = 0) {
+    for (int steps = firstSteps, deliver = signal; ; deliver = 0) {
       Stop stop = tracer.resumeUntilNudged(tid, deliver);
       if (stop.event() != Stop.INTERRUPTED || stop.signal() != Stop.SIGTRAP) {
         throw new Left(stop);
@@ -134,7 +136,9 @@ final class Spinning {
     return new Cycle(now.state(), rest, steps);
   }
 
-  /** A string instruction with {@code rep}, as in {@code memset}, would take a step for each byte. */
+  /**
+   * A string instruction with {@code rep}, as in {@code memset}, would take a step for each byte.
+   */
   private List<Long> step(int tid) throws Left {
     long before = tracer.registers(tid).get(Registers.RIP);
     Registers now = stopped(tid, tracer.stepInstruction(tid));

@@ -41,11 +41,11 @@ public final class Registers {
     return values[ARGUMENTS[index]];
   }
 
-  /** The values, without the traces of how the thread was stopped. */
+  /** The values, without the flags and the traces of how the thread was stopped. */
   public List<Long> state() {
     long[] copy = values.clone();
     copy[CALL] = 0;
-    copy[FLAGS] &= ~STEPPING;
+    copy[FLAGS] = 0;
     // A system call leaves the flags there.
     copy[R11] &= ~STEPPING;
     return Arrays.stream(copy).boxed().toList();
