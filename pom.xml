@@ -77,6 +77,7 @@
     <long.test.forks>2</long.test.forks>
     <!-- The tags of the tests to skip: by default, all long tests. -->
     <tests.left>judges|simulation|runs|slow|outside|mutants</tests.left>
+    <skipITs>false</skipITs>
     <unit.tests.left>${tests.left}</unit.tests.left>
     <!-- A test selected by name is in one module, but -am also builds other modules. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -664,6 +665,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
+                  <skip>${skipITs}</skip>
                   <executable>touch</executable>
                   <workingDirectory>${project.build.directory}</workingDirectory>
                   <commandlineArgs>ci-passed</commandlineArgs>
@@ -674,15 +676,15 @@
         </plugins>
       </build>
     </profile>
-    <!-- With -Dci.resume, a marked module is not tested again. -->
+    <!-- With -Dci.lane=NAME, only the modules that .ci/run has given to that lane are tested. -->
     <profile>
-      <id>passed</id>
+      <id>other-lane</id>
       <activation>
         <property>
-          <name>ci.resume</name>
+          <name>ci.lane</name>
         </property>
         <file>
-          <exists>${basedir}/target/ci-passed</exists>
+          <missing>${basedir}/target/ci-lane-${ci.lane}</missing>
         </file>
       </activation>
       <properties>

@@ -6,6 +6,9 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -52,7 +55,7 @@ final class Summary {
     System.out.println("Skipped tests: " + skipped.size());
     skipped.stream().sorted().forEach(System.out::println);
     print("Steps (format runs beside build and lint):", steps());
-    print("Modules (two run at a time):", slowestFirst(modules()));
+    print("Modules (up to three run at a time):", slowestFirst(modules()));
     print("The slowest classes:", slowestFirst(classes.stream()).limit(SLOWEST));
   }
 
@@ -74,15 +77,23 @@ final class Summary {
   }
 
   private static Stream<Timed> modules() throws IOException {
-    Path log = Path.of("target/ci/maven.log");
-    return MODULE
-        .matcher(Files.exists(log) ? Files.readString(log, StandardCharsets.ISO_8859_1) : "")
-        .results()
-        .map(line -> {
-          double large = line.group(2) == null ? 0 : Double.parseDouble(line.group(2));
-          double small = 60 * large + Double.parseDouble(line.group(3));
-          return new Timed(line.group(1), line.group(4).equals("h") ? 60 * small : small);
-        });
+    // Each lane also passes through the modules of the others.
+    Map<String, Double> longest = new TreeMap<>();
+    try (var logs = Files.newDirectoryStream(Path.of("target/ci"), "lane-*.log")) {
+      for (Path log : logs) {
+        MODULE
+            .matcher(Files.readString(log, StandardCharsets.ISO_8859_1))
+            .results()
+            .forEach(line -> longest.merge(line.group(1), seconds(line), Math::max));
+      }
+    }
+    return longest.entrySet().stream().map(each -> new Timed(each.getKey(), each.getValue()));
+  }
+
+  private static double seconds(MatchResult line) {
+    double large = line.group(2) == null ? 0 : Double.parseDouble(line.group(2));
+    double small = 60 * large + Double.parseDouble(line.group(3));
+    return line.group(4).equals("h") ? 60 * small : small;
   }
 
   private static Stream<Timed> slowestFirst(Stream<Timed> times) {

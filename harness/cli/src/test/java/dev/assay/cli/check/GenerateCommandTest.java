@@ -70,6 +70,7 @@ final class GenerateCommandTest {
   @ParameterizedTest
   @EnumSource
   @Tag("runs")
+  @Tag("slow")
   void workloadRunsAreValidUnlessAnAnomalyIsPlanted(GeneratedWorkload workload) {
     String word = workload.word();
     String[] how = {"--operations", "100", "--indeterminate", "3", "--seed", "4"};
@@ -86,6 +87,7 @@ final class GenerateCommandTest {
   @ParameterizedTest
   @EnumSource
   @Tag("runs")
+  @Tag("slow")
   void allFormatsHoldTheWholeRun(GeneratedWorkload workload) {
     for (String name : List.of("h.edn", "h.bin", "h.json", "h.jsonl.gz")) {
       Path out = folder.resolve(name);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -124,7 +125,17 @@ final class PowerLossTest {
 
   @Test
   void onlySyncedDataAndCommittedNamesSurvive() throws IOException {
-    for (int world = 0; world < WORLDS; world++) {
+    checkWorlds(0, WORLDS / 5);
+  }
+
+  @Test
+  @Tag("slow")
+  void thatHoldsInManyMoreWorlds() throws IOException {
+    checkWorlds(WORLDS / 5, WORLDS);
+  }
+
+  private void checkWorlds(int from, int until) throws IOException {
+    for (int world = from; world < until; world++) {
       SplittableRandom dice = new SplittableRandom(world);
       UnmountedDisk disk = UnmountedDisk.in(folder.resolve("" + world));
       now.clear();

@@ -45,7 +45,8 @@ final class SpecialFiles {
   /** Whether Linux has these depends on its configuration. */
   private static final Pattern OPTIONAL =
       Pattern.compile(
-          "/proc/(cgroups|config\\.gz|kallsyms|modules|pressure/.*|driver/.*|xen/.*|vz/.*|net/.*(6|lite)"
+          "/proc/(cgroups|config\\.gz|kallsyms|modules|pressure/.*|driver/.*|xen/.*|vz/.*"
+              + "|net/.*(6|lite)"
               + "|\\d+/(task/\\d+/)?(attr/.*|ns/.*|[ug]id_map|setgroups|loginuid|cpuset|numa_maps"
               + "|smaps.*|pagemap|schedstat|sched|wchan|stack|autogroup))");
 

@@ -25,6 +25,7 @@ class CommandLineIT {
 
   @Test
   @Tag("simulation")
+  @Tag("slow")
   void zkCliWorksAgainstTheServer() throws Exception {
     List<String> options = List.of("--data", directory.resolve("data").toString(), "--port", "0");
     try (ServerProcess server = ServerProcess.start(Options.parse(options))) {

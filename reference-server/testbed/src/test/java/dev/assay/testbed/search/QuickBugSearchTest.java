@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * ones.
  */
 @Tag("simulation")
+@Tag("slow")
 class QuickBugSearchTest {
   private static final long SEED = 20_260_101;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Map.of} (which is salted in every process), and another locale, time zone and character set.
  */
 @Tag("simulation")
+@Tag("slow")
 class DeterminismTest {
   private static final long DEADLINE_SECONDS = 300;
 

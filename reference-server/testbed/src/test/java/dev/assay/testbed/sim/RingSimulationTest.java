@@ -57,6 +57,7 @@ final class RingSimulationTest {
 
   @Test
   @Tag("simulation")
+  @Tag("slow")
   void noSeedFailsUnderAllFaults() throws InterruptedException {
     assertThat(
             SimulationBatch.run(1, 20, seed -> RandomSimulation.draw(seed, "", "", RING), _ -> {})

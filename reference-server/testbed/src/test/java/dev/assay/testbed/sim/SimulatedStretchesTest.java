@@ -138,6 +138,7 @@ class SimulatedStretchesTest {
 
   @ParameterizedTest
   @Tag("simulation")
+  @Tag("slow")
   @ValueSource(
       strings = {
         "sync-skipped",
@@ -162,6 +163,7 @@ class SimulatedStretchesTest {
 
   @ParameterizedTest
   @Tag("simulation")
+  @Tag("slow")
   @ValueSource(strings = {"zab", "paxos"})
   void theCorrectServerIsValidAndEveryFaultOfAStretchIsProven(String broadcast) {
     List<String> workloads = List.of("register", "set", "counter");
@@ -192,6 +194,7 @@ class SimulatedStretchesTest {
 
   @Test
   @Tag("simulation")
+  @Tag("slow")
   void aViolationIsExplainedReplayedAndShrunk() throws IOException, InterruptedException {
     RunResult run = test(request("sync-skipped")).run(out, _ -> {});
     assertThat(run.judgement().verdict()).isEqualTo(Verdict.INVALID);
