@@ -207,11 +207,12 @@ public final class Guest {
       entropy = own.fork("entropy").random();
     }
     boolean helper = !kernel.isNode(name);
-    Template template = helper ? kernel.templates.find(command).orElse(null) : null;
+    Templates.Kept kept = helper ? kernel.templates.find(command).orElse(null) : null;
     Job job = new Job(this);
     GuestProcess process =
-        new GuestProcess(job, template == null ? execute(command, folder) : copy(template), null);
-
+        new GuestProcess(
+            job, kept == null ? execute(command, folder) : copy(kept.template()), null);
+    process.mayDraw = kept != null && kept.mayDraw();
     job.startup = helper ? new Startup(command, process, streams) : null;
     for (int descriptor = 0; descriptor < streams.size(); descriptor++) {
       process.descriptors.put(descriptor, streams.get(descriptor));

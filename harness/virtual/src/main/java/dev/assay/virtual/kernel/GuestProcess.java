@@ -41,8 +41,8 @@ final class GuestProcess {
   /** Whether it has replaced its program or ended, which a {@code vfork} waits for. */
   boolean independent;
 
-  /** Whether {@code cpuid} does not trap yet. */
-  boolean seesProcessor;
+  /** Whether its code may use the processor's random numbers. */
+  boolean mayDraw;
 
   /** Whether a signal has been sent to it that its main thread has not had the chance to take. */
   boolean mainGoesFirst;
@@ -64,7 +64,7 @@ final class GuestProcess {
     this.hasSharedMemory = parent != null && parent.hasSharedMemory;
     this.innerPid = new GuestThread(this, pid).innerTid;
     this.credentials = new Message.Credentials(guest.host, innerPid);
-    this.seesProcessor = parent == null || parent.seesProcessor;
+    this.mayDraw = parent != null && parent.mayDraw;
     if (parent != null) {
       mappings.putAll(parent.mappings);
       mappings.values().forEach(Mapping::retain);

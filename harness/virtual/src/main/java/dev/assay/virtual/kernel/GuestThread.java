@@ -39,6 +39,7 @@ final class GuestThread {
 
   final long startedNanos;
 
+  boolean trapsCpuid;
   int niceness;
   boolean waiting;
   private boolean mayHaveSignal;
@@ -50,6 +51,7 @@ final class GuestThread {
     this.innerTid = ProcStatus.of(tid).innermost("NSpid");
     this.startedNanos = process.guest.clock.now(false);
     this.niceness = process.guest.running == null ? 0 : process.guest.running.niceness;
+    this.trapsCpuid = process.guest.running != null && process.guest.running.trapsCpuid;
     process.threads.add(this);
     process.guest.threads.add(this);
     makeReady();

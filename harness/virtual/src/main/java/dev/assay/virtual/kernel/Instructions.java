@@ -3,6 +3,7 @@ package dev.assay.virtual.kernel;
 import dev.assay.virtual.linux.Bytes;
 import dev.assay.virtual.linux.Cpuid;
 import dev.assay.virtual.linux.Errno;
+import dev.assay.virtual.linux.RandomInstructions;
 import dev.assay.virtual.linux.Registers;
 import dev.assay.virtual.linux.Sys;
 import dev.assay.virtual.linux.Tracer;
@@ -18,11 +19,22 @@ final class Instructions {
   private Instructions() {}
 
   /**
-   * Makes {@code cpuid} trap, at a program's first traced call. By then the dynamic loader has made
-   * its hundreds of queries. The call must be repeated afterwards.
+   * Notes a file whose code the process is about to run. A trapping {@code cpuid} makes every
+   * switch to a thread slower, so only processes that may use the processor's random numbers get
+   * it.
    */
+  static void loads(GuestProcess process, String realPath) {
+    // A variable of the environment hides them from OpenSSL.
+    if (!process.mayDraw
+        && !realPath.contains("/libcrypto.")
+        && RandomInstructions.areIn(realPath)) {
+      process.mayDraw = true;
+    }
+  }
+
+  /** Makes {@code cpuid} trap in a thread. Its call must be repeated afterwards. */
   static long hideRandomNumbers(Call call) {
-    call.process.seesProcessor = false;
+    call.thread.trapsCpuid = true;
     if (call.executeAs(ARCH_PRCTL, ARCH_SET_CPUID, 0) < 0) {
       var _ =
           call.refuse(

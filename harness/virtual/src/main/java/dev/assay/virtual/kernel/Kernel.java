@@ -261,7 +261,7 @@ public final class Kernel implements AutoCloseable {
   }
 
   private long handle(Call call) {
-    if (call.process.seesProcessor) {
+    if (call.first && call.process.mayDraw && !call.thread.trapsCpuid) {
       return Instructions.hideRandomNumbers(call);
     }
     Startup startup = call.process.job.startup;

@@ -78,6 +78,9 @@ final class OpenCalls {
     }
     if (!changes()) {
       call.kernel.trace.opened(path);
+      if (path.contains(".so")) {
+        Instructions.loads(call.process, GuestPaths.real(call.guest, path));
+      }
     }
     if (!GuestPaths.isWritable(path)) {
       return changes() || has(SLOW) ? GuestPaths.writable(path, execute(0)) : Call.PASS;

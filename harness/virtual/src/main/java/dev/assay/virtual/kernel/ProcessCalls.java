@@ -91,7 +91,9 @@ final class ProcessCalls {
       process.job.startup.executed(process);
     }
     process.unmap();
-    process.seesProcessor = true;
+    process.mayDraw = false;
+    call.thread.trapsCpuid = false;
+    Instructions.loads(process, "/proc/" + process.pid + "/exe");
     process.timers.forEach((id, timer) -> {
       if (id >= 0) {
         timer.cancel();

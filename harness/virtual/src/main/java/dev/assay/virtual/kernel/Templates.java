@@ -21,7 +21,8 @@ final class Templates implements AutoCloseable {
 
   private final Map<List<String>, Startup.Point> points = new HashMap<>();
 
-  private record Kept(Template template, List<String> signature) {}
+  /** {@code mayDraw} is that of the original {@link GuestProcess}. */
+  record Kept(Template template, List<String> signature, boolean mayDraw) {}
 
   /**
    * Notes where a start could have been copied. The variables, which name a node, hardly matter.
@@ -42,17 +43,16 @@ final class Templates implements AutoCloseable {
   /** Copies the caller, in place of an earlier copy of its command. */
   void keep(Command command, List<String> signature, Call call) {
     starts.merge(signature, 1, Integer::sum);
-    Kept old = kept.put(command, new Kept(call.copyProcess(), signature));
+    Kept old = kept.put(command, new Kept(call.copyProcess(), signature, call.process.mayDraw));
     if (old != null) {
       old.template.close();
     }
   }
 
   /** A copy counts once two starts have agreed, which shows that no wrapper made it unique. */
-  Optional<Template> find(Command command) {
+  Optional<Kept> find(Command command) {
     return Optional.ofNullable(kept.get(command))
-        .filter(it -> starts.getOrDefault(it.signature, 0) > 1)
-        .map(Kept::template);
+        .filter(it -> starts.getOrDefault(it.signature, 0) > 1);
   }
 
   @Override

@@ -120,6 +120,7 @@ class HostedProgramsIT {
         python(
             """
             import ctypes, mmap
+            ctypes.CDLL("libstdc++.so.6")
             code = mmap.mmap(-1, 99, mmap.MAP_PRIVATE, 7)
             code.write(bytes.fromhex("53b8010000000fa289c85bc3"))
             start = ctypes.addressof(ctypes.c_char.from_buffer(code))
