@@ -145,7 +145,7 @@ final class CopyCalls {
     }
     if (!(from.stream == null
         || from.stream instanceof Pipe.End
-        || from.stream instanceof SocketFile socket && socket.type == SocketFile.STREAM)) {
+        || (from.stream instanceof SocketFile socket && socket.type == SocketFile.STREAM))) {
       return call.refuse("spliced from a descriptor that is no file, pipe or stream", Errno.EINVAL);
     }
     return copy(from, to, call.arg(4), (call.intArg(5) & SPLICE_WITHOUT_WAITING) != 0);

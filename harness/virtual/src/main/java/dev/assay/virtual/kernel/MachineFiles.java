@@ -105,8 +105,14 @@ final class MachineFiles {
             .formatted(
                 guest.busyNanos / MachineCalls.TICK_NANOS,
                 (now - guest.busyNanos) / MachineCalls.TICK_NANOS);
-    return ("cpu  %scpu0 %sintr 0\nctxt 0\nbtime %s\nprocesses %s\n"
-            + "procs_running 1\nprocs_blocked 0\n")
+    return """
+    cpu  %scpu0 %sintr 0
+    ctxt 0
+    btime %s
+    processes %s
+    procs_running 1
+    procs_blocked 0
+    """
         .formatted(ticks, ticks, (guest.clock.now(true) - now) / Call.SECOND, guest.threads.size());
   }
 }

@@ -19,14 +19,12 @@ final class ProcessFiles {
   private static final List<String> GENERATED =
       List.of("stat", "statm", "status", "io", "cgroup", "mountinfo", "oom_score");
 
-  private final Guest guest;
   private final ProcStatus status;
 
   /** Null for a process that does not run: pid 1, a zombie, or the copy of a client program. */
   private final @Nullable GuestThread thread;
 
   private ProcessFiles(Guest guest, ProcStatus status, int id) {
-    this.guest = guest;
     this.status = status;
     this.thread = guest.threads.stream().filter(it -> it.innerTid == id).findFirst().orElse(null);
   }
@@ -51,8 +49,15 @@ final class ProcessFiles {
       case "status" -> files.status();
       case "statm" -> "%s %s 0 1 0 %<s 0\n".formatted(VIRTUAL_BYTES / PAGE, resident);
       case "io" ->
-          "rchar: 0\nwchar: 0\nsyscr: 0\nsyscw: 0\nread_bytes: 0\nwrite_bytes: 0\n"
-              + "cancelled_write_bytes: 0\n";
+          """
+          rchar: 0
+          wchar: 0
+          syscr: 0
+          syscw: 0
+          read_bytes: 0
+          write_bytes: 0
+          cancelled_write_bytes: 0
+          """;
       case "cgroup" -> "0::/\n";
       case "mountinfo" -> MachineFiles.MOUNT_INFO;
       default -> "0\n";
