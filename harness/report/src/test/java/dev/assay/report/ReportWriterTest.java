@@ -42,6 +42,18 @@ final class ReportWriterTest {
   }
 
   @Test
+  void eachOfTwoCounterexamplesHasAHeading() throws IOException {
+    ReportInput one = Samples.invalid(50);
+    List<Guarantee> both = new ArrayList<>(one.guarantees());
+    both.add(Guarantee.invalid("durable", "lost", "A write is lost.", List.of("Lost."), List.of()));
+    ReportInput two =
+        Samples.input(one.spec(), one.history(), one.verdict(), one.reason(), both, "", Map.of());
+    assertThat(written(one)).doesNotContain("<h3>“linearizable” is violated");
+    assertThat(written(two))
+        .contains("<h3>“linearizable” is violated", "<h3>“durable” is violated");
+  }
+
+  @Test
   void showsTheRunVersionsAndTheCheckerVersionIfItDiffers() throws IOException {
     assertThat(written(Samples.invalid(50)))
         .contains("<dt>Assay</dt><dd>0.1.0</dd>", "<dt>reference</dt><dd>0.1.0</dd>")

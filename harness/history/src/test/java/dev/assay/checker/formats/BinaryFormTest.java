@@ -9,6 +9,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.History;
 import dev.assay.checker.history.HistoryException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -98,6 +99,17 @@ class BinaryFormTest {
     byte[] later = bytes.clone();
     later[7] = 2;
     assertThatThrownBy(() -> read(later)).hasMessageContaining("version 2");
+  }
+
+  @Test
+  void aChunkThatClaimsToBeTooLongIsRefusedBeforeItIsRead() {
+    ByteBuffer head = ByteBuffer.allocate(BinaryForm.HEAD_BYTES).put(BinaryForm.ENTRIES);
+    head.putInt(BinaryForm.LONGEST_CHUNK + 1).putInt(1).putInt(0);
+    head.putInt(BinaryForm.checksum(head.array(), head.position()));
+    byte[] magic = BinaryForm.magic();
+    ByteBuffer file =
+        ByteBuffer.allocate(magic.length + head.capacity()).put(magic).put(head.flip());
+    assertThatThrownBy(() -> read(file.array())).hasMessageContaining("invalid chunk size");
   }
 
   /** A chunk whose checksums are right and whose content is not. */
