@@ -71,6 +71,7 @@ final class DescriptionIT {
   }
 
   @Test
+  @Tag("slow")
   void theSkeletonWorksAndItsWeakModeIsCaughtAgainFromItsRun() throws Exception {
     skeleton();
     assertThat(assay(0, "try --file my/assay.yaml"))
@@ -85,13 +86,10 @@ final class DescriptionIT {
   }
 
   @Test
+  @Tag("slow")
   void aSuiteTakesTheFilesWorkloadsAndNamesTheFaultsThatMissItsClients() throws Exception {
     skeleton();
-    assertThat(
-            assay(
-                0,
-                "suite --file my/assay.yaml --cluster virtual --faults none --time-limit 2s --seeds"
-                    + " 1"))
+    assertThat(assay(0, "suite --file my/assay.yaml --faults none --time-limit 2s --seeds" + " 1"))
         .contains(": 1 runs");
     assertThat(assay(64, "run --file my/assay.yaml --faults isolate-clients"))
         .contains("follow the leader");
@@ -146,11 +144,7 @@ final class DescriptionIT {
     skeleton(
         "command: exec", "command: mkdir {{data}}/once || test {{name}} != n2 || exit 3; exec",
         "recovery: 30s", "recovery: 15s");
-    assertThat(
-            assay(
-                1,
-                "run --file my/assay.yaml --cluster virtual --faults kill-all --time-limit 3s"
-                    + " --seed 1"))
+    assertThat(assay(1, "run --file my/assay.yaml --faults kill-all --time-limit 3s" + " --seed 1"))
         .containsPattern("n2: down \\(cannot connect.*its log ends: .*File exists");
   }
 

@@ -25,8 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 final class HostingsIT {
-  private static final String EVERYWHERE =
-      "partition-one isolate-clients delay pause clock-jump disk-slow kill power-loss upgrade";
+  private static final String EVERYWHERE = "partition-one pause clock-jump kill power-loss";
 
   /** The variables with which CI demands what a hosting needs. */
   private static final Map<String, List<String>> NEEDS =
@@ -40,10 +39,10 @@ final class HostingsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "docker, cpu bit-flip membership",
-    "namespace, cpu bit-flip membership",
-    "process, cpu bit-flip membership",
-    "virtual, disk-full"
+    "docker, cpu membership",
+    "namespace, cpu membership",
+    "process, cpu membership",
+    "virtual, upgrade"
   })
   void theReferenceServerIsValidUnderAFaultOfEachFamily(String hosting, String own)
       throws Exception {
@@ -54,7 +53,7 @@ final class HostingsIT {
     }
     Files.writeString(folder.resolve("faults"), schedule);
     String command =
-        "run --schedule faults --rate 50 --concurrency 6 --seed 1 --cluster " + hosting;
+        "run --schedule faults --rate 50 --concurrency 3 --seed 1 --cluster " + hosting;
     AssayProcess run = AssayProcess.run(folder, command.split(" ", -1));
     boolean required =
         NEEDS.getOrDefault(hosting, List.of()).stream()

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
 @Order(4)
+@Tag("slow")
 final class LocalBystanderIT {
   @TempDir private Path folder;
 
@@ -36,7 +37,6 @@ final class LocalBystanderIT {
   }
 
   @Test
-  @Tag("slow")
   void noFaultInNamespacesHarmsABystanderAndNorDoesCtrlC() throws Exception {
     assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
     everyFault("namespace", Sandbox.here().capabilities());
@@ -65,7 +65,6 @@ final class LocalBystanderIT {
     "nats, nats-server",
     "redis, redis-server"
   })
-  @Tag("slow")
   void aRunListensOnlyOnLoopbackAndTheCleanupAfterItsKillSparesABystander(
       String system, String program) throws Exception {
     assumeTrue(Program.isThere(program) && Program.isThere("ss"), "needs ss and " + program);

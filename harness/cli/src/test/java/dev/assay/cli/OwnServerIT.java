@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 @Order(3)
 @Tag("runs")
+@Tag("slow")
 class OwnServerIT {
   /** Operations a second, so that several runs find room on two cores. */
   private static final String RATE = "300";
@@ -77,7 +78,6 @@ class OwnServerIT {
   }
 
   @Test
-  @Tag("slow")
   void aCorrectServerIsValidUnderAllFaults() throws IOException, InterruptedException {
     AssayProcess run = plugin("--time-limit", "15s", "--seed", "11", "--json");
     assertThat(run.exitCode()).as(run.err()).isZero();
@@ -86,7 +86,6 @@ class OwnServerIT {
   }
 
   @Test
-  @Tag("slow")
   void itRunsInAContainerToo() throws IOException, InterruptedException {
     AssayProcess run =
         plugin("--cluster", "docker", "--time-limit", "12s", "--seed", "11", "--json");
@@ -100,7 +99,6 @@ class OwnServerIT {
   /** Until the bug shows, however few operations a busy machine allows. */
   @ParameterizedTest
   @ValueSource(strings = {"stale", "lost"})
-  @Tag("slow")
   void aRunEndsEarlyOnceAGuaranteeIsViolated(String bug) throws IOException, InterruptedException {
     AssayProcess run =
         plugin("--time-limit", "90s", "--faults", "none", "--set", "bug=" + bug, "--stop-early");
@@ -128,7 +126,6 @@ class OwnServerIT {
   }
 
   @Test
-  @Tag("slow")
   void theSuiteRunsTheWorkloadsThatTheServerSupports() throws IOException, InterruptedException {
     AssayProcess good = suite("4s", "--faults", "kill");
     assertThat(good.exitCode()).as(good.err()).isZero();
@@ -143,7 +140,6 @@ class OwnServerIT {
   }
 
   @Test
-  @Tag("slow")
   void aPowerLossLosesWritesAcknowledgedBeforeFsync() throws IOException, InterruptedException {
     AssayProcess run =
         plugin(
@@ -253,7 +249,6 @@ class OwnServerIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"dies", "rubbish", "strange-id"})
-  @Tag("slow")
   void aMisbehavingProgramNeverCausesAFalseVerdict(String habit)
       throws IOException, InterruptedException {
     Path place = place();
@@ -272,7 +267,6 @@ class OwnServerIT {
   }
 
   @Test
-  @Tag("slow")
   void theClientInPythonWorks() throws IOException, InterruptedException {
     assumeTrue(
         new ProcessBuilder("sh", "-c", "command -v python3").start().waitFor() == 0,

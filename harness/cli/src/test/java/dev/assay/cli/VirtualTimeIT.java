@@ -79,6 +79,7 @@ final class VirtualTimeIT {
           etcd      | --workload register --faults partition,kill,pause,power-loss,clock-jump
           reference | --workload watch --faults partition,kill
           """)
+  @Tag("slow")
   void aCorrectServerIsValidAndRepeatsByteForByte(String system, String options)
       throws IOException, InterruptedException {
     assumeTrue(system.equals("reference") || Program.isThere(system), system + " is not installed");

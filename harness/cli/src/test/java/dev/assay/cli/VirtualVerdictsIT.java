@@ -114,6 +114,7 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  @Tag("slow")
   void theClockStartsSoonAfterNowAndThePrintedCommandKeepsThat()
       throws IOException, InterruptedException {
     describe("date -u +%FT%TZ;", "");
@@ -128,6 +129,7 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  @Tag("slow")
   void aStartOnACrashStateDrawsOtherRandomBytes() throws IOException, InterruptedException {
     describe("od -An -N16 -tx8 /dev/urandom;", "");
     assay(0, RUN);

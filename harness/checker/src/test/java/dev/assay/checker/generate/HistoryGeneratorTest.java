@@ -106,7 +106,6 @@ class HistoryGeneratorTest {
   @ParameterizedTest
   @MethodSource("subjects")
   @Tag("judges")
-  @Tag("slow")
   void historiesWithoutAPlantedAnomalyAreValid(Subject model) {
     for (HistorySettings settings : small()) {
       List<Entry> history = HistoryGenerator.generate(model, settings);
@@ -124,7 +123,6 @@ class HistoryGeneratorTest {
   @ParameterizedTest
   @MethodSource("plants")
   @Tag("judges")
-  @Tag("slow")
   void aPlantedAnomalyIsFoundNamedAndShown(Subject model, String plant) {
     for (HistorySettings settings : small()) {
       List<Entry> history = new ArrayList<>();
@@ -157,7 +155,6 @@ class HistoryGeneratorTest {
   @ParameterizedTest
   @MethodSource("plants")
   @Tag("judges")
-  @Tag("slow")
   void onlyThePlantedEntriesMakeTheHistoryInvalid(Subject model, String plant) {
     for (long seed = 1; seed <= SEEDS; seed++) {
       List<Entry> history = new ArrayList<>();

@@ -24,7 +24,6 @@ class MutantTest {
   }
 
   @Tag("judges")
-  @Tag("slow")
   @ParameterizedTest
   @MethodSource("dev.assay.checker.mutants.Mutant#all")
   void everyMutantCompiles(Mutant mutant, @TempDir Path folder) throws IOException {

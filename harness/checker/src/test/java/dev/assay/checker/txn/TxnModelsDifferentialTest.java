@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The check of transactions against the definition of every model, on random histories. */
 @Tag("judges")
-@Tag("slow")
 class TxnModelsDifferentialTest {
   private static final long SEED = 20_261_201;
 
