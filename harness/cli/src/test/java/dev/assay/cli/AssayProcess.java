@@ -78,6 +78,10 @@ record AssayProcess(int exitCode, String out, String err) {
             dist.resolve("lib") + "/*",
             "dev.assay.cli.Main"));
     words.addAll(List.of(arguments));
+    if (String.join(" ", arguments).matches("(?!.*--start-date).* --cluster virtual\\b.*")) {
+      // A seed must give the same run on every day. With "--cluster=virtual", the default applies.
+      words.addAll(List.of("--start-date", "2026-01-01"));
+    }
     return new ProcessBuilder(words)
         .directory(folder.toFile())
         .redirectOutput(folder.resolve(OUT).toFile())

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** From a violation of the tutorial's store to its diagram, its stop and its archive. */
 @Tag("runs")
+@Tag("slow")
 final class CauseIT {
   private static final Path STORE = SourceTree.ofProject().root().resolve("examples/tutorial");
   private static final String PASSWORD = "open-sesame-17";
@@ -116,7 +117,6 @@ final class CauseIT {
 
   @ParameterizedTest
   @MethodSource("violations")
-  @Tag("slow")
   void theDiagramShowsEachKindOfViolation(
       String before, String failover, String schedule, String expected)
       throws IOException, InterruptedException {
@@ -195,7 +195,6 @@ final class CauseIT {
   }
 
   @Test
-  @Tag("slow")
   void aShrunkFindingReplaysElsewhereAndAFixIsSearched() throws IOException, InterruptedException {
     String faults = "workload=set; pause 200 100 roles=n3; power-loss 1000 200 roles=n1";
     Path run = violate("echo {{set.password}}", "none", faults, " --set password=" + PASSWORD);

@@ -79,20 +79,30 @@ final class DeviationsIT {
         .toList();
   }
 
+  private static boolean lastWriteWentToTheLeader(List<Entry> history) {
+    List<Entry> early = history.stream().takeWhile(entry -> !entry.f().equals("pause")).toList();
+    String leader = Events.of(early, "leader").toList().getLast().actor().toString();
+    List<Entry> calls = early.stream().filter(it -> it.actor() instanceof Actor.Client).toList();
+    return leader.equals(calls.getLast().node());
+  }
+
   @Test
   void aPowerLossStrikesWithinTheSyncOfOneWriteAndLeavesTheEarlierRunAsItWas()
       throws IOException, InterruptedException {
-    List<Entry> lost = history(ELECTION + atEventOfAWrite("power-loss", 1, "sudden=true"));
+    List<Entry> paused = history(ELECTION + atEventOfAWrite("pause", 1, ""));
+    // The seed decides whether the write goes to a follower, whose first event is to forward it.
+    int sync = lastWriteWentToTheLeader(paused) ? 1 : 2;
+    List<Entry> lost = history(ELECTION + atEventOfAWrite("power-loss", sync, "sudden=true"));
     assertThat(lost)
         .filteredOn(entry -> entry.f().equals("power-loss") && entry.type() == EntryType.INFO)
         .first()
         .asString()
         .containsPattern("lost [1-9]\\d* unsynced bytes");
-    List<Entry> paused = history(ELECTION + atEventOfAWrite("pause", 1, ""));
     assertThat(before(paused, 2)).hasSizeGreaterThan(10).isEqualTo(before(lost, 2));
   }
 
   @Test
+  @Tag("slow")
   void aFindingsCommandRepeatsItExactlyWithAnotherPath() throws IOException, InterruptedException {
     Path file = server.resolve("udp-raft/no-restart.yaml");
     Files.writeString(

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
 @Order(7)
+@Tag("slow")
 final class ExploreIT {
   /** Replaces a file in place at each start, and does not start if it finds the file empty. */
   private static final String FRAGILE =
@@ -64,7 +65,6 @@ final class ExploreIT {
   }
 
   @Test
-  @Tag("slow")
   void aScheduleCrashesANodeAtACallOfItsRestartOrOfItsFirstStart() throws Exception {
     describeFragileServer();
     String run = "run --file my/assay.yaml --nodes 1 --schedule s";
@@ -116,7 +116,6 @@ final class ExploreIT {
   }
 
   @Test
-  @Tag("slow")
   void aSearchThatOnlyLearnedIsUnknownAndIsResumedWhereItStopped() throws Exception {
     String explore =
         "explore --faults mixed --time-budget 1s --parallel 1 --shard 1/2 --seed 7 --workload lock";

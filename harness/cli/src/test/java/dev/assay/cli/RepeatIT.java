@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class RepeatIT {
   @TempDir private Path folder;
 

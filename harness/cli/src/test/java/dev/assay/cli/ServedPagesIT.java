@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code assay serve} shows, in a real browser: under its policy every page's script runs. */
 @Tag("runs")
+@Tag("slow")
 final class ServedPagesIT {
   private static final Path SAMPLE = Path.of("../../results/sample");
 

@@ -90,6 +90,7 @@ final class VirtualTimeIT {
   }
 
   @Test
+  @Tag("slow")
   void aViolationRepeatsAndAChangedServerIsReported() throws IOException, InterruptedException {
     describeStore("exec python3 store.py {{name}} {{data}}");
     AssayProcess run =

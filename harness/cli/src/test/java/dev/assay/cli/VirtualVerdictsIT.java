@@ -119,7 +119,7 @@ final class VirtualVerdictsIT {
       throws IOException, InterruptedException {
     describe("date -u +%FT%TZ;", "");
     Instant before = Instant.now();
-    String printed = assay(0, RUN).out();
+    String printed = assay(0, RUN.replace("--cluster ", "--cluster=")).out();
     Instant start = StartDate.of(RunSpecJson.read(latest().resolve("run.json")).spec());
     assertThat(start).isBetween(before, Instant.now().plus(Duration.ofHours(12)));
     assertThat(printed).contains("--start-date " + start);
