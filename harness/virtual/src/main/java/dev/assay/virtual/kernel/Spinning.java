@@ -68,11 +68,16 @@ final class Spinning {
     Cycle known = thread.cycle;
     thread.cycle = null;
     try {
-      thread.cycle =
-          known != null && signal == 0 && known.equals(lap(thread.tid, known.steps))
-              ? known
-              : watch(thread.tid, signal, known, Math.max(FIRST_STEPS, 2 * thread.cycleSteps));
-      thread.cycleSteps = thread.cycle.steps;
+      if (known == null || signal != 0 || !known.equals(lap(thread.tid, known.steps))) {
+        // Nearly every call ends here, so this path throws nothing.
+        Stop stop = tracer.resumeUntilNudged(thread.tid, signal);
+        if (!isNudged(stop)) {
+          return stop;
+        }
+        known = watch(thread.tid, known, Math.max(FIRST_STEPS, 2 * thread.cycleSteps));
+      }
+      thread.cycle = known;
+      thread.cycleSteps = known.steps;
       return SPINS;
     } catch (Left left) {
       return new Stop(left.status);
@@ -81,19 +86,23 @@ final class Spinning {
     }
   }
 
-  private Cycle watch(int tid, int signal, @Nullable Cycle known, int firstSteps) throws Left {
+  private static boolean isNudged(Stop stop) {
+    return stop.event() == Stop.INTERRUPTED && stop.signal() == Stop.SIGTRAP;
+  }
+
+  /** Looks at a nudged thread, and again at each further nudge, until two looks agree. */
+  private Cycle watch(int tid, @Nullable Cycle known, int firstSteps) throws Left {
     Cycle previous = known;
-    for (int steps = firstSteps, deliver = signal; ; deliver = 0) {
-      Stop stop = tracer.resumeUntilNudged(tid, deliver);
-      if (stop.event() != Stop.INTERRUPTED || stop.signal() != Stop.SIGTRAP) {
-        throw new Left(stop);
-      }
+    for (int steps = firstSteps; ; steps = Math.min(2 * steps, MOST_STEPS)) {
       Cycle found = findCycle(tid, steps);
       if (found != null && found.equals(previous)) {
         return found;
       }
       previous = found;
-      steps = Math.min(2 * steps, MOST_STEPS);
+      Stop stop = tracer.resumeUntilNudged(tid, 0);
+      if (!isNudged(stop)) {
+        throw new Left(stop);
+      }
     }
   }
 
