@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
 
@@ -17,7 +18,8 @@ import javax.tools.ToolProvider;
  * starts a compiler for each module, and spends most of its time warming up Error Prone.
  *
  * <p>Run it in the project's folder, with Error Prone on the class path. Each module needs its test
- * class path in {@code target/classpath}.
+ * class path in {@code target/classpath}. An argument names a file that lists the sources to check;
+ * without one, all are checked.
  */
 final class Lint {
   private Lint() {}
@@ -32,10 +34,16 @@ final class Lint {
     }
     options.addAll(List.of("-Werror", "-Xlint:-path", "-implicit:none", "-d", "target/lint"));
     options.addAll(List.of("-processorpath", System.getProperty("java.class.path")));
+    Predicate<Path> chosen = _ -> true;
+    if (arguments.length > 0) {
+      List<String> listed = Files.readAllLines(Path.of(arguments[0]));
+      chosen = source -> listed.stream().anyMatch(source::endsWith);
+    }
+    Predicate<Path> wanted = chosen;
     List<Callable<Boolean>> checks = new ArrayList<>();
     for (String module : elements(pom, "module")) {
-      checks.add(() -> check(Path.of(module), "main", "compile", options));
-      checks.add(() -> check(Path.of(module), "test", "testCompile", options));
+      checks.add(() -> check(Path.of(module), "main", "compile", options, wanted));
+      checks.add(() -> check(Path.of(module), "test", "testCompile", options, wanted));
     }
     boolean clean = true;
     try (var threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
@@ -47,17 +55,26 @@ final class Lint {
   }
 
   /** Checks the files that Maven compiled in this goal. */
-  private static boolean check(Path module, String folder, String goal, List<String> options)
+  private static boolean check(
+      Path module, String folder, String goal, List<String> options, Predicate<Path> wanted)
       throws IOException {
     if (!Files.isDirectory(module.resolve("src", folder, "java"))) {
       return true;
     }
     Path target = module.resolve("target");
     Path status = target.resolve("maven-status/maven-compiler-plugin", goal, "default-" + goal);
-    List<String> sources = Files.readAllLines(status.resolve("inputFiles.lst"));
+    List<String> sources =
+        Files.readAllLines(status.resolve("inputFiles.lst")).stream()
+            .filter(each -> wanted.test(Path.of(each)))
+            .toList();
+    if (sources.isEmpty()) {
+      return true;
+    }
+    String tests = folder.equals("test") ? target.resolve("test-classes") + ":" : "";
     List<String> words = new ArrayList<>(options);
     words.add("-cp");
-    words.add(target.resolve("classes") + ":" + Files.readString(target.resolve("classpath")));
+    words.add(
+        tests + target.resolve("classes") + ":" + Files.readString(target.resolve("classpath")));
     words.addAll(sources);
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     String[] all = words.toArray(String[]::new);

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Runs that exceed a bound, from command to verdict. Unbounded, each would be valid after a minute.
  */
 @Tag("runs")
+@Tag("slow")
 final class BoundedRunIT {
   private static final String RUN =
       "run --file assay.yaml --nodes 2 --concurrency 2 --rate 20 --faults none --time-limit 1m";
@@ -64,7 +65,6 @@ final class BoundedRunIT {
     "leader, python3 hostile.py daemons, processes: 40, Node n2 exceeded its bound of 40 processes",
     "program, python3 hostile.py memory, memory: 96m, A client program of n2 exceeded its bound"
   })
-  @Tag("slow")
   void theRunEndsUnknownAndNamesTheOffenderAndTheKey(
       String key, String hostile, String bound, String message) throws Exception {
     spoil(key, hostile, "bounds: {" + bound + "}");

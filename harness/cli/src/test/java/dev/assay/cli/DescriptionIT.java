@@ -140,6 +140,7 @@ final class DescriptionIT {
   }
 
   @Test
+  @Tag("slow")
   void aNodeThatDoesNotRecoverIsReportedWithItsErrorAndItsLog() throws Exception {
     skeleton(
         "command: exec", "command: mkdir {{data}}/once || test {{name}} != n2 || exit 3; exec",
@@ -170,6 +171,7 @@ final class DescriptionIT {
   }
 
   @Test
+  @Tag("slow")
   void theOutageHookRunsOnlyAfterAllNodesWereDown() throws Exception {
     skeleton(
         "# init: the command that bootstraps the cluster, if it needs one",

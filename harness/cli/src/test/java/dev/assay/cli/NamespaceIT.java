@@ -162,6 +162,7 @@ final class NamespaceIT {
   }
 
   @Test
+  @Tag("slow")
   void nothingOutlivesAKilledHarness() throws Exception {
     String daemon = "(env -i setsid sleep 600 &); ";
     Process harness =

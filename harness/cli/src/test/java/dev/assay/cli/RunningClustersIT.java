@@ -140,6 +140,7 @@ class RunningClustersIT {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void aProcessOfTheSameNameStartedAfterTheFirstChecksGetsNoSignal() throws Exception {
     need("etcd");
     // The last of a host's first checks is `systemctl start`.
@@ -178,6 +179,7 @@ class RunningClustersIT {
           kubectl  | *owner*) echo ReplicaSet;;       | StatefulSet
           """)
   @Tag("runs")
+  @Tag("slow")
   void commandsThatWouldDoDamageAreRefusedBeforeTheFirstFault(String set, String answer, String why)
       throws Exception {
     try (ServerSocket node = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {

@@ -125,6 +125,7 @@ final class VirtualTimeIT {
   }
 
   @Test
+  @Tag("slow")
   void aResetCatchesConnectionsThatServeOneRequest() throws IOException, InterruptedException {
     describeStore("exec python3 store.py {{name}} {{data}}");
     Files.writeString(folder.resolve("faults"), "reset 500 50 roles=n2\nreset 900 50 roles=n3\n");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the diagram of a run with 100,000 traced events in a real browser. */
 @Tag("runs")
+@Tag("slow")
 final class LanesIT {
   private static final int EVENTS = 100_000;
   private static final String FRAME = "document.getElementById('lanes')";

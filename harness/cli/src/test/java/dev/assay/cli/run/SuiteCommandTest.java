@@ -54,6 +54,7 @@ final class SuiteCommandTest {
 
   @Test
   @Tag("runs")
+  @Tag("slow")
   void aBrokenServerFailsIsRememberedAndCanBeWaived() throws IOException {
     List<String> broken = List.of("--workload", "register", "--bug", "sync-skipped");
     List<String> faults = List.of("--faults", "partition+partition-leader", "--seeds", "6");

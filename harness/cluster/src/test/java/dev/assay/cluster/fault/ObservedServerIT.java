@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A proof must observe the server itself, and not a process that stands beside it. */
 @Timeout(300)
 @Tag("runs")
+@Tag("slow")
 final class ObservedServerIT {
   private static final Path RESOURCES = Path.of("src/test/resources").toAbsolutePath();
   private static final String PYTHON = "/usr/bin/python3";
