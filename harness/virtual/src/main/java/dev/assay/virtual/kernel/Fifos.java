@@ -74,7 +74,7 @@ final class Fifos {
       }
       Errno.require(reads, Errno.ENXIO);
     }
-    // While the harness has both ends open, the real kernel blocks nobody.
+    // While the harness has both ends open, no real open blocks.
     String real = GuestPaths.real(call.guest, path);
     return RealPaths.whileAccessible(
         real,

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address the receiver of a sent message, or the sender of a received one; null on a
  *     connection
- * @param files the descriptors that it passes; whoever drops the message must discard them
+ * @param files the descriptors that it passes; code that drops the message must discard them
  * @param sender the process that sent it, which only Unix sockets keep
  */
 public record Message(

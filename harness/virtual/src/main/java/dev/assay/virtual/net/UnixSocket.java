@@ -90,7 +90,7 @@ public final class UnixSocket extends SocketFile {
     return found;
   }
 
-  /** Returns false if the listener's backlog is full. This socket is told when that changes. */
+  /** Returns false if the listener's backlog is full. This socket is woken when that changes. */
   public boolean connect(UnixSocket target, Credentials caller) {
     if (type == DATAGRAM) {
       Errno.require(target.peer == null || target.peer.equals(this), Errno.EPERM);
