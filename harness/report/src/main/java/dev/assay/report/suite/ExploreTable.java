@@ -1,5 +1,6 @@
 package dev.assay.report.suite;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.JUnitFile;
@@ -7,6 +8,7 @@ import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,7 +33,8 @@ public record ExploreTable(
     int logTemplates,
     int roleSequences,
     List<Trial> trials,
-    @Nullable Long medianOwnMillis) {
+    @Nullable Long medianOwnMillis,
+    Reached reached) {
   private static final String MORE_TIME = "; a larger --time-budget may help. The search ran ";
 
   /**
@@ -39,7 +42,8 @@ public record ExploreTable(
    * not recur. {@code report} is its smallest run's page, relative to the search's folder. {@code
    * crash} and {@code lastCalls} describe a computed crash state, and are empty for a live trial.
    * {@code waiver} is why it is waived, or empty. {@code realTime} is null unless virtual time
-   * found it.
+   * found it. {@code source} is the generator whose trial found it, and {@code confirmedMillis} is
+   * 0 until a replay has confirmed it. {@code steps} are its {@link FindingSteps}.
    */
   public record Finding(
       int number,
@@ -58,7 +62,52 @@ public record ExploreTable(
       String waiver,
       Symptom symptom,
       List<Related> related,
-      @Nullable OnRealTime realTime) {
+      @Nullable OnRealTime realTime,
+      String source,
+      long confirmedMillis,
+      List<String> steps) {
+    /** A finding without a source, a confirmation or steps. */
+    public Finding(
+        int number,
+        String name,
+        Status status,
+        String reason,
+        String foundBy,
+        long foundMillis,
+        int hits,
+        String state,
+        String schedule,
+        String again,
+        String report,
+        List<String> crash,
+        List<String> lastCalls,
+        String waiver,
+        Symptom symptom,
+        List<Related> related,
+        @Nullable OnRealTime realTime) {
+      this(
+          number,
+          name,
+          status,
+          reason,
+          foundBy,
+          foundMillis,
+          hits,
+          state,
+          schedule,
+          again,
+          report,
+          crash,
+          lastCalls,
+          waiver,
+          symptom,
+          related,
+          realTime,
+          "",
+          0,
+          List.of());
+    }
+
     private boolean sure() {
       return status == Status.INVALID;
     }
@@ -91,7 +140,10 @@ public record ExploreTable(
           lead.waiver,
           lead.symptom,
           group.others().stream().map(each -> new Related(group.why(each), each)).toList(),
-          lead.realTime);
+          lead.realTime,
+          lead.source,
+          lead.confirmedMillis,
+          lead.steps);
     }
   }
 
@@ -138,6 +190,62 @@ public record ExploreTable(
   }
 
   /**
+   * What the trials have reached together, and what the search was free to try.
+   *
+   * @param allowedKinds the kinds of fault that it could inject
+   * @param omittedKinds those that it gave up, because they stayed unproven
+   * @param unavailableKinds the kinds that it could not inject, each with the reason
+   */
+  public record Reached(
+      Activity activity,
+      List<String> allowedKinds,
+      List<String> omittedKinds,
+      Map<String, String> unavailableKinds,
+      List<Source> sources) {
+    public static final Reached NONE =
+        new Reached(Activity.NONE, List.of(), List.of(), Map.of(), List.of());
+
+    public Reached {
+      allowedKinds = List.copyOf(allowedKinds);
+      omittedKinds = List.copyOf(omittedKinds);
+      unavailableKinds = Collections.unmodifiableMap(new TreeMap<>(unavailableKinds));
+      sources = List.copyOf(sources);
+    }
+
+    /** Whether the allowed kinds rule out crash points, which need {@code kill}. */
+    boolean excludesCrashes() {
+      return !allowedKinds.isEmpty() && !allowedKinds.contains(FaultKind.KILL.word());
+    }
+  }
+
+  /** A generator of trials: how many it ran, how long they took, and the findings it made first. */
+  public record Source(String name, int trials, long millis, int findings) {}
+
+  /** A table without a record of what was reached. */
+  public static ExploreTable of(
+      String system,
+      long seed,
+      String command,
+      List<String> notes,
+      List<Finding> findings,
+      List<Point> points,
+      int logTemplates,
+      int roleSequences,
+      List<Trial> trials) {
+    return of(
+        system,
+        seed,
+        command,
+        notes,
+        findings,
+        points,
+        logTemplates,
+        roleSequences,
+        trials,
+        Reached.NONE);
+  }
+
+  /**
    * Groups the findings. If none remains after the waivers, the search is valid only if it hit a
    * crash point, if any, and most trials had a verdict.
    */
@@ -150,9 +258,10 @@ public record ExploreTable(
       List<Point> points,
       int logTemplates,
       int roleSequences,
-      List<Trial> trials) {
+      List<Trial> trials,
+      Reached reached) {
     List<Trial> passed = trials.stream().filter(Trial::passed).toList();
-    String gap = gap(trials, passed, points);
+    String gap = gap(trials, passed, points, reached);
     Verdict verdict = gap.isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
     List<Finding> leads =
         CauseGroup.of(findings, Finding::status, Finding::symptom).stream()
@@ -177,7 +286,8 @@ public record ExploreTable(
         logTemplates,
         roleSequences,
         trials,
-        median(trials));
+        median(trials),
+        reached);
   }
 
   private static @Nullable Long median(List<Trial> trials) {
@@ -187,11 +297,13 @@ public record ExploreTable(
   }
 
   /** Why a search without findings has tested too little; else empty. */
-  private static String gap(List<Trial> trials, List<Trial> passed, List<Point> points) {
+  private static String gap(
+      List<Trial> trials, List<Trial> passed, List<Point> points, Reached reached) {
     if (passed.stream().allMatch(each -> each.purpose().equals("learn"))) {
       return "No trial passed, except learning trials, which only list crash points" + MORE_TIME;
     }
-    if (passed.stream().allMatch(each -> List.of("swarm", "deviate").contains(each.purpose()))) {
+    if (!reached.excludesCrashes()
+        && passed.stream().allMatch(each -> List.of("swarm", "deviate").contains(each.purpose()))) {
       return "Only trials of stretches passed, so no crash point was tested" + MORE_TIME;
     }
     if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
@@ -214,6 +326,19 @@ public record ExploreTable(
 
   public Verdict overall() {
     return Verdict.valueOf(verdict.toUpperCase(Locale.ROOT));
+  }
+
+  /** What was and was not reached, as short lines for a terminal. */
+  public List<String> reachedLines() {
+    Activity activity = reached.activity();
+    return List.of(
+        "reached: "
+            + String.join(
+                ", ",
+                Wording.count(activity.elections(), "election"),
+                Wording.count(activity.restarts(), "restart"),
+                Wording.count(activity.snapshotsInstalled(), "installed snapshot"),
+                Wording.count(activity.membershipChanges(), "membership change")));
   }
 
   public long millis() {

@@ -29,6 +29,20 @@ class ExploreTableTest {
     assertThat(verdict(List.of())).isEqualTo("valid");
   }
 
+  private static String verdictOfStretches(String... allowed) {
+    var trials = List.of(new ExploreTable.Trial("swarm", Status.VALID, true, 1, 1, null));
+    var reached =
+        new ExploreTable.Reached(Activity.NONE, List.of(allowed), List.of(), Map.of(), List.of());
+    return ExploreTable.of("s", 1, "", List.of(), List.of(), List.of(), 0, 0, trials, reached)
+        .verdict();
+  }
+
+  @Test
+  void stretchesAloneSufficeOnlyIfTheSearchMayNotKill() {
+    assertThat(verdictOfStretches("pause", "partition")).isEqualTo("valid");
+    assertThat(verdictOfStretches("pause", "kill")).isEqualTo("unknown");
+  }
+
   @Test
   void theMedianOwnCostSkipsTrialsWithoutOne() {
     List<ExploreTable.Trial> trials = new ArrayList<>();

@@ -1,0 +1,118 @@
+package dev.assay.report.suite;
+
+import dev.assay.checker.exercise.RecordedFault;
+import dev.assay.checker.exercise.StretchPace;
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.core.run.RunFiles;
+import dev.assay.report.history.SnapshotInstalls;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What one run or many have reached. It is part of a search's journal and of {@code explore.json},
+ * so components are never renamed.
+ *
+ * @param elections those after the first leader was found
+ * @param restarts the starts of nodes that had run before
+ * @param snapshotsInstalled as {@link SnapshotInstalls} counts them
+ * @param membershipChanges the proven {@code membership} faults
+ * @param acknowledged the operations with the outcome {@code ok}
+ * @param proven the number of faults that a probe showed to be in effect, by kind
+ * @param unproven the number of the other faults, by kind
+ * @param clusterSizes the distinct numbers of nodes, in ascending order
+ */
+public record Activity(
+    long elections,
+    long restarts,
+    long snapshotsInstalled,
+    long membershipChanges,
+    long acknowledged,
+    Map<String, Long> proven,
+    Map<String, Long> unproven,
+    List<Integer> clusterSizes) {
+  public static final Activity NONE = new Activity(0, 0, 0, 0, 0, Map.of(), Map.of(), List.of());
+
+  public Activity {
+    proven = Collections.unmodifiableMap(new TreeMap<>(proven));
+    unproven = Collections.unmodifiableMap(new TreeMap<>(unproven));
+    clusterSizes = clusterSizes.stream().distinct().sorted().toList();
+  }
+
+  /**
+   * Reads the history and the nodes' logs once. The history of a crash state begins with that of
+   * the recorded run, so only the part after its last crash counts.
+   */
+  public static Activity of(RunFiles files, List<Entry> history) {
+    long crash = Events.crashes(history).stream().mapToLong(Entry::index).max().orElse(-1);
+    Map<String, Long> proven = new TreeMap<>();
+    Map<String, Long> unproven = new TreeMap<>();
+    long memberships = 0;
+    for (RecordedFault fault : RecordedFault.all(history)) {
+      String kind = fault.asked().f();
+      if (fault.asked().index() > crash) {
+        (fault.isProven() ? proven : unproven).merge(kind, 1L, Long::sum);
+        boolean membership = FaultKind.of(kind).filter(FaultKind.MEMBERSHIP::equals).isPresent();
+        memberships += membership && fault.isProven() ? 1 : 0;
+      }
+    }
+    List<String> nodes = Events.texts(Events.run(history), "nodes");
+    return new Activity(
+        elections(history, crash),
+        restarts(history, crash),
+        nodes.stream().mapToLong(node -> SnapshotInstalls.in(files.nodeLog(node))).sum(),
+        memberships,
+        history.stream().filter(each -> isAcknowledged(each) && each.index() > crash).count(),
+        proven,
+        unproven,
+        nodes.isEmpty() ? List.of() : List.of(nodes.size()));
+  }
+
+  private static boolean isAcknowledged(Entry line) {
+    return line.type() == EntryType.OK && Events.isOfOperation(line);
+  }
+
+  private static long elections(List<Entry> history, long crash) {
+    long leaders =
+        Events.of(history, Events.LEADER).skip(1).filter(each -> each.index() > crash).count();
+    return StretchPace.of(history)
+        .map(StretchPace::elections)
+        .filter(count -> count >= 0 && crash < 0)
+        .orElse(leaders);
+  }
+
+  private static long restarts(List<Entry> history, long crash) {
+    Set<Actor> started = new HashSet<>();
+    long restarts = 0;
+    for (Entry start : Events.of(history, Events.STARTED).toList()) {
+      restarts += !started.add(start.actor()) && start.index() > crash ? 1 : 0;
+    }
+    return restarts;
+  }
+
+  public Activity plus(Activity other) {
+    return new Activity(
+        elections + other.elections,
+        restarts + other.restarts,
+        snapshotsInstalled + other.snapshotsInstalled,
+        membershipChanges + other.membershipChanges,
+        acknowledged + other.acknowledged,
+        sum(proven, other.proven),
+        sum(unproven, other.unproven),
+        Stream.concat(clusterSizes.stream(), other.clusterSizes.stream()).toList());
+  }
+
+  private static Map<String, Long> sum(Map<String, Long> some, Map<String, Long> others) {
+    Map<String, Long> all = new TreeMap<>(some);
+    others.forEach((kind, count) -> all.merge(kind, count, Long::sum));
+    return all;
+  }
+}
