@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -53,7 +54,7 @@ public final class Trials {
   private final Duration budget;
   private final LongSupplier nanos;
   private final long began;
-  private volatile boolean cancelled;
+  private AtomicBoolean cancelled = new AtomicBoolean();
 
   /** One unit of work, usually one run. An exception ends the loop and reaches its caller. */
   public interface Trial<T, R> {
@@ -85,6 +86,13 @@ public final class Trials {
     this.began = began;
   }
 
+  /** The same loop with a part of the budget. Cancelling either cancels both. */
+  public Trials share(int percent) {
+    Trials part = new Trials(threads, budget.dividedBy(100).multipliedBy(percent), nanos, began);
+    part.cancelled = cancelled;
+    return part;
+  }
+
   /** Until the result is closed, Ctrl-C cancels and the process waits for the caller to finish. */
   public Interruption cancelOnInterrupt() {
     Interruption interruption = Interruption.watch();
@@ -94,16 +102,16 @@ public final class Trials {
 
   /** Starts no further trial. Any thread may call it. */
   public void cancel() {
-    cancelled = true;
+    cancelled.set(true);
   }
 
   public boolean cancelled() {
-    return cancelled;
+    return cancelled.get();
   }
 
   /** Whether no further trial will start. */
   public boolean over() {
-    return cancelled || elapsedNanos() >= TimeUnit.NANOSECONDS.convert(budget);
+    return cancelled() || elapsedNanos() >= TimeUnit.NANOSECONDS.convert(budget);
   }
 
   public Duration budget() {

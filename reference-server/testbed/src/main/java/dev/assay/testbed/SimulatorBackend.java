@@ -16,8 +16,8 @@ import dev.assay.engine.Versions;
 import dev.assay.engine.backend.Recording;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.lab.Trials;
-import dev.assay.lab.shrink.ShrinkRuns;
 import dev.assay.lab.shrink.Shrinking;
+import dev.assay.lab.shrink.Shrunk;
 import dev.assay.lab.suite.Profile;
 import dev.assay.lab.suite.SuiteRequest;
 import dev.assay.lab.suite.SuiteSizing;
@@ -181,7 +181,7 @@ public final class SimulatorBackend implements Backend, SuiteSizing, Shrinking {
   }
 
   @Override
-  public ShrinkRuns.Shrunk shrink(
+  public Shrunk shrink(
       RecordedRun run,
       int attempts,
       Trials trials,

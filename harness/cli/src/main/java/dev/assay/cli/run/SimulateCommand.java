@@ -10,7 +10,7 @@ import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
-import dev.assay.lab.shrink.ShrinkRuns;
+import dev.assay.lab.shrink.Shrunk;
 import dev.assay.testbed.RingRuns;
 import dev.assay.testbed.bugs.SearchTargets;
 import dev.assay.testbed.sim.SeedSearch;
@@ -107,7 +107,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
         failed.spec().nodes(),
         failed.spec().concurrency());
     Trials trials = new Trials(Trials.CORES, Trials.UNLIMITED);
-    ShrinkRuns.Shrunk shrunk =
+    Shrunk shrunk =
         SimulatedShrinker.inMemory(
             failed, Simulation.Inside.WATCHED, trials, step -> System.err.println("  " + step));
     List<PlannedFault> plan = shrunk.smallest().plan();

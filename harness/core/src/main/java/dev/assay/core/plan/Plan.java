@@ -112,7 +112,7 @@ public record Plan(List<Step> steps, @Nullable Options schedule) {
 
   /**
    * The plan without a fault. The fault's cues move to the next steps of its stretch, which rely on
-   * their writes and waits.
+   * their writes and waits. In a schedule, its pauses stay.
    */
   public Plan without(int id) {
     List<Step> kept = new ArrayList<>();
@@ -124,7 +124,9 @@ public record Plan(List<Step> steps, @Nullable Options schedule) {
         due.clear();
       }
       if (faultOf(step) == id) {
-        step.conditions().stream().filter(Cue.class::isInstance).forEach(due::add);
+        step.conditions().stream()
+            .filter(each -> each instanceof Cue || each instanceof Times.After)
+            .forEach(due::add);
       } else {
         due.addAll(step.conditions());
         kept.add(step.when(List.copyOf(due)));

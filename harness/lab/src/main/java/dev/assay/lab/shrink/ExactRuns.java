@@ -1,12 +1,11 @@
 package dev.assay.lab.shrink;
 
 import dev.assay.checker.exercise.GapExcuses;
-import dev.assay.checker.history.Entry;
-import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
-import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.runner.OperationChoice;
 import dev.assay.engine.Backend;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.NotStartedException;
@@ -15,14 +14,12 @@ import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.Variation;
+import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.TestSetup;
-import dev.assay.lab.RunFindings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,52 +31,20 @@ import java.util.stream.Stream;
  */
 final class ExactRuns implements AutoCloseable {
   private final Backend hosting;
-  private final String guarantee;
   private final Path scratch;
   private final RunListener listener;
   private final RunListener outer;
   private final AtomicBoolean metGap = new AtomicBoolean();
   private final AtomicInteger count = new AtomicInteger();
 
-  /** All that determines a run. */
-  record Variant(ShrinkCandidate candidate, Variation variation) {
-    Variant withSeed(long seed) {
-      return new Variant(candidate.with(candidate.spec().withSeed(seed)), variation);
-    }
-  }
-
-  /** A finished run; its {@code variant} names the operations that it has sent. */
-  record Attempt(Variant variant, Run.Checked run, Optional<Guarantee> violation, String hash) {
-    List<Entry> history() {
-      return run.history();
-    }
-
-    List<Entry> evidence() {
-      return violation.map(Guarantee::evidence).orElse(List.of());
-    }
-
-    List<String> operations() {
-      return Objects.requireNonNullElse(variant.variation.operations(), List.of());
-    }
-
-    Path folder() {
-      return run.result().files().folder();
-    }
-  }
-
   private record Quiet(DataLimit dataLimit, boolean yields) implements RunListener {
     @Override
     public void notice(String line) {}
   }
 
-  /**
-   * The variants get the environment of {@code run}, and fail if they violate this guarantee, or
-   * any if that is empty.
-   */
-  ExactRuns(Backend hosting, RunDescription run, String guarantee, Path out, RunListener outer)
-      throws IOException {
-    this.hosting = hosting.resembling(run);
-    this.guarantee = guarantee;
+  /** The variants get the environment of {@code run}. */
+  ExactRuns(RunDescription run, Path out, RunListener outer) throws IOException {
+    this.hosting = Backends.named(run.spec().cluster()).resembling(run);
     this.outer = outer;
     this.scratch = Files.createTempDirectory(Files.createDirectories(out), ".shrinking");
     this.listener = new Quiet(outer.dataLimit(), outer.yields());
@@ -90,15 +55,16 @@ final class ExactRuns implements AutoCloseable {
   }
 
   /**
-   * Empty if the cluster did not start. Only a run that has a violation or branches keeps its
-   * files.
+   * Empty if the cluster did not start. The result's description names the operations that were
+   * sent. Only a run that is invalid or branches keeps its files.
    */
-  Optional<Attempt> run(Variant variant) throws IOException, InterruptedException {
-    RunSpec spec = variant.candidate.spec();
-    List<String> words = variant.candidate.plan().isEmpty() ? List.of("none") : spec.faults();
-    TestDefinition test =
-        TestSetup.of(spec, hosting.with(variant.variation))
-            .test(spec, words, variant.candidate.plan());
+  Optional<Run.Checked> run(Variant variant) throws IOException, InterruptedException {
+    Variation named =
+        variant.omits()
+            ? variant.variation()
+            : variant.variation().sending(List.of(OperationChoice.ALL));
+    ShrinkCandidate candidate = variant.candidate();
+    TestDefinition test = candidate.in(TestSetup.of(candidate.spec(), hosting.with(named)));
     Path out = scratch.resolve("" + count.incrementAndGet());
     Run.Checked run;
     try {
@@ -107,22 +73,13 @@ final class ExactRuns implements AutoCloseable {
       RunFiles.delete(out);
       return Optional.empty();
     }
-    reportGap(run.result());
-    Map<String, String> hosted = RunSpecJson.read(run.result().files().run()).hosted();
-    Variation executed = Variation.of(hosted);
-    Optional<Guarantee> violation =
-        RunFindings.violations(run.result().judgement()).stream()
-            .filter(it -> guarantee.isEmpty() || it.name().equals(guarantee))
-            .findFirst();
-    if (violation.isEmpty() && executed.branch() == null) {
+    RunResult result = run.result();
+    reportGap(result);
+    RunDescription executed = RunSpecJson.read(result.files().run());
+    if (result.judgement().verdict() != Verdict.INVALID && named.branch() == null) {
       RunFiles.delete(out);
     }
-    return Optional.of(
-        new Attempt(
-            new Variant(variant.candidate, executed),
-            run,
-            violation,
-            hosted.getOrDefault(RunDescription.HASH, "")));
+    return Optional.of(new Run.Checked(with(result, executed, result.files()), run.history()));
   }
 
   private void reportGap(RunResult run) {
@@ -135,8 +92,8 @@ final class ExactRuns implements AutoCloseable {
   }
 
   /** A folder for a run among the others in a results folder. */
-  static Path freeName(Path results, Attempt attempt) {
-    Path own = attempt.folder();
+  static Path freeName(Path results, RunResult run) {
+    Path own = run.files().folder();
     Path name = results.resolve(own.subpath(own.getNameCount() - 2, own.getNameCount()));
     Path free = name;
     for (int twin = 2; Files.exists(free); twin++) {
@@ -145,20 +102,16 @@ final class ExactRuns implements AutoCloseable {
     return free;
   }
 
-  /** Moves a run's files out of the scratch folder. Its reports are not written yet. */
-  static RunResult keep(Attempt attempt, Path folder) throws IOException {
+  /** Moves a run's files. Its reports are not written yet. */
+  static RunResult keep(RunResult run, Path folder) throws IOException {
     Files.createDirectories(folder.toAbsolutePath().resolveSibling(""));
-    Files.move(attempt.folder(), folder);
-    RunResult run = attempt.run.result();
+    Files.move(run.files().folder(), folder);
+    return with(run, run.description(), new RunFiles(folder));
+  }
+
+  private static RunResult with(RunResult run, RunDescription description, RunFiles files) {
     return new RunResult(
-        run.description(),
-        run.hosting(),
-        false,
-        "",
-        new RunFiles(folder),
-        run.judgement(),
-        run.millis(),
-        run.pace());
+        description, run.hosting(), false, "", files, run.judgement(), run.millis(), run.pace());
   }
 
   @Override

@@ -3,18 +3,25 @@ package dev.assay.lab.shrink;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.TracedEvent;
+import dev.assay.engine.Run;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.Variation;
+import dev.assay.lab.ResultFiles;
 import dev.assay.lab.Trials;
-import dev.assay.lab.shrink.ExactRuns.Attempt;
-import dev.assay.lab.shrink.ExactRuns.Variant;
 import dev.assay.report.cause.DecidingMoment;
 import dev.assay.report.cause.DecidingMoment.Share;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -25,19 +32,24 @@ import java.util.stream.Stream;
 final class MomentSearch {
   private static final int BRANCHES = 4;
   private static final int MOST_INSTANTS = 10;
+  private static final int OTHER_SEEDS = 4;
 
-  private final Attempt run;
+  private final Failure run;
+  private final Wanted wanted;
   private final ExactRuns runs;
   private final Trials trials;
   private final List<Share> shares = new ArrayList<>();
-  private final List<Attempt> harmless = new ArrayList<>();
+
+  /** The branches without any violation, by their times. */
+  private final NavigableMap<Long, RunResult> harmless = new TreeMap<>();
 
   /** The violation mostly follows from the later instant on, and not from the earlier. */
   private long earlier;
 
   private long later;
 
-  MomentSearch(Attempt run, ExactRuns runs, Trials trials) {
+  MomentSearch(Failure run, Wanted wanted, ExactRuns runs, Trials trials) {
+    this.wanted = wanted;
     this.run = run;
     this.runs = runs;
     this.trials = trials;
@@ -50,19 +62,27 @@ final class MomentSearch {
     this.later = run.evidence().stream().mapToLong(Entry::time).max().orElse(0);
   }
 
-  DecidingMoment search() throws IOException, InterruptedException {
+  /** Writes the moment and the nearest valid run to the run's folder. */
+  void writeTo(RunFiles files) throws IOException, InterruptedException {
     bisect(run.history().stream().mapToLong(Entry::time));
     bisect(
-        TracedEvent.read(run.run().result().files().events()).stream()
+        TracedEvent.read(files.events()).stream()
             .filter(it -> it.kind() == TracedEvent.Kind.MESSAGE)
             .flatMap(it -> Stream.concat(Stream.of(it.time()), it.delivered().stream()))
             .mapToLong(Long::longValue));
     shares.sort(Comparator.comparingLong(Share::nanos));
-    return new DecidingMoment(
-        later,
-        shares,
-        new Share(0, 0, 0),
-        nearestValid().map(MomentSearch::branchTime).orElse(-1L));
+    Variant whole = new Variant(run.candidate());
+    List<Run.Checked> others = all(OTHER_SEEDS, at -> whole.reseeded(1 + at));
+    Map.Entry<Long, RunResult> valid = harmless.lowerEntry(later);
+    ResultFiles.writeJson(
+        files.moment(),
+        new DecidingMoment(later, shares, share(0, others), valid == null ? -1 : valid.getKey()));
+    if (Files.exists(files.nearestValid().folder())) {
+      RunFiles.delete(files.nearestValid().folder());
+    }
+    if (valid != null) {
+      var _ = ExactRuns.keep(valid.getValue(), files.nearestValid().folder());
+    }
   }
 
   private void bisect(LongStream times) throws IOException, InterruptedException {
@@ -84,41 +104,43 @@ final class MomentSearch {
 
   /** Two branches that agree suffice. */
   private Share branch(long nanos) throws IOException, InterruptedException {
-    List<Attempt> done = new ArrayList<>();
+    List<Run.Checked> done = new ArrayList<>();
+    Variation own = run.variant().variation();
     for (int seed = 0;
-        seed < BRANCHES
-            && done.stream().map(it -> it.violation().isPresent()).distinct().count() != 1;
+        seed < BRANCHES && done.stream().map(this::fails).distinct().count() != 1;
         seed += 2) {
-      int first = seed;
-      var _ =
-          trials.<Optional<Attempt>>first(
+      long first = seed;
+      done.addAll(
+          all(
               2,
               at ->
-                  runs.run(
-                      new Variant(
-                          run.variant().candidate(),
-                          run.variant()
-                              .variation()
-                              .branching(new Variation.Branch(nanos, first + at)))),
-              _ -> false,
-              each -> each.ifPresent(done::add));
+                  new Variant(
+                      run.candidate(), own.branching(new Variation.Branch(nanos, first + at)))));
     }
     done.stream()
-        .filter(it -> it.run().result().judgement().verdict() != Verdict.INVALID)
-        .forEach(harmless::add);
-    return new Share(
-        nanos, (int) done.stream().filter(it -> it.violation().isPresent()).count(), done.size());
+        .map(Run.Checked::result)
+        .filter(it -> it.judgement().verdict() != Verdict.INVALID)
+        .forEach(it -> harmless.putIfAbsent(nanos, it));
+    return share(nanos, done);
   }
 
-  private static long branchTime(Attempt attempt) {
-    Variation.Branch branch = attempt.variant().variation().branch();
-    return branch == null ? -1 : branch.nanos();
+  private List<Run.Checked> all(int count, IntFunction<Variant> variants)
+      throws IOException, InterruptedException {
+    List<Run.Checked> done = new ArrayList<>();
+    var _ =
+        trials.<Optional<Run.Checked>>first(
+            count,
+            at -> runs.run(variants.apply(at.intValue())),
+            _ -> false,
+            each -> each.ifPresent(done::add));
+    return done;
   }
 
-  /** The run without any violation that shares the most with the finding, up to the moment. */
-  Optional<Attempt> nearestValid() {
-    return harmless.stream()
-        .filter(it -> branchTime(it) < later)
-        .max(Comparator.comparingLong(MomentSearch::branchTime));
+  private Share share(long nanos, List<Run.Checked> done) {
+    return new Share(nanos, (int) done.stream().filter(this::fails).count(), done.size());
+  }
+
+  private boolean fails(Run.Checked other) {
+    return wanted.in(other.result().judgement()).isPresent();
   }
 }

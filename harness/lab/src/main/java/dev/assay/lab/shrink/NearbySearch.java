@@ -1,19 +1,19 @@
 package dev.assay.lab.shrink;
 
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Condition;
 import dev.assay.core.plan.Cue;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.Step;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.Seed;
+import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
-import dev.assay.engine.Variation;
-import dev.assay.engine.backend.Backends;
+import dev.assay.lab.RunFindings;
 import dev.assay.lab.Trials;
-import dev.assay.lab.shrink.ExactRuns.Attempt;
-import dev.assay.lab.shrink.ExactRuns.Variant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,57 +38,47 @@ public final class NearbySearch {
   public record Result(
       int runs, int valid, long faults, long operations, @Nullable RunResult found) {}
 
-  static List<Variant> variants(ShrinkCandidate finding, int count) {
-    List<Variant> all =
-        new ArrayList<>(
-            ExactShrinker.reseeded(new Variant(finding, Variation.NONE), count).toList());
-    for (int at = SAME_PLANS; at < count; at += 2) {
-      ShrinkCandidate own = all.get(at).candidate();
-      RandomGenerator random = new Seed(own.spec().seed()).fork("nearby").random();
-      List<PlannedFault> moved =
-          own.plan().stream()
-              .map(it -> moved(moved(it, Cue.AWAIT, random), Cue.UNTIL, random))
-              .toList();
-      all.set(at, new Variant(new ShrinkCandidate(own.spec(), moved), Variation.NONE));
+  /** The finding with its Nth seed. */
+  private static Variant variant(ShrinkCandidate finding, int number) {
+    ShrinkCandidate own = new Variant(finding).reseeded(number).candidate();
+    if (number < SAME_PLANS || number % 2 == 1) {
+      return new Variant(own);
     }
-    return all;
+    RandomGenerator random = new Seed(own.spec().seed()).fork("nearby").random();
+    List<Step> steps = new ArrayList<>();
+    for (Step step : Plan.of(own.plan()).steps()) {
+      steps.add(step.when(step.conditions().stream().map(it -> moved(it, random)).toList()));
+    }
+    return new Variant(
+        new ShrinkCandidate(own.spec(), new Plan(steps, Plan.of(own.plan()).schedule()).stored()));
   }
 
-  private static PlannedFault moved(PlannedFault fault, String name, RandomGenerator random) {
-    List<String> cues =
-        fault.texts(name).stream()
-            .map(cue ->
-                cue.matches("watch:\\d{1,3}")
-                    ? Cue.watch(
-                            Math.max(
-                                1,
-                                Integer.parseInt(cue.substring(cue.indexOf(':') + 1))
-                                    + random.nextInt(-2, 3)))
-                        .text()
-                    : cue)
-            .toList();
-    return cues.isEmpty() ? fault : fault.with(name, cues);
+  private static Condition moved(Condition condition, RandomGenerator random) {
+    return condition instanceof Cue(Cue.Kind kind, int event)
+            && kind == Cue.Kind.WATCH
+            && event != Cue.NEVER
+        ? Cue.watch(Math.clamp(event + random.nextLong(-2, 3), 1, Cue.NEVER))
+        : condition;
   }
 
   /** A run with a violation is moved to {@code out}, with its report. */
   public static Result around(RunFiles finding, Trials trials, Path out, RunListener listener)
       throws IOException, InterruptedException {
     RunDescription run = RunSpecJson.read(finding.run());
-    List<Variant> variants = variants(Diagnosis.candidate(run), MOST_RUNS);
+    ShrinkCandidate candidate = Variant.of(run).candidate();
     List<RunResult> done = new ArrayList<>();
-    try (ExactRuns runs =
-        new ExactRuns(Backends.named(run.spec().cluster()), run, "", out, listener)) {
-      Optional<Attempt> hit =
+    try (ExactRuns runs = new ExactRuns(run, out, listener)) {
+      Optional<Run.Checked> hit =
           trials
-              .<Optional<Attempt>>first(
-                  variants.size(),
-                  at -> runs.run(variants.get(at.intValue())),
-                  each -> each.flatMap(Attempt::violation).isPresent(),
-                  each -> each.ifPresent(it -> done.add(it.run().result())))
+              .<Optional<Run.Checked>>first(
+                  MOST_RUNS,
+                  at -> runs.run(variant(candidate, at.intValue())),
+                  each -> each.filter(NearbySearch::isInvalid).isPresent(),
+                  each -> each.ifPresent(it -> done.add(it.result())))
               .flatMap(each -> each);
-      RunResult found =
-          hit.isEmpty() ? null : ExactRuns.keep(hit.get(), ExactRuns.freeName(out, hit.get()));
-      if (found != null) {
+      RunResult found = null;
+      if (hit.isPresent()) {
+        found = ExactRuns.keep(hit.get().result(), ExactRuns.freeName(out, hit.get().result()));
         found.write(hit.get().history());
         found.files().becomeLatest(out);
       }
@@ -99,5 +89,9 @@ public final class NearbySearch {
           done.stream().mapToLong(it -> it.judgement().operationsInAll().ok()).sum(),
           found);
     }
+  }
+
+  private static boolean isInvalid(Run.Checked run) {
+    return !RunFindings.violations(run.result().judgement()).isEmpty();
   }
 }

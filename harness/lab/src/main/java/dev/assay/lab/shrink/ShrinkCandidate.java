@@ -3,13 +3,19 @@ package dev.assay.lab.shrink;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.Step;
 import dev.assay.core.plan.Stretch;
+import dev.assay.core.plan.WithNext;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import dev.assay.engine.TestDefinition;
+import dev.assay.engine.define.TestSetup;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,10 +40,14 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
     return Plan.of(plan).stretches().stream().map(Stretch::number).toList();
   }
 
-  /** Only these stretches, repeated for a while, since each shows a violation only sometimes. */
-  ShrinkCandidate repeating(List<Long> numbers) {
+  List<Integer> ids() {
+    return plan.stream().map(PlannedFault::id).toList();
+  }
+
+  /** Only these stretches. They run once, and are then repeated until this time limit. */
+  ShrinkCandidate keeping(List<Long> numbers, long millis) {
     return new ShrinkCandidate(
-        spec.withTimeLimitMillis(Stretch.REPEAT_MILLIS), inStretches(plan, numbers::contains));
+        spec.withTimeLimitMillis(millis), inStretches(plan, numbers::contains));
   }
 
   ShrinkCandidate withoutStretches(List<Long> numbers) {
@@ -46,9 +56,31 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
     return new ShrinkCandidate(spec, kept);
   }
 
-  /** See {@link Plan#without}. */
-  ShrinkCandidate without(PlannedFault removed) {
-    return new ShrinkCandidate(spec, Plan.of(plan).without(removed.id()).stored());
+  /**
+   * See {@link Plan#without}. A fault stays if one of its steps causes the disk call that a
+   * remaining fault waits for.
+   */
+  ShrinkCandidate without(List<Integer> ids) {
+    Plan whole = Plan.of(plan);
+    List<Step> steps = whole.steps();
+    Set<Integer> removed = new TreeSet<>(ids);
+    for (int at = 1; at < steps.size(); at++) {
+      Step waiting = steps.get(at - 1);
+      if (waiting.conditions().contains(new WithNext())
+          && !removed.contains(Plan.faultOf(waiting))) {
+        removed.remove(Plan.faultOf(steps.get(at)));
+      }
+    }
+    Plan rest = whole;
+    for (int id : removed) {
+      rest = rest.without(id);
+    }
+    return removed.isEmpty() ? this : new ShrinkCandidate(spec, rest.stored());
+  }
+
+  /** Its test, in this setup. */
+  TestDefinition in(TestSetup setup) throws IOException {
+    return setup.test(spec, plan.isEmpty() ? List.of("none") : spec.faults(), plan);
   }
 
   /** The faults of the stretches with such numbers. */
@@ -73,13 +105,6 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
   /** When the first fault begins, in milliseconds of the main phase; 0 without faults. */
   long firstFaultMillis() {
     return plan.stream().mapToLong(PlannedFault::atNanos).min().orElse(0) / MILLI;
-  }
-
-  /** With other faults, and ending at most {@code calmMillis} after the last. */
-  ShrinkCandidate with(List<PlannedFault> faults, long calmMillis) {
-    ShrinkCandidate other = new ShrinkCandidate(spec, faults);
-    long enough = other.lastFaultMillis() + calmMillis;
-    return faults.isEmpty() ? other : other.noLongerThan(enough);
   }
 
   ShrinkCandidate noLongerThan(long millis) {

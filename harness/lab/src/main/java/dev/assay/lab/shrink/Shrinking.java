@@ -11,20 +11,17 @@ import java.util.function.Consumer;
 /** How runs are shrunk. The defaults suit real nodes; a backend may override them. */
 public interface Shrinking {
   static Shrinking of(Backend hosting) {
-    return hosting.as(
-        Shrinking.class,
-        hosting.supports(Backend.Feature.NODE_EVENTS) ? new ExactShrinking() : new Shrinking() {});
+    int parallel = hosting.supports(Backend.Feature.NODE_EVENTS) ? Trials.CORES : 1;
+    return hosting.<Shrinking>as(Shrinking.class, () -> parallel);
   }
 
   /** The number of attempts that may run at once. */
-  default int parallelRuns() {
-    return 1;
-  }
+  int parallelRuns();
 
   /**
    * Gives each candidate up to {@code attempts} runs, and reports each step to {@code progress}.
    */
-  default ShrinkRuns.Shrunk shrink(
+  default Shrunk shrink(
       RecordedRun run,
       int attempts,
       Trials trials,
@@ -32,6 +29,6 @@ public interface Shrinking {
       RunListener listener,
       Consumer<String> progress)
       throws IOException, InterruptedException {
-    return new ShrinkRuns(trials, out, listener, progress).recorded(run, attempts);
+    return new Reduction(trials, out, listener, progress).diagnose(run, attempts);
   }
 }

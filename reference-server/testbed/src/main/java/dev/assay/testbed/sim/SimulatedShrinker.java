@@ -1,6 +1,5 @@
 package dev.assay.testbed.sim;
 
-import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.Arguments;
@@ -10,34 +9,44 @@ import dev.assay.engine.RunResult;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.engine.define.TestSetup;
-import dev.assay.lab.RunFindings;
 import dev.assay.lab.Trials;
+import dev.assay.lab.shrink.Failure;
+import dev.assay.lab.shrink.Oracle;
+import dev.assay.lab.shrink.Passes;
+import dev.assay.lab.shrink.Reducer;
 import dev.assay.lab.shrink.ShrinkCandidate;
-import dev.assay.lab.shrink.ShrinkRuns;
-import dev.assay.lab.shrink.ShrinkRuns.Shrunk;
-import dev.assay.lab.shrink.Shrinker;
-import dev.assay.lab.shrink.StretchShrinker;
+import dev.assay.lab.shrink.Shrunk;
+import dev.assay.lab.shrink.Variant;
 import dev.assay.simulator.WorldSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Shrinks a simulated run in memory. Without stretches, it also removes nodes and settings. */
-public final class SimulatedShrinker extends Shrinker {
-  private static final int ATTEMPTS = 8;
+/** The oracle and the passes with which a simulated run is shrunk in memory. */
+public record SimulatedShrinker(String anomaly, Simulation.Inside inside, Consumer<String> progress)
+    implements Oracle {
+  private static final int SALTS = 8;
+
+  /** Fewer than for a timed plan, since a candidate repeats its stretches anyway. */
+  private static final int SALTS_OF_STRETCHES = 2;
+
   private static final int MOST_RUNS = 800;
 
-  private SimulatedShrinker(
-      Outcome first,
-      Trials trials,
-      Trials.Trial<ShrinkCandidate, Outcome> trial,
-      Consumer<String> progress) {
-    super(first, trials, ATTEMPTS, trial, adopted -> progress.accept(adopted.text()));
-  }
+  /** Simulated time is cheap, so nodes and clients go while the run is long and fails easily. */
+  private static final List<Reducer.Pass> PASSES =
+      List.of(
+          Passes::stretches,
+          Passes::faults,
+          SimulatedShrinker::nodes,
+          Passes::clients,
+          SimulatedShrinker::settings,
+          Passes::time,
+          Passes::rate);
 
   /** Shrinks a recorded run, and writes the files of the result. */
   public static Shrunk recorded(
@@ -48,13 +57,14 @@ public final class SimulatedShrinker extends Shrinker {
     List<PlannedFault> plan = Simulation.repeating(run.spec(), run.plan());
     Simulation.Result again = Simulation.run(run.spec(), plan, Simulation.Inside.WATCHED);
     if (!SimulationBatch.seeded(again).failed()) {
-      return new Shrunk(ShrinkRuns.anomaly(recorded), original, original, null, List.of(), 1);
+      return new Shrunk(Shrunk.anomaly(recorded), original, original, null, List.of(), 1, false);
     }
     Shrunk found = inMemory(again, Simulation.Inside.WATCHED, trials, progress);
     ShrinkCandidate best = found.smallest();
     RunSpec spec = best.equals(original) ? run.spec() : best.spec();
     RunResult smallest = TestSetup.define(new ScriptedRun(spec, best.plan())).run(out, _ -> {});
-    return new Shrunk(found.anomaly(), original, best, smallest, List.of(), found.runs());
+    return new Shrunk(
+        found.anomaly(), original, best, smallest, List.of(), found.runs(), found.minimal());
   }
 
   /** Throws {@link IllegalArgumentException} unless the run failed. */
@@ -64,60 +74,81 @@ public final class SimulatedShrinker extends Shrinker {
     String anomaly = SimulationBatch.seeded(failed).anomaly();
     Arguments.refuse(anomaly.isEmpty(), "cannot shrink a simulated run that did not fail");
     ShrinkCandidate original = new ShrinkCandidate(failed.spec(), failed.plan());
-    if (!original.stretches().isEmpty()) {
-      var stretches = new StretchTrials(failed, inside, progress);
-      StretchShrinker.shrink(original, stretches::suspects, trials, stretches::run);
-      return new Shrunk(anomaly, original, stretches.smallest(), null, List.of(), stretches.runs);
-    }
-    Trials.Trial<ShrinkCandidate, Outcome> trial =
-        candidate -> {
-          Simulation.Result run = Simulation.run(candidate.spec(), candidate.plan(), inside);
-          boolean same = SimulationBatch.seeded(run).anomaly().equals(anomaly);
-          return ShrinkRuns.outcome(candidate, same, run.judgement(), anomaly);
-        };
-    Outcome first = ShrinkRuns.outcome(original, true, failed.judgement(), anomaly);
-    var shrinker = new SimulatedShrinker(first, trials, trial, progress);
-    shrinker.shrink();
-    return new Shrunk(anomaly, original, shrinker.best(), null, List.of(), shrinker.runs());
+    var oracle = new SimulatedShrinker(anomaly, inside, progress);
+    var reducer = new Reducer(failure(new Variant(original), failed), true, oracle, trials);
+    reducer.reduce(Passes::suspects, PASSES);
+    return new Shrunk(
+        anomaly,
+        original,
+        reducer.candidate(),
+        null,
+        List.of(),
+        1 + reducer.runs(),
+        reducer.isComplete());
   }
 
-  /** Virtual time is cheap, so drop nodes and clients while the run is long and fails easily. */
-  @Override
-  protected void environment() throws IOException, InterruptedException {
-    for (int nodes = 1; nodes < best().spec().nodes(); nodes++) {
-      adopt(onNodes(nodes));
-    }
-    clients();
-    for (String setting : best().spec().settings().keySet()) {
-      if (!setting.equals(RandomSimulation.SALT)) {
-        Map<String, String> settings = new TreeMap<>(best().spec().settings());
-        settings.remove(setting);
-        adopt(best().with(best().spec().withSettings(settings)));
-      }
-    }
+  /** A broken invariant has no counterexample. */
+  private static Failure failure(Variant variant, Simulation.Result run) {
+    return new Failure(variant, run.history(), RunResult.evidence(run.judgement()), null);
   }
 
   @Override
-  protected boolean adopt(ShrinkCandidate candidate) throws IOException, InterruptedException {
-    return runs() < MOST_RUNS && super.adopt(candidate);
+  public Optional<Failure> run(Variant variant) {
+    ShrinkCandidate candidate = variant.candidate();
+    return Optional.of(Simulation.run(candidate.spec(), candidate.plan(), inside))
+        .filter(run -> SimulationBatch.seeded(run).anomaly().equals(anomaly))
+        .map(run -> failure(variant, run));
+  }
+
+  @Override
+  public int attempts(Variant variant, Failure best) {
+    return variant.candidate().stretches().isEmpty() ? SALTS : SALTS_OF_STRETCHES;
   }
 
   /** Another salt gives the same run other latencies. */
   @Override
-  protected ShrinkCandidate variant(ShrinkCandidate candidate, long attempt) {
-    return salted(candidate, attempt);
+  public Variant attempt(Variant variant, int number) {
+    RunSpec spec = variant.candidate().spec();
+    Map<String, String> settings = new TreeMap<>(spec.settings());
+    settings.put(RandomSimulation.SALT, Long.toString(RandomSimulation.salt(spec) + number));
+    return number == 0
+        ? variant
+        : new Variant(variant.candidate().with(spec.withSettings(settings)));
   }
 
-  private static ShrinkCandidate salted(ShrinkCandidate candidate, long attempt) {
-    RunSpec spec = candidate.spec();
-    Map<String, String> settings = new TreeMap<>(spec.settings());
-    settings.put(RandomSimulation.SALT, Long.toString(RandomSimulation.salt(spec) + attempt));
-    return attempt == 0 ? candidate : candidate.with(spec.withSettings(settings));
+  @Override
+  public int mostRuns() {
+    return MOST_RUNS;
+  }
+
+  @Override
+  public void adopted(Failure best) {
+    progress.accept(best.candidate().text());
+  }
+
+  /** Stretches are written for their number of nodes. */
+  private static void nodes(Reducer reducer) throws IOException, InterruptedException {
+    if (reducer.candidate().stretches().isEmpty()) {
+      for (int nodes = 1; nodes < reducer.candidate().spec().nodes(); nodes++) {
+        reducer.adopt(onNodes(reducer.candidate(), nodes));
+      }
+    }
+  }
+
+  private static void settings(Reducer reducer) throws IOException, InterruptedException {
+    for (String setting : reducer.candidate().spec().settings().keySet()) {
+      ShrinkCandidate best = reducer.candidate();
+      if (!setting.equals(RandomSimulation.SALT) && best.stretches().isEmpty()) {
+        Map<String, String> settings = new TreeMap<>(best.spec().settings());
+        settings.remove(setting);
+        reducer.adopt(best.with(best.spec().withSettings(settings)));
+      }
+    }
   }
 
   /** On fewer simulated nodes, without the settings and faults that need the others. */
-  private ShrinkCandidate onNodes(int count) {
-    RunSpec spec = best().spec();
+  private static ShrinkCandidate onNodes(ShrinkCandidate best, int count) {
+    RunSpec spec = best.spec();
     List<String> nodes = spec.withNodes(count).nodeNames();
     Map<String, String> settings = new TreeMap<>(spec.settings());
     for (String gone : spec.nodeNames().subList(count, spec.nodes())) {
@@ -127,7 +158,7 @@ public final class SimulatedShrinker extends Shrinker {
     settings.computeIfPresent(
         WorldSettings.OBSERVERS, (_, n) -> Integer.parseInt(n) < count ? n : "0");
     List<PlannedFault> possible = new ArrayList<>();
-    for (PlannedFault fault : best().plan()) {
+    for (PlannedFault fault : best.plan()) {
       Map<String, Object> parameters = new TreeMap<>(fault.parameters());
       parameters.replaceAll((_, value) ->
           value instanceof List<?> list ? list.stream().filter(nodes::contains).toList() : value);
@@ -136,50 +167,5 @@ public final class SimulatedShrinker extends Shrinker {
       }
     }
     return new ShrinkCandidate(spec.withNodes(count).withSettings(settings), possible);
-  }
-
-  /** Executes the candidates of a run with stretches, one at a time, and keeps the last failure. */
-  private static final class StretchTrials {
-    /** Fewer than for a timed plan, since a candidate repeats its stretches anyway. */
-    private static final int SALTS = 2;
-
-    private final String anomaly;
-    private final Simulation.Inside inside;
-    private final Consumer<String> progress;
-    private Simulation.Result failed;
-    private int runs = 1;
-
-    StretchTrials(Simulation.Result failed, Simulation.Inside inside, Consumer<String> progress) {
-      this.anomaly = SimulationBatch.seeded(failed).anomaly();
-      this.failed = failed;
-      this.inside = inside;
-      this.progress = progress;
-    }
-
-    ShrinkCandidate smallest() {
-      return new ShrinkCandidate(failed.spec(), failed.plan());
-    }
-
-    /** A broken invariant has no counterexample, and thus no suspects. */
-    List<Long> suspects() {
-      return RunFindings.violations(failed.judgement()).stream()
-          .findFirst()
-          .map(broken -> SuspectStretches.of(failed.history(), broken.evidence()))
-          .orElse(List.of());
-    }
-
-    Outcome run(ShrinkCandidate candidate) {
-      for (int attempt = 0; attempt < SALTS && runs < MOST_RUNS; attempt++) {
-        ShrinkCandidate tried = salted(candidate, attempt);
-        Simulation.Result run = Simulation.run(tried.spec(), tried.plan(), inside);
-        runs++;
-        if (SimulationBatch.seeded(run).anomaly().equals(anomaly)) {
-          failed = run;
-          progress.accept(tried.text());
-          return ShrinkRuns.outcome(tried, true, run.judgement(), anomaly);
-        }
-      }
-      return new Outcome(candidate, false, 0, 0);
-    }
   }
 }

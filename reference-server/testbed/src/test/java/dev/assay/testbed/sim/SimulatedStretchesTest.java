@@ -18,7 +18,7 @@ import dev.assay.engine.define.RecordedRun;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.lab.Trials;
 import dev.assay.lab.shrink.ShrinkCandidate;
-import dev.assay.lab.shrink.ShrinkRuns;
+import dev.assay.lab.shrink.Shrunk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -202,12 +202,12 @@ class SimulatedStretchesTest {
     assertReplayedExactly(run);
 
     RecordedRun recorded = RecordedRun.read(run.files().folder());
-    ShrinkRuns.Shrunk shrunk =
+    Shrunk shrunk =
         SimulatedShrinker.recorded(recorded, new Trials(1, Trials.UNLIMITED), out, _ -> {});
     assertThat(shrunk.original().stretches()).hasSizeGreaterThan(2);
     assertThat(shrunk.smallest().stretches()).hasSizeLessThanOrEqualTo(1);
     RunResult small = Objects.requireNonNull(shrunk.run());
-    assertThat(ShrinkRuns.anomaly(RecordedRun.read(small.files().folder())))
+    assertThat(Shrunk.anomaly(RecordedRun.read(small.files().folder())))
         .isEqualTo(shrunk.anomaly());
     assertReplayedExactly(small);
   }

@@ -2,13 +2,18 @@ package dev.assay.lab.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.lab.Trials;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -16,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ShrinkerTest {
+class ReducerTest {
   private static final long SECOND = 1_000_000_000;
   private final List<ShrinkCandidate> tried = new CopyOnWriteArrayList<>();
   private boolean repeated;
@@ -44,24 +49,44 @@ class ShrinkerTest {
   }
 
   /** A system that fails under some condition, and answers 100 operations a second at most. */
-  private Shrinker shrink(
+  private Reducer shrink(
       ShrinkCandidate original, Predicate<ShrinkCandidate> fails, long shownMillis, int budget)
       throws IOException, InterruptedException {
-    Trials.Trial<ShrinkCandidate, Shrinker.Outcome> trial =
-        form -> {
-          tried.add(form);
-          double rate = form.spec().rate() == 0 ? 100 : Math.min(100, form.spec().rate());
-          long operations = (long) (rate * form.spec().timeLimitMillis() / 1_000);
-          return new Shrinker.Outcome(form, fails.test(form), operations, shownMillis);
+    Entry operation = Entry.line(0, EntryType.INVOKE, new Actor.Client(0), "add", 1L);
+    List<Entry> evidence = List.of(operation.withTime(shownMillis * 1_000_000));
+    Oracle oracle =
+        new Oracle() {
+          @Override
+          public Optional<Failure> run(Variant variant) {
+            ShrinkCandidate form = variant.candidate();
+            tried.add(form);
+            double rate = form.spec().rate() == 0 ? 100 : Math.min(100, form.spec().rate());
+            int operations = (int) (rate * form.spec().timeLimitMillis() / 1_000);
+            List<Entry> history = Collections.nCopies(operations, operation);
+            return Optional.of(new Failure(variant, history, evidence, null))
+                .filter(_ -> fails.test(form));
+          }
+
+          @Override
+          public int attempts(Variant variant, Failure best) {
+            return 2;
+          }
+
+          @Override
+          public void adopted(Failure best) {
+            repeated = true;
+          }
         };
     // Each run takes one nanosecond of the budget.
     Trials trials = new Trials(1, Duration.ofNanos(budget), tried::size);
-    Shrinker shrinker = new Shrinker(trial.run(original), trials, 2, trial, _ -> {});
-    repeated = shrinker.shrink();
-    return shrinker;
+    Failure first = new Failure(new Variant(original), List.of(), List.of(), null);
+    Reducer reducer = new Reducer(first, false, oracle, trials);
+    repeated = false;
+    reducer.reduce(Passes::suspects, Passes.USUAL);
+    return reducer;
   }
 
-  private Shrinker shrink(Predicate<ShrinkCandidate> fails, long shownMillis)
+  private Reducer shrink(Predicate<ShrinkCandidate> fails, long shownMillis)
       throws IOException, InterruptedException {
     return shrink(original(), fails, shownMillis, Integer.MAX_VALUE);
   }
@@ -74,7 +99,7 @@ class ShrinkerTest {
         IntStream.range(0, size).mapToObj(id -> fault(id, "kill", 1)).toList();
     ShrinkCandidate original = new ShrinkCandidate(original().spec(), plan);
     return ids(
-        shrink(original, form -> ids(form).containsAll(needed), 0, Integer.MAX_VALUE).best());
+        shrink(original, form -> ids(form).containsAll(needed), 0, Integer.MAX_VALUE).candidate());
   }
 
   private static List<Integer> ids(ShrinkCandidate form) {
@@ -88,7 +113,7 @@ class ShrinkerTest {
       assertThat(left(size, List.of(needed))).containsExactly(needed);
       assertThat(
               tried.stream()
-                  .map(ShrinkerTest::ids)
+                  .map(ReducerTest::ids)
                   .distinct()
                   .filter(ids -> !ids.isEmpty() && ids.size() < size))
           .hasSizeLessThanOrEqualTo(12);
@@ -111,8 +136,8 @@ class ShrinkerTest {
 
   @Test
   void shrinksToOneFaultOneClientAndTheTimeTheyNeed() throws IOException, InterruptedException {
-    Shrinker shrunk = shrink(form -> has(form, "reset"), 0);
-    ShrinkCandidate small = shrunk.best();
+    Reducer shrunk = shrink(form -> has(form, "reset"), 0);
+    ShrinkCandidate small = shrunk.candidate();
     assertThat(repeated).isTrue();
     assertThat(shrunk.runs()).isEqualTo(tried.size());
     assertThat(tried.getFirst()).isEqualTo(original());
@@ -133,7 +158,7 @@ class ShrinkerTest {
                         && form.spec().concurrency() >= 4
                         && (form.spec().rate() == 0 || form.spec().rate() >= 20),
                 0)
-            .best();
+            .candidate();
     assertThat(small.plan()).extracting(PlannedFault::kind).containsExactly("kill", "partition");
     assertThat(small.spec().concurrency()).isEqualTo(4);
     assertThat(small.spec().rate()).isEqualTo(33);
@@ -142,7 +167,7 @@ class ShrinkerTest {
 
   @Test
   void aRunThatNeedsNoFaultLosesThemAll() throws IOException, InterruptedException {
-    ShrinkCandidate small = shrink(_ -> true, 0).best();
+    ShrinkCandidate small = shrink(_ -> true, 0).candidate();
     assertThat(small.plan()).isEmpty();
     assertThat(small.spec().timeLimitMillis()).isEqualTo(1_000);
   }
@@ -156,15 +181,9 @@ class ShrinkerTest {
 
   @Test
   void aCandidateThatFailsIntermittentlyIsRetried() throws IOException, InterruptedException {
-    boolean[] now = {false};
     ShrinkCandidate small =
-        shrink(
-                form -> {
-                  now[0] = !now[0];
-                  return !now[0] && has(form, "delay");
-                },
-                0)
-            .best();
+        shrink(form -> Collections.frequency(tried, form) == 2 && has(form, "delay"), 0)
+            .candidate();
     assertThat(small.plan()).extracting(PlannedFault::kind).containsExactly("delay");
   }
 
@@ -177,12 +196,12 @@ class ShrinkerTest {
 
   @Test
   void whenTheTimeIsOverTheSmallestSoFarIsTheResult() throws IOException, InterruptedException {
-    Shrinker shrunk = shrink(original(), form -> has(form, "reset"), 0, 4);
+    Reducer shrunk = shrink(original(), form -> has(form, "reset"), 0, 4);
     assertThat(shrunk.runs()).isEqualTo(4);
-    assertThat(shrunk.best().plan().size()).isLessThan(6);
-    Shrinker none = shrink(original(), _ -> true, 0, 0);
+    assertThat(shrunk.candidate().plan().size()).isLessThan(6);
+    Reducer none = shrink(original(), _ -> true, 0, 0);
     assertThat(repeated).isTrue();
-    assertThat(none.best()).isEqualTo(original());
+    assertThat(none.candidate()).isEqualTo(original());
     assertThat(none.runs()).isEqualTo(1);
   }
 
@@ -197,8 +216,8 @@ class ShrinkerTest {
   @Test
   void anUnnamedShapeMatchesAnyViolationOfItsGuarantee() {
     String unnamed = "linearizable: non-linearizable";
-    assertThat(ShrinkRuns.isSame("linearizable: stale-read", unnamed)).isTrue();
-    assertThat(ShrinkRuns.isSame("progress: no-progress", unnamed)).isFalse();
-    assertThat(ShrinkRuns.isSame(unnamed, "linearizable: stale-read")).isFalse();
+    assertThat(Wanted.isSame("linearizable: stale-read", unnamed)).isTrue();
+    assertThat(Wanted.isSame("progress: no-progress", unnamed)).isFalse();
+    assertThat(Wanted.isSame(unnamed, "linearizable: stale-read")).isFalse();
   }
 }

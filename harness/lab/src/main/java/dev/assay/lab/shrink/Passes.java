@@ -1,0 +1,217 @@
+package dev.assay.lab.shrink;
+
+import dev.assay.checker.exercise.SuspectStretches;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.Stretch;
+import dev.assay.core.run.RunSpec;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The passes that remove a run's stretches, faults, time, clients and operations. */
+public final class Passes {
+  /** In the order of their use. Stretches and faults come first, since they shorten the run. */
+  static final List<Reducer.Pass> USUAL =
+      List.of(Passes::stretches, Passes::faults, Passes::time, Passes::clients, Passes::rate);
+
+  /** With this time limit, a plan's stretches run once. */
+  private static final long ONCE_MILLIS = 100;
+
+  /** How long clients continue after the last fault: initially, and at minimum. */
+  private static final long CALM_MILLIS = 5_000;
+
+  private static final long LEAST_CALM_MILLIS = 1_000;
+
+  /** The first fault needs some earlier operations to act on. */
+  private static final long LEAD_MILLIS = 1_000;
+
+  private Passes() {}
+
+  /**
+   * Guesses the few stretches that suffice. The cause is mostly in a suspect stretch, or shortly
+   * before. The first stretch measures an election, and the last one exposes damage.
+   */
+  public static void suspects(Reducer reducer) throws IOException, InterruptedException {
+    Failure best = reducer.best();
+    List<Long> all = best.candidate().stretches();
+    if (all.isEmpty()) {
+      return;
+    }
+    List<Long> begun = best.begunStretches();
+    List<Long> suspects = SuspectStretches.of(best.history(), best.evidence());
+    ShrinkCandidate timed = best.candidate().withoutStretches(all);
+    if (suspects.isEmpty() && !timed.plan().isEmpty() && reducer.adopt(earlier(timed))) {
+      return;
+    }
+    suspects = suspects.isEmpty() && !begun.isEmpty() ? List.of(begun.getLast()) : suspects;
+    List<List<Long>> guesses = new ArrayList<>();
+    suspects.forEach(each -> guesses.add(List.of(each)));
+    guesses.add(suspects);
+    if (reducer.isVirtual() && !suspects.isEmpty()) {
+      guesses.add(List.of(all.getFirst(), suspects.getFirst(), all.getLast()));
+    }
+    boolean found = adoptAny(reducer, guesses);
+    for (int length = 2; !found && length < begun.size() && reducer.isVirtual(); length *= 2) {
+      found = adoptAny(reducer, List.of(begun.subList(begun.size() - length, begun.size())));
+    }
+    if (!found && (timed.plan().isEmpty() || !reducer.adopt(earlier(timed)))) {
+      var _ = adoptAny(reducer, List.of(begun));
+    }
+  }
+
+  /** Tries only these stretches. On real time, each shows a violation only sometimes. */
+  private static boolean adoptAny(Reducer reducer, List<List<Long>> guesses)
+      throws IOException, InterruptedException {
+    ShrinkCandidate whole = reducer.candidate();
+    long millis = reducer.isVirtual() ? ONCE_MILLIS : Stretch.REPEAT_MILLIS;
+    List<Variant> variants =
+        guesses.stream()
+            .map(each -> whole.keeping(each, millis))
+            .filter(each -> !each.plan().isEmpty() && each.plan().size() < whole.plan().size())
+            .map(Variant::new)
+            .toList();
+    return reducer.adoptFirst(variants) >= 0;
+  }
+
+  public static void stretches(Reducer reducer) throws IOException, InterruptedException {
+    reducer.minimize(
+        best -> best.candidate().stretches().size() < 2 ? List.of() : best.candidate().stretches(),
+        (List<Long> some) -> reducer.best().with(reducer.candidate().withoutStretches(some)));
+  }
+
+  /** Removes the timed faults that follow the violation, and then any that can go. */
+  public static void faults(Reducer reducer) throws IOException, InterruptedException {
+    ShrinkCandidate whole = reducer.candidate();
+    long shown = reducer.best().shownMillis();
+    if (shown > 0 && whole.stretches().isEmpty()) {
+      List<Integer> late =
+          whole.plan().stream()
+              .filter(fault -> fault.atNanos() / 1_000_000 >= shown)
+              .map(PlannedFault::id)
+              .toList();
+      ShrinkCandidate begun = whole.without(late);
+      reducer.adopt(begun.noLongerThan(Math.max(shown, begun.lastFaultMillis()) + CALM_MILLIS));
+    }
+    reducer.minimize(Passes::removable, some -> reducer.best().with(without(reducer, some)));
+  }
+
+  /** Without the step that blocks a disk call, a crash would hit that call only by chance. */
+  private static List<Integer> removable(Failure best) {
+    boolean exited =
+        Events.of(best.history(), Events.DIED)
+            .anyMatch(death -> !Boolean.TRUE.equals(Events.fields(death).get("provoked")));
+    return best.candidate().plan().stream()
+        .filter(fault -> !exited || !fault.parameters().containsKey(FaultAction.AT))
+        .map(PlannedFault::id)
+        .toList();
+  }
+
+  private static ShrinkCandidate without(Reducer reducer, List<Integer> ids) {
+    ShrinkCandidate rest = reducer.candidate().without(ids);
+    if (rest.plan().isEmpty()) {
+      long millis = Math.max(LEAST_CALM_MILLIS, rest.spec().timeLimitMillis());
+      return rest.with(rest.spec().withTimeLimitMillis(millis));
+    }
+    boolean timed = rest.stretches().isEmpty() && !Plan.of(rest.plan()).isSchedule();
+    return timed && !reducer.isVirtual()
+        ? rest.noLongerThan(rest.lastFaultMillis() + CALM_MILLIS)
+        : rest;
+  }
+
+  /** Stretches set their own pace, and need their repetitions unless time is virtual. */
+  public static void time(Reducer reducer) throws IOException, InterruptedException {
+    if (reducer.candidate().stretches().isEmpty()) {
+      reducer.adopt(earlier(reducer.candidate()));
+    } else if (!reducer.isVirtual()) {
+      return;
+    }
+    ShrinkCandidate whole = reducer.candidate();
+    boolean once = Plan.of(whole.plan()).hasOnlyStretches();
+    long least = once ? ONCE_MILLIS : whole.lastFaultMillis() + LEAST_CALM_MILLIS;
+    if (!reducer.adopt(whole.noLongerThan(least))) {
+      reducer.adopt(whole.noLongerThan((least + whole.spec().timeLimitMillis()) / 2));
+    }
+  }
+
+  /** Without the idle time before its first fault. */
+  private static ShrinkCandidate earlier(ShrinkCandidate whole) {
+    long idle = Math.min(whole.firstFaultMillis(), whole.spec().timeLimitMillis()) - LEAD_MILLIS;
+    return idle > 0 && !Plan.of(whole.plan()).runsDuringStart() ? whole.earlier(idle) : whole;
+  }
+
+  /**
+   * Bisection: if N clients do not fail, fewer are assumed not to. Stretches keep a client per
+   * node.
+   */
+  public static void clients(Reducer reducer) throws IOException, InterruptedException {
+    int few =
+        reducer.candidate().stretches().isEmpty() ? 0 : reducer.candidate().spec().nodes() - 1;
+    while (reducer.candidate().spec().concurrency() - few > 1) {
+      RunSpec spec = reducer.candidate().spec();
+      int middle = (few + spec.concurrency()) / 2;
+      few = reducer.adopt(reducer.candidate().with(spec.withConcurrency(middle))) ? few : middle;
+    }
+  }
+
+  /** Removes operations by a lower rate. In stretches, the cues decide how many are sent. */
+  public static void rate(Reducer reducer) throws IOException, InterruptedException {
+    for (int divisor : List.of(10, 3)) {
+      for (boolean fewer = reducer.candidate().stretches().isEmpty(); fewer; ) {
+        RunSpec spec = reducer.candidate().spec();
+        int sent = reducer.best().invocations().size();
+        double rate = Math.rint(sent * 1_000.0 / spec.timeLimitMillis() / divisor);
+        boolean lower = rate >= 1 && (spec.rate() == 0 || rate < spec.rate());
+        fewer = lower && reducer.adopt(reducer.candidate().with(spec.withRate(rate)));
+      }
+    }
+  }
+
+  /**
+   * Omits single operations, on virtual time. It first tries the counterexample alone, then with
+   * the writes before its end, and then also with the {@code reads} of its keys.
+   */
+  static void operations(Reducer reducer, List<String> reads)
+      throws IOException, InterruptedException {
+    Failure best = reducer.best();
+    Set<Long> shown = best.evidence().stream().map(Entry::op).collect(Collectors.toSet());
+    List<String> keys = best.evidence().stream().map(it -> "" + it.key()).toList();
+    long end = best.evidence().stream().mapToLong(Entry::index).max().orElse(Long.MAX_VALUE);
+    Predicate<Entry> evidence = it -> shown.contains(it.op());
+    Predicate<Entry> ofKeys = it -> it.index() < end && keys.contains("" + it.key());
+    Predicate<Entry> writes = it -> it.index() < end && !reads.contains(it.f());
+    var _ =
+        reducer.adoptFirst(
+            Stream.of(evidence, evidence.or(writes), evidence.or(writes).or(ofKeys))
+                .map(kept -> sending(best, names(best, kept)))
+                .toList());
+    reducer.minimize(
+        Failure::operations,
+        some -> {
+          List<String> rest = new ArrayList<>(reducer.best().operations());
+          rest.removeAll(Set.copyOf(some));
+          return sending(reducer.best(), rest);
+        });
+  }
+
+  private static Variant sending(Failure run, List<String> names) {
+    return names.equals(run.operations()) ? run.variant() : run.variant().sending(names);
+  }
+
+  private static List<String> names(Failure run, Predicate<Entry> kept) {
+    List<Entry> invoked = run.invocations();
+    List<String> names = run.operations();
+    return IntStream.range(0, names.size())
+        .filter(at -> kept.test(invoked.get(at)))
+        .mapToObj(names::get)
+        .toList();
+  }
+}

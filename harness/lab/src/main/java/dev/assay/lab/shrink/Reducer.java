@@ -1,0 +1,176 @@
+package dev.assay.lab.shrink;
+
+import dev.assay.lab.Trials;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Applies passes to a failing run until none of them makes it smaller. A pass proposes variants,
+ * and the {@link Oracle} executes them. The result does not depend on the number of threads.
+ */
+public final class Reducer {
+  private final Oracle oracle;
+  private final Trials trials;
+
+  /** The number of attempts that each variant has had. */
+  private final Map<Variant, Integer> tried = new HashMap<>();
+
+  private final Failure original;
+  private Failure best;
+  private ShrinkCandidate withAllOperations;
+  private boolean reproduced;
+  private boolean complete;
+  private int runs;
+
+  /** One way to make a run smaller. */
+  public interface Pass {
+    void apply(Reducer reducer) throws IOException, InterruptedException;
+  }
+
+  private record Attempt(Variant variant, int number) {}
+
+  /** Starts from a run that is known to fail. It is {@code reproduced} if the oracle ran it. */
+  public Reducer(Failure original, boolean reproduced, Oracle oracle, Trials trials) {
+    this.original = original;
+    this.best = original;
+    this.withAllOperations = original.candidate();
+    this.reproduced = reproduced;
+    this.oracle = oracle;
+    this.trials = trials;
+  }
+
+  /** The smallest run that has failed, or else the original. */
+  public Failure best() {
+    return best;
+  }
+
+  public ShrinkCandidate candidate() {
+    return best.candidate();
+  }
+
+  /** The smallest run that has failed without omitting any operation. */
+  ShrinkCandidate withAllOperations() {
+    return withAllOperations;
+  }
+
+  /** Whether all passes have ended before the budget did. */
+  public boolean isComplete() {
+    return complete;
+  }
+
+  public int runs() {
+    return runs;
+  }
+
+  boolean isVirtual() {
+    return oracle.isVirtual();
+  }
+
+  /** Whether no further variant is tried. */
+  private boolean isOver() {
+    return trials.over() || runs >= oracle.mostRuns();
+  }
+
+  /**
+   * Applies the {@code first} pass, whose variants are cheaper than the original. Only if none of
+   * them fails, the original is repeated; and only if that fails, the other passes follow.
+   */
+  public void reduce(Pass first, List<Pass> passes) throws IOException, InterruptedException {
+    first.apply(this);
+    if (!reproduced && !reproduces()) {
+      return;
+    }
+    for (Variant before = null; !best.variant().equals(before); ) {
+      before = best.variant();
+      for (Pass pass : passes) {
+        pass.apply(this);
+      }
+    }
+    complete = !isOver();
+  }
+
+  /** The original gets one attempt even after the budget, so that there is a run to report. */
+  private boolean reproduces() throws IOException, InterruptedException {
+    Variant variant = original.variant();
+    if (trials.over() && !trials.cancelled()) {
+      runs++;
+      return adopts(oracle.run(variant));
+    }
+    return adoptFirst(List.of(variant)) == 0;
+  }
+
+  /** Tries a candidate with the best run's operations, and returns whether it is the new best. */
+  public boolean adopt(ShrinkCandidate candidate) throws IOException, InterruptedException {
+    return adoptFirst(List.of(best.with(candidate))) == 0;
+  }
+
+  /**
+   * Gives each variant its first attempt, then each its second, and so on, until one fails. Returns
+   * the index of that variant, or -1.
+   */
+  int adoptFirst(List<Variant> variants) throws IOException, InterruptedException {
+    List<Attempt> due = new ArrayList<>();
+    for (Variant each : new LinkedHashSet<>(variants)) {
+      int most = reproduced && each.equals(best.variant()) ? 0 : oracle.attempts(each, best);
+      for (int number = tried.getOrDefault(each, 0); number < most; number++) {
+        due.add(new Attempt(each, number));
+      }
+    }
+    if (due.isEmpty() || isOver()) {
+      return -1;
+    }
+    due.sort(Comparator.comparingInt(Attempt::number));
+    int before = runs;
+    Optional<Optional<Failure>> hit =
+        trials.first(
+            due.size(),
+            at -> run(due.get(at.intValue())),
+            Optional::isPresent,
+            _ -> tried.merge(due.get(runs++ - before).variant, 1, Integer::sum));
+    return adopts(hit.flatMap(it -> it))
+        ? variants.indexOf(due.get(runs - before - 1).variant)
+        : -1;
+  }
+
+  private Optional<Failure> run(Attempt attempt) throws IOException, InterruptedException {
+    return oracle.run(oracle.attempt(attempt.variant, attempt.number));
+  }
+
+  private boolean adopts(Optional<Failure> failure) throws IOException {
+    if (failure.isPresent()) {
+      best = failure.get();
+      reproduced = true;
+      withAllOperations = best.variant().omits() ? withAllOperations : best.candidate();
+      oracle.adopted(best);
+    }
+    return failure.isPresent();
+  }
+
+  /**
+   * Delta debugging: removes halves of the best run's items, then quarters, and so on down to
+   * single ones. It goes from last to first, because a removal leaves the earlier events unchanged.
+   */
+  <T> void minimize(Function<Failure, List<T>> items, Function<List<T>, Variant> without)
+      throws IOException, InterruptedException {
+    for (int size = Math.ceilDiv(items.apply(best).size(), 2); size > 0 && !isOver(); ) {
+      for (int end = items.apply(best).size(); end > 0; ) {
+        List<T> all = items.apply(best);
+        end = Math.min(end, all.size());
+        List<Variant> variants = new ArrayList<>();
+        for (int to = end; to > 0; to -= size) {
+          variants.add(without.apply(all.subList(Math.max(0, to - size), to)));
+        }
+        int hit = adoptFirst(variants);
+        end = hit < 0 ? 0 : end - (hit + 1) * size;
+      }
+      size = size == 1 ? 0 : Math.ceilDiv(Math.min(size, items.apply(best).size()), 2);
+    }
+  }
+}

@@ -1,0 +1,255 @@
+package dev.assay.lab.shrink;
+
+import dev.assay.checker.exercise.StretchPace;
+import dev.assay.checker.history.Entry;
+import dev.assay.cluster.EnvironmentException;
+import dev.assay.core.run.RunDescription;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.spi.Workload;
+import dev.assay.engine.Backend;
+import dev.assay.engine.InterruptedRunException;
+import dev.assay.engine.Run;
+import dev.assay.engine.RunListener;
+import dev.assay.engine.RunResult;
+import dev.assay.engine.StalledRunException;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.define.RecordedRun;
+import dev.assay.engine.define.TestSetup;
+import dev.assay.lab.RunFindings;
+import dev.assay.lab.Trials;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Turns a recorded violation into a small run that can be handed over, within the threads and the
+ * budget of {@code trials}. When that ends or is cancelled, the result is the best so far.
+ *
+ * @param out a results folder, which also takes the scratch files
+ */
+public record Reduction(Trials trials, Path out, RunListener listener, Consumer<String> progress) {
+  /** {@code assay shrink} leaves the rest of its budget to the deciding moment. */
+  private static final int SHRINKING_PERCENT = 75;
+
+  /**
+   * The smallest run.
+   *
+   * @param plan shows the violation without omitting operations, so it can be written as a schedule
+   * @param minimal whether all passes have ended within the budget
+   */
+  public record Result(Run.Checked run, ShrinkCandidate plan, boolean minimal, int runs) {}
+
+  /**
+   * Shrinks a run on real or virtual time, and moves the smallest failing run to {@code folder},
+   * which must not exist. There it gets its report, and on virtual time its archive. Empty if
+   * nothing failed again.
+   *
+   * @param attempts the runs per candidate on real time
+   * @param same whether a run that violates the recorded run's first violated guarantee has the
+   *     wanted violation; called on worker threads
+   */
+  public Optional<Result> shrink(
+      RecordedRun run, int attempts, Predicate<Run.Checked> same, Path folder)
+      throws IOException, InterruptedException {
+    Wanted wanted = Wanted.of(run, same);
+    if (!isVirtual(run)) {
+      RealRuns oracle = new RealRuns(wanted, attempts, out, listener, progress);
+      Optional<Result> result = kept(reduced(run, oracle, Passes.USUAL, trials), _ -> folder);
+      oracle.deleteOthers();
+      result.map(Result::run).ifPresent(it -> it.result().write(it.history()));
+      return result;
+    }
+    try (ExactRuns runs = new ExactRuns(run.description(), out, listener)) {
+      Optional<Result> result = kept(reduced(run, wanted, runs, trials), _ -> folder);
+      if (result.isPresent()) {
+        publish(result.get().run(), runs);
+      }
+      return result;
+    }
+  }
+
+  /**
+   * Adds the deciding moment to a folder that {@link #shrink} wrote on virtual time, and rewrites
+   * its report and its archive.
+   */
+  public void findMoment(Path folder) throws IOException, InterruptedException {
+    RecordedRun run = RecordedRun.read(folder);
+    List<Entry> history = run.history().entries();
+    var result =
+        new RunResult(
+            run.description(),
+            run.hosting(),
+            false,
+            "",
+            run.files(),
+            run.judgement(),
+            0,
+            StretchPace.of(history));
+    try (ExactRuns runs = new ExactRuns(run.description(), out, listener)) {
+      findMoment(new Run.Checked(result, history), Wanted.of(run, _ -> true), runs);
+    }
+  }
+
+  /** {@code assay shrink}. The smallest run becomes the latest in {@code out}. */
+  Shrunk diagnose(RecordedRun run, int attempts) throws IOException, InterruptedException {
+    String anomaly = Shrunk.anomaly(run);
+    ShrinkCandidate original = original(run).candidate();
+    // On virtual time and in stretches, one bug appears as several anomalies of its guarantee.
+    boolean any = isVirtual(run) || !original.stretches().isEmpty();
+    Wanted wanted = Wanted.of(run, other -> any || shows(other, anomaly));
+    Reducer reducer;
+    RunResult smallest = null;
+    List<Path> others = List.of();
+    if (isVirtual(run)) {
+      Trials share = trials.share(SHRINKING_PERCENT);
+      try (ExactRuns runs = new ExactRuns(run.description(), out, listener)) {
+        reducer = reduced(run, wanted, runs, share);
+        Optional<Result> result = kept(reducer, it -> ExactRuns.freeName(out, it));
+        if (result.isPresent()) {
+          smallest = result.get().run().result();
+          progress.accept(
+              "shrunk after %d s; searching for the deciding moment"
+                  .formatted(trials.elapsedNanos() / 1_000_000_000));
+          findMoment(result.get().run(), wanted, runs);
+        }
+      }
+    } else {
+      RealRuns oracle = new RealRuns(wanted, attempts, out, listener, progress);
+      reducer = reduced(run, oracle, Passes.USUAL, trials);
+      others = oracle.others();
+      smallest = reducer.best().run();
+      if (smallest != null) {
+        smallest.write(reducer.best().history());
+      }
+    }
+    if (smallest != null) {
+      smallest.files().becomeLatest(out);
+    }
+    String found =
+        smallest == null || !any
+            ? anomaly
+            : RunFindings.classOf(wanted.in(smallest.judgement()).orElseThrow());
+    return new Shrunk(
+        found,
+        original,
+        reducer.candidate(),
+        smallest,
+        others,
+        reducer.runs(),
+        reducer.isComplete());
+  }
+
+  private static boolean shows(Run.Checked run, String anomaly) {
+    return RunFindings.violations(run.result().judgement()).stream()
+        .anyMatch(it -> Wanted.isSame(RunFindings.classOf(it), anomaly));
+  }
+
+  private static boolean isVirtual(RecordedRun run) {
+    return run.hosting().supports(Backend.Feature.NODE_EVENTS);
+  }
+
+  /** On real time, the plan has the faults' actual timing. */
+  private static Failure original(RecordedRun run) throws IOException {
+    List<Entry> history = run.history().entries();
+    RunDescription stored = run.description();
+    Variant variant =
+        Variant.of(
+            isVirtual(run)
+                ? stored
+                : stored.withPlan(RecordedRun.replayed(stored, history, run.judgement())));
+    return new Failure(
+        variant, history, RunFindings.violations(run.judgement()).getFirst().evidence(), null);
+  }
+
+  private Reducer reduced(RecordedRun run, Wanted wanted, ExactRuns runs, Trials within)
+      throws IOException, InterruptedException {
+    RunSpec spec = original(run).candidate().spec();
+    VirtualOracle oracle = new VirtualOracle(runs, wanted, progress);
+    Workload workload = TestSetup.of(spec).workloads().named(spec.workload());
+    return reduced(run, oracle, oracle.passes(workload), within);
+  }
+
+  private Reducer reduced(RecordedRun run, Oracle oracle, List<Reducer.Pass> passes, Trials within)
+      throws IOException, InterruptedException {
+    Failure original = original(run);
+    RunSpec spec = original.candidate().spec();
+    TestSetup.of(spec).requireReady(spec);
+    Reducer reducer = new Reducer(original, false, oracle, within);
+    try {
+      reducer.reduce(Passes::suspects, passes);
+    } catch (InterruptedRunException _) {
+      trials.cancel();
+    }
+    return reducer;
+  }
+
+  private static Optional<Result> kept(Reducer reducer, Function<RunResult, Path> folder)
+      throws IOException {
+    RunResult best = reducer.best().run();
+    if (best == null) {
+      return Optional.empty();
+    }
+    var run = new Run.Checked(ExactRuns.keep(best, folder.apply(best)), reducer.best().history());
+    return Optional.of(
+        new Result(run, reducer.withAllOperations(), reducer.isComplete(), reducer.runs()));
+  }
+
+  private void findMoment(Run.Checked run, Wanted wanted, ExactRuns runs)
+      throws IOException, InterruptedException {
+    Failure failure = wanted.failure(Variant.of(run.result().description()), run).orElseThrow();
+    try {
+      new MomentSearch(failure, wanted, runs, trials).writeTo(run.result().files());
+    } catch (InterruptedRunException _) {
+      trials.cancel();
+    }
+    publish(run, runs);
+  }
+
+  /** Writes the archive and the reports of a run on virtual time. */
+  private void publish(Run.Checked checked, ExactRuns runs)
+      throws IOException, InterruptedException {
+    RunResult run = checked.result();
+    RunSpec spec = run.spec();
+    PackedValues values =
+        PackedValues.of(spec, settings -> !trials.cancelled() && repeats(run, settings, runs));
+    List<String> secrets = TestSetup.of(spec).test(spec, List.of(), List.of()).secrets();
+    List<String> packed = new FindingArchive(run.files(), secrets, values).write();
+    if (!packed.isEmpty()) {
+      listener.notice(
+          "%s has the values of these settings and variables (see its %s): %s"
+              .formatted(run.files().archive(), FindingArchive.VALUES, String.join(", ", packed)));
+    }
+    if (Files.exists(run.files().nearestValid().run())) {
+      var _ = RecordedRun.rewrite(run.files().nearestValid().folder(), spec.own().plugin());
+    }
+    run.write(checked.history());
+  }
+
+  private boolean repeats(RunResult run, Map<String, String> settings, ExactRuns runs)
+      throws IOException, InterruptedException {
+    Variant same = Variant.of(run.description());
+    ShrinkCandidate other = same.candidate().with(same.candidate().spec().withSettings(settings));
+    try {
+      return runs.run(new Variant(other, same.variation()))
+          .filter(again -> hash(again.result()).equals(hash(run)))
+          .isPresent();
+    } catch (InterruptedRunException _) {
+      trials.cancel();
+      return false;
+    } catch (UsageException | EnvironmentException | UncheckedIOException | StalledRunException _) {
+      // The system does not even accept the stand-ins.
+      return false;
+    }
+  }
+
+  private static String hash(RunResult run) {
+    return run.description().hosted().getOrDefault(RunDescription.HASH, "");
+  }
+}

@@ -1,0 +1,64 @@
+package dev.assay.lab.shrink;
+
+import dev.assay.core.spi.Workload;
+import dev.assay.report.text.Wording;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** On virtual time, one run decides a variant. A further attempt therefore has another seed. */
+record VirtualOracle(ExactRuns runs, Wanted wanted, Consumer<String> progress) implements Oracle {
+  /** Removing stretches changes all later timing, so it is worth this many seeds. */
+  private static final int SEEDS = 4;
+
+  @Override
+  public Optional<Failure> run(Variant variant) throws IOException, InterruptedException {
+    return runs.run(variant).flatMap(run -> wanted.failure(variant, run));
+  }
+
+  @Override
+  public int attempts(Variant variant, Failure best) {
+    if (variant.omits()) {
+      return 1;
+    }
+    // Faults that the original drew as it went may act a little differently as a fixed plan.
+    boolean large =
+        best.run() == null
+            || variant.candidate().stretches().size() < best.candidate().stretches().size();
+    return large ? SEEDS : 1;
+  }
+
+  @Override
+  public Variant attempt(Variant variant, int number) {
+    return variant.reseeded(number);
+  }
+
+  @Override
+  public boolean isVirtual() {
+    return true;
+  }
+
+  @Override
+  public void adopted(Failure best) {
+    progress.accept(
+        "%s and %s, after %s"
+            .formatted(
+                Wording.count(best.candidate().plan().size(), "fault"),
+                Wording.count(best.operations().size(), "operation"),
+                Wording.count(runs.count(), "run")));
+  }
+
+  /** The clients stay, and some of them send nothing. */
+  List<Reducer.Pass> passes(Workload workload) {
+    List<Reducer.Pass> passes =
+        new ArrayList<>(List.of(Passes::stretches, Passes::faults, Passes::time));
+    // A stall is the absence of successful operations, which omitting them would fake.
+    if (workload.abilities().contains(Workload.Ability.STRETCHES)
+        && !wanted.guarantee().equals("progress")) {
+      passes.add(reducer -> Passes.operations(reducer, workload.reads()));
+    }
+    return passes;
+  }
+}

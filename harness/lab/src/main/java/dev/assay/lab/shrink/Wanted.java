@@ -1,0 +1,39 @@
+package dev.assay.lab.shrink;
+
+import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.engine.Run;
+import dev.assay.engine.define.RecordedRun;
+import dev.assay.lab.RunFindings;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The violation that a smaller run must have: one of this guarantee, in a run that passes a test.
+ */
+record Wanted(String guarantee, Predicate<Run.Checked> same) {
+  /** The first violated guarantee of a recorded run. */
+  static Wanted of(RecordedRun recorded, Predicate<Run.Checked> same) {
+    return new Wanted(Shrunk.anomaly(recorded).split(": ", 2)[0], same);
+  }
+
+  /** A generic class such as {@code linearizable: non-linearizable} matches any specific one. */
+  static boolean isSame(String found, String wanted) {
+    String guarantee = wanted.split(": ", 2)[0];
+    return found.equals(wanted)
+        || (wanted.equals(guarantee + ": non-" + guarantee) && found.startsWith(guarantee + ": "));
+  }
+
+  Optional<Guarantee> in(Judgement judgement) {
+    return RunFindings.violations(judgement).stream()
+        .filter(it -> it.name().equals(guarantee))
+        .findFirst();
+  }
+
+  /** Empty unless this run of the variant has the violation. */
+  Optional<Failure> failure(Variant variant, Run.Checked run) {
+    return in(run.result().judgement())
+        .filter(_ -> same.test(run))
+        .map(it -> new Failure(variant, run.history(), it.evidence(), run.result()));
+  }
+}
