@@ -23,6 +23,7 @@ import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TextFile;
 import dev.assay.core.run.TimeRange;
+import dev.assay.core.run.Variety;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -133,7 +134,7 @@ public final class FaultSchedule {
   private void add(String line) {
     if (line.matches("\\w+\\s*=.*")) {
       String[] pair = line.split("\\s*=\\s*", 2);
-      requireForm("key", KEYS, pair[0], List.of(pair[1]));
+      requireKey(pair[0], pair[1]);
       require(keys.put(pair[0], pair[1]) == null, pair[0] + " is given twice");
     } else if (!line.isEmpty()) {
       steps.add(completed(FaultLine.parse(line)));
@@ -146,6 +147,14 @@ public final class FaultSchedule {
     require(
         !keys.containsKey("state") || keys.size() + steps.size() == 1,
         "state= must be the only line");
+  }
+
+  private static void requireKey(String name, String value) {
+    Map<String, String> forms = new TreeMap<>(KEYS);
+    // A variety checks its own values, and names their bounds.
+    Variety.NAMES.forEach(each -> forms.put(each, ".*"));
+    requireForm("key", forms, name, List.of(value));
+    var _ = Variety.USUAL.with(Map.of(name, value));
   }
 
   /** Validates a step, and adds a fixed default for each parameter that its kind needs. */
@@ -267,8 +276,9 @@ public final class FaultSchedule {
   }
 
   /**
-   * This schedule as a run with the cluster and clients of {@code spec}. Throws {@code
-   * UsageException} if the cluster lacks a node that a fault names.
+   * This schedule as a run with the cluster and clients of {@code spec}, whose variety it overrides
+   * as far as the cluster can honour that. Throws {@code UsageException} if the cluster lacks a
+   * node that a fault names.
    */
   public ScriptedRun on(RunSpec spec, NodeGroups groups) {
     List<PlannedFault> plan = new ArrayList<>();
@@ -282,7 +292,12 @@ public final class FaultSchedule {
         new FaultPolicy(TimeRange.NONE, TimeRange.NONE, spec.faultPolicy().keepsData());
     List<String> kinds = plan.stream().map(PlannedFault::kind).distinct().sorted().toList();
     RunSpec run = spec.withFaults(kinds).withFaultPolicy(unpaced).withTimeLimitMillis(millis);
-    return new ScriptedRun(run, plan);
+    return new ScriptedRun(run.withVariety(spec.variety().with(keys).on(spec.cluster())), plan);
+  }
+
+  /** A line for the user about the keys that this cluster cannot honour; empty if it has none. */
+  public String notice(String cluster) {
+    return Variety.USUAL.with(keys).notice(cluster);
   }
 
   private boolean isSet(String flag) {

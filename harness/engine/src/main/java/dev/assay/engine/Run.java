@@ -15,6 +15,7 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.TimeRange;
+import dev.assay.core.run.Variety;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.backend.Recording;
 import dev.assay.engine.backend.StretchDecision;
@@ -100,6 +101,7 @@ public final class Run {
                 .isEmpty();
     return test.state() == null
         && test.hosting().variation().stored().isEmpty()
+        && spec.variety().equals(Variety.USUAL)
         && !gainsStretches
         && test.faults().plan().equals(test.hosting().plan(spec, test.nodeGroups()));
   }

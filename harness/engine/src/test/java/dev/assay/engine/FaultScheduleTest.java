@@ -56,6 +56,20 @@ class FaultScheduleTest {
   }
 
   @Test
+  void onlyVirtualTimeGetsTheTimingOfASchedule() {
+    FaultSchedule schedule = FaultSchedule.parse("s", "syncMicros=500-4000\nkeys=2");
+    NodeGroups nodes = new NodeGroups("", RunRequest.DEFAULTS.nodeNames(), Map.of());
+    assertThat(
+            schedule.on(RunRequest.DEFAULTS.withCluster("virtual"), nodes).spec().variety().text())
+        .isEqualTo("syncMicros=500-4000, keys=2");
+    assertThat(schedule.notice("virtual")).isEmpty();
+    assertThat(schedule.on(RunRequest.DEFAULTS, nodes).spec().variety().text()).isEqualTo("keys=2");
+    assertThat(schedule.notice("process")).contains("syncMicros=500-4000").doesNotContain("keys");
+    assertThatThrownBy(() -> FaultSchedule.parse("s", "keys=1\nlatencyMicros=9-1"))
+        .hasMessage("s, line 2: latencyMicros must be LEAST-MOST, within 60-100000, not '9-1'");
+  }
+
+  @Test
   void aScheduleBecomesAStepwisePlanWithTheFiguresThatItsFaultsNeed() {
     String text =
         "# comment\nrate = 20\n\nclock-jump 700 100 roles=leader\nkill 100 500 roles=f1+n3 # why\n";

@@ -54,8 +54,9 @@ public record RunMarkdown(ReportInput input, Markdown out) {
     String where =
         "%s (%s, %s)"
             .formatted(input.system().name(), spec.cluster(), Wording.count(spec.nodes(), "node"));
-    return "%s on %s under %s; seed %d%s"
-        .formatted(spec.workload(), where, faults, spec.seed(), bug);
+    String variety = spec.variety().text().isEmpty() ? "" : "; " + spec.variety().text();
+    return "%s on %s under %s; seed %d%s%s"
+        .formatted(spec.workload(), where, faults, spec.seed(), variety, bug);
   }
 
   private void row(Guarantee guarantee) {

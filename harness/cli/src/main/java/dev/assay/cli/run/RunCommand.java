@@ -163,7 +163,10 @@ public final class RunCommand extends Subcommand.WithNodeData {
     UsageException.refuse(
         !tests.getFirst().hosting().supports(Backend.Feature.SCHEDULES),
         "a schedule needs real nodes, not --cluster " + tests.getFirst().hosting().name());
-    return tests.stream().map(test -> test.with(file.on(test.spec(), test.nodeGroups()))).toList();
+    return tests.stream()
+        .map(test -> test.with(file.on(test.spec(), test.nodeGroups())))
+        .map(test -> test.withNotice(file.notice(test.spec().cluster())))
+        .toList();
   }
 
   private static <T> @Nullable T given(@Nullable T option, Optional<T> inFile) {

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
  * @param settings the server's settings
  * @param own the user-supplied parts; {@link Own#NONE} if everything is built in
  * @param startDate on virtual time, the wall clock at time 0 as an ISO 8601 instant; else empty
+ * @param variety the ranges of latency and sync time, the preemption and the number of keys
  */
 public record RunSpec(
     String system,
@@ -36,10 +37,45 @@ public record RunSpec(
     Map<String, String> settings,
     Own own,
     FaultPolicy faultPolicy,
-    String startDate) {
+    String startDate,
+    Variety variety) {
   public RunSpec {
     faults = List.copyOf(faults);
     settings = new TreeMap<>(settings);
+  }
+
+  /** A run with the usual variety. */
+  public RunSpec(
+      String system,
+      String cluster,
+      int nodes,
+      String workload,
+      List<String> faults,
+      int concurrency,
+      double rate,
+      long timeLimitMillis,
+      long seed,
+      String bug,
+      Map<String, String> settings,
+      Own own,
+      FaultPolicy faultPolicy,
+      String startDate) {
+    this(
+        system,
+        cluster,
+        nodes,
+        workload,
+        faults,
+        concurrency,
+        rate,
+        timeLimitMillis,
+        seed,
+        bug,
+        settings,
+        own,
+        faultPolicy,
+        startDate,
+        Variety.USUAL);
   }
 
   /** A run without a start date. */
@@ -278,6 +314,10 @@ public record RunSpec(
 
   public RunSpec withStartDate(String other) {
     return with("startDate", other);
+  }
+
+  public RunSpec withVariety(Variety other) {
+    return with("variety", other);
   }
 
   public RunSpec withOwn(Own other) {

@@ -86,6 +86,7 @@ public final class RunSpecJson {
       @Omissible String compose,
       @Omissible List<String> hosts,
       @Omissible String startDate,
+      @Omissible Map<String, String> variety,
       String started,
       Map<String, String> versions,
       @Omissible Map<String, String> virtual,
@@ -93,7 +94,6 @@ public final class RunSpecJson {
 
     static RunFile of(RunDescription run) {
       RunSpec spec = run.spec();
-      RunSpec.Own own = spec.own();
       return new RunFile(
           spec.system(),
           spec.cluster(),
@@ -113,19 +113,20 @@ public final class RunSpecJson {
           spec.seed(),
           spec.bug(),
           spec.settings(),
-          own.endpoints(),
-          own.client(),
-          own.plugin(),
-          own.server(),
-          own.consistency(),
-          own.faultCommands(),
-          own.nodeNames(),
-          own.faultTimeoutMillis(),
-          own.connect(),
-          own.file(),
-          own.compose(),
-          own.hosts(),
+          spec.own().endpoints(),
+          spec.own().client(),
+          spec.own().plugin(),
+          spec.own().server(),
+          spec.own().consistency(),
+          spec.own().faultCommands(),
+          spec.own().nodeNames(),
+          spec.own().faultTimeoutMillis(),
+          spec.own().connect(),
+          spec.own().file(),
+          spec.own().compose(),
+          spec.own().hosts(),
           spec.startDate(),
+          spec.variety().entries(),
           run.started(),
           run.versions(),
           run.hosted(),
@@ -157,7 +158,13 @@ public final class RunSpecJson {
       faultsUnavailable.forEach(each -> unavailable.put(each.fault(), each.why()));
       plan.forEach(fault -> requirePlain(List.copyOf(fault.parameters().values())));
       return new RunDescription(
-          dated(spec), faultWords, started, versions, plan, unavailable, virtual);
+          dated(spec).withVariety(Variety.USUAL.with(variety)),
+          faultWords,
+          started,
+          versions,
+          plan,
+          unavailable,
+          virtual);
     }
 
     private RunSpec.Own own() {

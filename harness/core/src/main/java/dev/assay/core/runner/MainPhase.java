@@ -13,6 +13,7 @@ import dev.assay.core.plan.Stretch;
 import dev.assay.core.plan.Times;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
+import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.steer.ClientSteering;
 import dev.assay.core.steer.Steering;
@@ -197,8 +198,7 @@ final class MainPhase {
   /** Creates the clients, which the caller starts. They run {@code done} when they have stopped. */
   ClientStage open(Runnable done) {
     RunSpec spec = run.spec();
-    Generator work =
-        run.workload().main(new Seed(spec.seed()).fork("workload"), spec.concurrency());
+    Generator work = work(spec);
     List<Stretch> given = plan.stretches();
     boolean steers = run.cluster().traffic().isPresent() && (source != null || !given.isEmpty());
     var schedule =
@@ -211,6 +211,14 @@ final class MainPhase {
     ClientStage stage = new ClientStage(turns, run, schedule, limited, journal, this::begun, done);
     clients = stage;
     return stage;
+  }
+
+  private Generator work(RunSpec spec) {
+    Generator main =
+        run.workload().main(new Seed(spec.seed()).fork("workload"), spec.concurrency());
+    int keys = run.workload().keyRead().isPresent() ? spec.variety().keys() : 0;
+    Context start = new Context(0, List.of(), spec.concurrency(), run.cluster().nodes());
+    return keys == 0 ? main : main.update(start, Generators.newKeys(keys));
   }
 
   private Generator steered(Generator work, List<Stretch> given) {

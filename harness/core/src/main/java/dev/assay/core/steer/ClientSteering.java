@@ -71,6 +71,7 @@ public final class ClientSteering implements Generator {
 
   private final boolean following;
   private final long gapNanos;
+  private final int variedKeys;
 
   /** What each operation costs of the rate. */
   private long priceNanos;
@@ -162,6 +163,7 @@ public final class ClientSteering implements Generator {
     this.following = view.cluster().clientsFollowLeader();
     this.gapNanos = spec.rate() > 0 ? Math.round(1e9 / spec.rate()) : 0;
     this.priceNanos = gapNanos;
+    this.variedKeys = spec.variety().keys();
     for (int slot = 0; slot < spec.concurrency(); slot++) {
       boolean reader = keyed && slot < nodes.size() && slot + nodes.size() < spec.concurrency();
       slots.add(new Slot(nodes.get(slot % nodes.size()), reader, slot < nodes.size()));
@@ -352,7 +354,7 @@ public final class ClientSteering implements Generator {
   @Override
   public Next next(Context context) {
     if (newKeys && keyed) {
-      work = work.update(context, Generators.newKeys(released ? 0 : Math.max(1, keys)));
+      work = work.update(context, Generators.newKeys(keyCount()));
     }
     newKeys = false;
     if (released) {
@@ -374,6 +376,14 @@ public final class ClientSteering implements Generator {
     }
     long retry = Math.max(paidNanos, dueNanos);
     return new Next.Pending(retry > now ? retry : Long.MAX_VALUE, this);
+  }
+
+  /** The run's variety overrides the number in a cue, unless that asks for one hot key. */
+  private int keyCount() {
+    if (released) {
+      return variedKeys;
+    }
+    return keys == 0 ? 1 : variedKeys > 0 ? variedKeys : keys;
   }
 
   private @Nullable Operation choose(Slot slot, Context context) {

@@ -48,6 +48,17 @@ class RunSpecJsonTest {
   }
 
   @Test
+  void storesAVarietyOnlyIfItIsUnusual() {
+    Variety variety = Variety.USUAL.with(Map.of("latencyMicros", "70-90", "keys", "2"));
+    RunSpec spec = RUN.spec().withVariety(variety);
+    RunDescription run =
+        new RunDescription(spec, List.of("none"), RUN.started(), Map.of(), List.of(), Map.of());
+    assertThat(RunSpecJson.parse(RunSpecJson.toText(run)).spec().withSeed(1).variety())
+        .isEqualTo(variety);
+    assertThat(RunSpecJson.toText(RUN)).doesNotContain("variety");
+  }
+
+  @Test
   void keepsUserSuppliedInputs() {
     RunSpec spec = RUN.spec();
     RunSpec.Own own = new RunSpec.Own(List.of("[::1]:2181", "b:1"), "sh client.sh", "own.jar");

@@ -58,9 +58,7 @@ public record Recording(
       listener.notice("--set older.* has no effect, because this run has no upgrade fault");
     }
     listener.logTo(files.log());
-    if (!test.faults().notice().isEmpty()) {
-      listener.notice(test.faults().notice());
-    }
+    test.faults().notice().lines().forEach(listener::notice);
     FaultFit.notes(run, test.means().usual()).forEach(listener::notice);
   }
 }

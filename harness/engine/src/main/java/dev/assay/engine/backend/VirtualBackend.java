@@ -247,6 +247,7 @@ final class VirtualBackend extends RealBackend {
         planned(test),
         seed(test),
         StartDate.of(test.spec()),
+        test.spec().variety(),
         environment == null ? Layout.environment() : environment,
         namedPaths(test),
         systemFile(test.spec().own()),

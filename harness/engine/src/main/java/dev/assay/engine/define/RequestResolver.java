@@ -102,7 +102,8 @@ final class RequestResolver {
       RunSpec spec = fitted.spec();
       setup.requireReady(spec);
       TestDefinition test = test(setup, spec, words, earlier);
-      test = test.withNotice(fitted.stretches().notice());
+      String dropped = base.variety().notice(spec.cluster());
+      test = test.withNotice((fitted.stretches().notice() + "\n" + dropped).strip());
       all.add(byDefault ? test.withOmissionsReported() : state.map(test::on).orElse(test));
     }
     return all;
@@ -183,6 +184,7 @@ final class RequestResolver {
             .withCluster(hosting.name())
             .withNodes(nodes)
             .withOwn(own)
+            .withVariety(base.variety().on(hosting.name()))
             .withStartDate(startDate(base, hosting));
     SystemProvider provider = TestSetup.provider(spec, supplied, hosting);
     boolean usersServers = request.containers != null || !own.compose().isEmpty();

@@ -178,6 +178,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       html.fact("Time limit", limit);
       html.fact("Faults", faults());
       html.fact("Seed", Long.toString(spec.seed()));
+      optional(html, "Variety", spec.variety().text());
       optional(html, "Seeded bug", spec.bug());
       spec.settings().forEach(html::fact);
       html.versions(model.input().versions());

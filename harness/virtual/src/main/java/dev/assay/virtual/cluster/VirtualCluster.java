@@ -19,6 +19,7 @@ import dev.assay.core.fault.FaultAction;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.Seed;
+import dev.assay.core.run.Variety;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Topology;
@@ -75,6 +76,7 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
       Set<ActionKind> planned,
       Seed seed,
       Instant startDate,
+      Variety variety,
       Map<String, String> environment,
       List<String> named,
       Optional<Path> description,
@@ -98,7 +100,8 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
             setting.fingerprint,
             setting.seed.fork("kernel"),
             machine.began(),
-            setting.startDate);
+            setting.startDate,
+            setting.variety);
     this.disks =
         NodeDisks.direct(setting.planned, planned.stream().map(PlannedNode::plan).toList(), direct);
     try {

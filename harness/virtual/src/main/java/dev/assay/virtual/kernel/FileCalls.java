@@ -18,9 +18,6 @@ final class FileCalls {
   /** The offset of a write that uses and advances the file's own. */
   static final long OWN_OFFSET = -1;
 
-  private static final long LEAST_SYNC_NANOS = 200_000;
-  private static final long MOST_SYNC_NANOS = 1_000_000;
-
   /** The largest file of ext4. */
   private static final long MOST_FILE_BYTES = (1L << 44) - 4_096;
 
@@ -198,7 +195,7 @@ final class FileCalls {
   /** Whether the time that any sync takes has passed. */
   static boolean hasWaited(Call call) {
     if (call.first) {
-      call.timeout(call.guest.choices().nextLong(LEAST_SYNC_NANOS, MOST_SYNC_NANOS));
+      call.timeout(call.kernel.variety.sync().nanos(call.guest.choices()));
     }
     return call.expired();
   }

@@ -2,6 +2,7 @@ package dev.assay.virtual.kernel;
 
 import dev.assay.cluster.disk.DirectDisk;
 import dev.assay.core.run.Seed;
+import dev.assay.core.run.Variety;
 import dev.assay.core.system.Bounds;
 import dev.assay.virtual.linux.ClockPage;
 import dev.assay.virtual.linux.Namespaces;
@@ -27,9 +28,6 @@ import java.util.function.Consumer;
  * thread by the seed and runs it until it blocks or is preempted.
  */
 public final class Kernel implements AutoCloseable {
-  /** A thread is preempted at one in so many system calls. */
-  private static final int PREEMPTION = 16;
-
   /** Reports round an event's time to the microsecond, so it may lie this far on either side. */
   private static final long ROUNDING_NANOS = 500;
 
@@ -51,6 +49,7 @@ public final class Kernel implements AutoCloseable {
   final Templates templates = new Templates();
   final Fingerprint fingerprint;
   final RootFolder root;
+  final Variety variety;
 
   /** The real time at which the run began. */
   final Instant began;
@@ -83,7 +82,9 @@ public final class Kernel implements AutoCloseable {
       Fingerprint fingerprint,
       Seed seed,
       Instant began,
-      Instant startDate) {
+      Instant startDate,
+      Variety variety) {
+    this.variety = variety;
     this.timeline = timeline;
     this.fibers = fibers;
     this.root = root;
@@ -96,6 +97,8 @@ public final class Kernel implements AutoCloseable {
     this.trace = new EventTrace(timeline);
     this.gaps = new Gaps(timeline);
     network.onSend(observation::sends);
+    // Clients and probes keep their pace, on which the steering of faults relies.
+    network.latency(link -> isNode(link.from()) && isNode(link.to()), variety.latency());
   }
 
   /** Prepares the namespaces for the guests of these names. */
@@ -227,7 +230,7 @@ public final class Kernel implements AutoCloseable {
       if (!defers && !runToCall(thread)) {
         return;
       }
-      if (defers || guest.choices().nextInt(PREEMPTION) == 0 || observation.isStalled()) {
+      if (defers || guest.choices().nextInt(variety.preemption()) == 0 || observation.isStalled()) {
         guest.ready.add(thread);
         return;
       }

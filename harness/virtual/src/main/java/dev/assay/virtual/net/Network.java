@@ -2,6 +2,7 @@ package dev.assay.virtual.net;
 
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.run.Seed;
+import dev.assay.core.run.Variety;
 import dev.assay.core.spi.Driver;
 import java.util.Collections;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,7 @@ public final class Network {
   private final Map<Integer, NetHost> hosts = new TreeMap<>();
   private final Map<Link, Wire> wires = new LinkedHashMap<>();
   private ToLongFunction<Link> lags = _ -> 0;
+  private Function<Link, Variety.Micros> latencies = _ -> Variety.USUAL.latency();
   private long bytes;
   Sender sender = (_, _, _) -> Wire.UNSEEN;
 
@@ -62,6 +65,15 @@ public final class Network {
   public void reseed(Seed other) {
     seed = other;
     wires.forEach((link, wire) -> wire.reseed(other.fork(link.from()).fork(link.to())));
+  }
+
+  /** Sets the latency of the links that pass a test. The others have the usual one. */
+  public void latency(Predicate<Link> links, Variety.Micros range) {
+    latencies = link -> links.test(link) ? range : Variety.USUAL.latency();
+  }
+
+  Variety.Micros latency(Link link) {
+    return latencies.apply(link);
   }
 
   /** Adds latency to the links that pass a test, in place of what was added before. */

@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A directed link between two hosts, with the faults on it. */
 public final class Wire {
-  private static final long LEAST_NANOS = 100_000;
-  private static final long MOST_NANOS = 300_000;
-
   /** TCP's least retransmission timeout. */
   static final long RETRANSMISSION_NANOS = 200_000_000;
 
@@ -151,7 +148,7 @@ public final class Wire {
   long enter(int bytes, boolean retransmitted) {
     sent += bytes > 0 ? 1 : 0;
     long now = network.driver.now();
-    long nanos = latencies.nextLong(LEAST_NANOS, MOST_NANOS) + network.lag(link);
+    long nanos = network.latency(link).nanos(latencies) + network.lag(link);
     for (Active active : troubles.values()) {
       switch (active.trouble) {
         case LinkTrouble.Delay(long delay, long jitter) ->

@@ -9,6 +9,7 @@ import dev.assay.cluster.linux.Program;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.Seed;
+import dev.assay.core.run.Variety;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Bounds;
@@ -130,7 +131,14 @@ final class Hosting {
   private Kernel kernel(VirtualMachine machine, RootFolder root, Fingerprint fingerprint) {
     Instant date = Instant.parse("2026-01-01T00:00:00Z");
     return new Kernel(
-        machine.timeline, machine.fibers, root, fingerprint, new Seed(seed), machine.began(), date);
+        machine.timeline,
+        machine.fibers,
+        root,
+        fingerprint,
+        new Seed(seed),
+        machine.began(),
+        date,
+        Variety.USUAL);
   }
 
   private record Shell(

@@ -1,0 +1,177 @@
+package dev.assay.core.run;
+
+import static dev.assay.core.run.Arguments.require;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+
+/**
+ * The conditions of a run that a search draws anew for each trial. Only virtual time honours the
+ * first three. Files store the values that differ from {@link #USUAL} as {@link #entries}.
+ *
+ * @param latency how long a packet between two nodes takes
+ * @param sync how long a sync takes
+ * @param preemption a thread is preempted at one in this many system calls, on average
+ * @param keys how many keys the clients use at once, if the workload has a {@code keyRead}; with 0,
+ *     the workload and the cues decide
+ */
+public record Variety(Micros latency, Micros sync, int preemption, int keys) {
+  public static final Variety USUAL =
+      new Variety(new Micros(100, 300), new Micros(200, 1_000), 16, 0);
+
+  private static final String LATENCY = "latencyMicros";
+  private static final String SYNC = "syncMicros";
+  private static final String PREEMPTION = "preemption";
+  private static final String KEYS = "keys";
+
+  /** The names of the {@link #entries}. */
+  public static final List<String> NAMES = List.of(LATENCY, SYNC, PREEMPTION, KEYS);
+
+  /** The nodes stall for 50 µs while a fault is injected at an event, which must come first. */
+  private static final int LEAST_MICROS = 60;
+
+  private static final int MOST_MICROS = 100_000;
+  private static final int MOST_PREEMPTION = 1_000;
+  private static final int MOST_KEYS = 100;
+
+  /**
+   * An election of two round trips and a dozen syncs then takes at most 56 ms, and so fits into an
+   * election timeout of 100 ms.
+   */
+  private static final int MOST_DRAWN_LATENCY = 2_000;
+
+  private static final int MOST_DRAWN_SYNC = 4_000;
+
+  /** A range of durations in microseconds, from which each is drawn uniformly. */
+  public record Micros(int least, int most) {
+    public Micros {
+      require(
+          LEAST_MICROS <= least && least <= most && most <= MOST_MICROS,
+          "must be LEAST-MOST, within %d-%d".formatted(LEAST_MICROS, MOST_MICROS));
+    }
+
+    public long nanos(RandomGenerator random) {
+      return least == most ? least * 1_000L : random.nextLong(least * 1_000L, most * 1_000L);
+    }
+
+    /** The ends differ by a factor of 2 to 16, so the mean is at most three quarters of the top. */
+    private static Micros draw(RandomGenerator random, int limit) {
+      int most = logUniform(random, 2 * LEAST_MICROS, limit);
+      return new Micros(Math.max(LEAST_MICROS, most / logUniform(random, 2, 16)), most);
+    }
+
+    private static Micros parse(String text) {
+      String[] ends = text.split("-", 2);
+      return new Micros(number(ends[0]), number(ends[ends.length - 1]));
+    }
+
+    private String text() {
+      return least + "-" + most;
+    }
+  }
+
+  public Variety {
+    require(
+        preemption >= 1 && preemption <= MOST_PREEMPTION,
+        "must be a number from 1 to " + MOST_PREEMPTION);
+    require(keys >= 0 && keys <= MOST_KEYS, "must be a number from 0 to " + MOST_KEYS);
+  }
+
+  /**
+   * Draws each value by itself, so syncs may be much slower than messages, or much faster. Half of
+   * the draws leave the keys to the cues, which choose them to suit each stretch.
+   */
+  public static Variety draw(RandomGenerator random) {
+    return new Variety(
+        Micros.draw(random, MOST_DRAWN_LATENCY),
+        Micros.draw(random, MOST_DRAWN_SYNC),
+        logUniform(random, 2, 64),
+        random.nextBoolean() ? 0 : logUniform(random, 1, 16));
+  }
+
+  /** Includes both ends. */
+  private static int logUniform(RandomGenerator random, int least, int most) {
+    return Math.min(
+        most, (int) (least * StrictMath.pow((most + 1.0) / least, random.nextDouble())));
+  }
+
+  /** Only the values that real time can honour. */
+  public Variety onRealTime() {
+    return new Variety(USUAL.latency, USUAL.sync, USUAL.preemption, keys);
+  }
+
+  /** Only the values that the cluster of this name can honour. */
+  public Variety on(String cluster) {
+    return cluster.equals("virtual") ? this : onRealTime();
+  }
+
+  /** A line for the user about the values that {@link #on} drops; empty if there are none. */
+  public String notice(String cluster) {
+    return equals(on(cluster))
+        ? ""
+        : "only --cluster virtual can honour %s; this run has the machine's own timing"
+            .formatted(new Variety(latency, sync, preemption, USUAL.keys).text());
+  }
+
+  /** The values that differ from the usual ones, by their {@link #NAMES}. */
+  public Map<String, String> entries() {
+    Map<String, String> unusual = all();
+    USUAL.all().forEach(unusual::remove);
+    return unusual;
+  }
+
+  private Map<String, String> all() {
+    Map<String, String> all = new LinkedHashMap<>();
+    all.put(LATENCY, latency.text());
+    all.put(SYNC, sync.text());
+    all.put(PREEMPTION, Integer.toString(preemption));
+    all.put(KEYS, Integer.toString(keys));
+    return all;
+  }
+
+  /**
+   * These values, overridden by those of the entries that have one of the {@link #NAMES}. Throws
+   * {@code IllegalArgumentException} with one line if such an entry is malformed.
+   */
+  public Variety with(Map<String, String> entries) {
+    Variety changed = this;
+    for (Map.Entry<String, String> entry : entries.entrySet()) {
+      try {
+        changed = changed.with(entry.getKey(), entry.getValue());
+      } catch (IllegalArgumentException wrong) {
+        throw new IllegalArgumentException(
+            "%s %s, not '%s'".formatted(entry.getKey(), wrong.getMessage(), entry.getValue()),
+            wrong);
+      }
+    }
+    return changed;
+  }
+
+  private Variety with(String name, String value) {
+    return new Variety(
+        name.equals(LATENCY) ? Micros.parse(value) : latency,
+        name.equals(SYNC) ? Micros.parse(value) : sync,
+        name.equals(PREEMPTION) ? number(value) : preemption,
+        name.equals(KEYS) ? number(value) : keys);
+  }
+
+  /** Any other text yields a number that every bound refuses. */
+  private static int number(String text) {
+    return text.matches("\\d{1,9}") ? Integer.parseInt(text) : -1;
+  }
+
+  /** The {@link #entries} as lines of a schedule, each with its line break; empty if usual. */
+  public String lines() {
+    return entries().entrySet().stream()
+        .map(entry -> entry.getKey() + "=" + entry.getValue() + "\n")
+        .collect(Collectors.joining());
+  }
+
+  /** The {@link #entries} in one line, for reports; empty if usual. */
+  public String text() {
+    return lines().strip().replace("\n", ", ");
+  }
+}
