@@ -50,10 +50,12 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   protected final Map<String, N> nodes = new LinkedHashMap<>();
 
   private final Topology topology;
+  private final List<String> mainNodes;
 
   protected StartedCluster(Topology topology, @Nullable LinkProxy proxy) {
     super(proxy);
     this.topology = topology;
+    this.mainNodes = List.copyOf(topology.nodes(topology.main()));
   }
 
   /** The faults that processes and containers have in common. */
@@ -84,7 +86,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
 
   @Override
   public final List<String> nodes() {
-    return topology.nodes(topology.main());
+    return mainNodes;
   }
 
   @Override

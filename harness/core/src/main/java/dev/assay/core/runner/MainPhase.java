@@ -5,6 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
+import dev.assay.core.machine.Machine;
 import dev.assay.core.plan.FailoverFaults;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.Plan;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,7 @@ final class MainPhase {
   private final RunnerTasks turns;
   private final Journal journal;
   private final ClusterView view;
+  private final StatusWatch watch;
   private final Plan plan;
   private final FaultTurns faultTurns;
   private final Interpreter faults;
@@ -57,6 +60,9 @@ final class MainPhase {
 
   /** The steps that follow the stretches. */
   private Plan rest;
+
+  /** The keys that need no final read. */
+  private Predicate<String> swept = _ -> false;
 
   private long slowFaultsNanos;
   private boolean stepsLeft;
@@ -81,8 +87,9 @@ final class MainPhase {
     this.turns = parts.turns();
     this.journal = parts.journal();
     this.view = parts.view();
+    this.watch = parts.watch();
     this.plan = Plan.of(run.plan());
-    FaultGate gate = new FaultGate(turns, run.spec(), parts.watch());
+    FaultGate gate = new FaultGate(turns, run.spec(), watch);
     this.faultTurns = new FaultTurns(turns, gate);
     this.faults =
         new Interpreter(
@@ -260,6 +267,8 @@ final class MainPhase {
     if (plan.needsEvents()) {
       cues.observe();
     }
+    // On virtual time, a query costs as much processor time as an operation.
+    watch.shareAnswers(Machine.current().isVirtual());
     cues.start(new Steering.Stage(stage::giveUp, () -> stage.steer(true), stage::isOpening));
     faults.run(
         first,
@@ -271,6 +280,9 @@ final class MainPhase {
             stop();
           } else {
             rest = Plan.of(first.rest());
+            boolean last =
+                rest.steps().isEmpty() && turns.now() - since >= settings.timeLimitNanos();
+            swept = last ? cues.clients()::isSwept : swept;
             startRest(turns.now() - since);
           }
           stage.steer(false);
@@ -285,6 +297,7 @@ final class MainPhase {
     }
     journal.event(Events.PACE, pace);
     cues.stop();
+    watch.shareAnswers(false);
     steering = null;
   }
 
@@ -335,6 +348,11 @@ final class MainPhase {
     if (steering != null) {
       steering.giveUp(node + " died unexpectedly", true);
     }
+  }
+
+  /** Whether the phase has ended with reads of this key from every node. */
+  boolean isSwept(String key) {
+    return swept.test(key);
   }
 
   boolean hasStretches() {

@@ -423,7 +423,8 @@ public final class Runner implements Execution {
   private void enterReading() {
     stage = Stage.READING;
     journal.event("phase", "final");
-    List<String> sample = keys.sample(MOST_FINAL_KEYS);
+    List<String> sample =
+        keys.sample(MOST_FINAL_KEYS).stream().filter(key -> !main.isSwept(key)).toList();
     Optional<Generator> repeated = tracker.finalReads(sample, settings.recoveryNanos());
     long waitNanos = repeated.isPresent() ? settings.recoveryNanos() : 0;
     ClientStage reads =

@@ -43,6 +43,7 @@ final class StatusWatch implements ClusterView.Listener {
   private final Set<String> unanswered = new TreeSet<>();
   private boolean stopped;
   private boolean sparing;
+  private boolean sharing;
   private long due;
   private @Nullable Watching keen;
 
@@ -85,7 +86,18 @@ final class StatusWatch implements ClusterView.Listener {
     sparing = true;
   }
 
+  /**
+   * While others keep asking the nodes, and no health is awaited, asks only a node whose last
+   * answer is old.
+   */
+  void shareAnswers(boolean othersAsk) {
+    sharing = othersAsk;
+  }
+
   private boolean isSpared(String node, long ageNanos) {
+    if (sharing && keen == null) {
+      return view.answer(node, driver.now() - SPARING_NANOS).isPresent();
+    }
     if (!sparing || ageNanos >= SPARING_NANOS) {
       return false;
     }

@@ -121,6 +121,7 @@ final class StretchProducer implements Producer {
             ? given.get(stretches % given.size())
             : source.draw(stretches + 1L, restart.nanos() > election.nanos());
     stretches++;
+    steering.clients().distrustSweeps();
     List<Step> steps =
         new ArrayList<>(stretch.executed(elapsedNanos() / MILLI * MILLI, firstId + taken.size()));
     taken.addAll(new Plan(steps).stored());

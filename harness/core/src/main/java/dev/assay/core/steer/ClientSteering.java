@@ -187,6 +187,16 @@ public final class ClientSteering implements Generator {
     priceNanos = gapNanos / BURST_FACTOR;
   }
 
+  /** Whether the last stretch has already read this key from every node. */
+  public boolean isSwept(String key) {
+    return unread.isSwept(key);
+  }
+
+  /** Call when faults follow that the sweeps so far say nothing about. */
+  public void distrustSweeps() {
+    unread.distrust();
+  }
+
   Mix mix() {
     return mix;
   }
@@ -223,7 +233,11 @@ public final class ClientSteering implements Generator {
   void elected() {
     newKeys |= keys > 0;
     answering.clear();
-    unread.changed();
+    if (searching) {
+      unread.elected(view.leader());
+    } else {
+      unread.changed();
+    }
   }
 
   /**
@@ -523,6 +537,8 @@ public final class ClientSteering implements Generator {
     boolean ok = entry.type() == EntryType.OK;
     if (slot.checking && !ok && entry.key() != null) {
       unread.add(slot.node, entry.key());
+    } else if (slot.checking && entry.key() != null) {
+      unread.read(slot.node, entry.key());
     }
     if (ok && slot.started) {
       latency.add(entry.time() - invoked.time());

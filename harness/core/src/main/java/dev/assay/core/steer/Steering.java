@@ -110,6 +110,9 @@ public final class Steering {
           @Override
           public void faultsChanged() {
             events.stepCompleted();
+            if (view.cluster().voters().stream().anyMatch(view.reach()::isDead)) {
+              clients.distrustSweeps();
+            }
             changed();
           }
         });

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** For each node, the keys that were written near a fault and not read there since. */
 final class UnreadKeys {
@@ -22,18 +24,51 @@ final class UnreadKeys {
   private final SequencedSet<String> written = new LinkedHashSet<>();
   private final Map<String, SequencedSet<String>> unread = new TreeMap<>();
 
+  /** For each of the {@link #written} keys, the nodes that have read it since its last write. */
+  private final Map<String, Set<String>> readers = new TreeMap<>();
+
+  /** The nodes that were told to read all keys. */
+  private final Set<String> swept = new TreeSet<>();
+
   UnreadKeys(List<String> nodes) {
     nodes.forEach(node -> unread.put(node, new LinkedHashSet<>()));
   }
 
   void written(String key) {
     add(recent, key, RECENT);
+    if (written.size() == MOST_WRITTEN && !written.contains(key)) {
+      readers.remove(written.getFirst());
+    }
     add(written, key, MOST_WRITTEN);
+    readers.put(key, new TreeSet<>());
+  }
+
+  /** Notes that a node has answered a read. */
+  void read(String node, String key) {
+    Set<String> nodes = readers.get(key);
+    if (nodes != null) {
+      nodes.add(node);
+    }
+  }
+
+  /** Discards what the nodes have read, after something that may have changed their data. */
+  void distrust() {
+    readers.values().forEach(Set::clear);
+    swept.clear();
+  }
+
+  /** Whether a sweep of each node has read this key since its last write, and it is not recent. */
+  boolean isSwept(String key) {
+    return swept.size() == unread.size()
+        && readers.getOrDefault(key, Set.of()).size() == unread.size()
+        && !recent.contains(key);
   }
 
   /** Marks all written keys as unread on a node. */
   void all(String node) {
     of(node).addAll(written);
+    readers.values().forEach(nodes -> nodes.remove(node));
+    swept.add(node);
   }
 
   int count(String node) {
@@ -48,6 +83,19 @@ final class UnreadKeys {
   /** Marks the latest keys as unread on all nodes. */
   void changed() {
     unread.values().forEach(keys -> recent.forEach(key -> add(keys, key, MOST)));
+  }
+
+  /**
+   * Like {@link #changed}, but the followers repeat a read only for the newest key. A write that
+   * the election has lost is missing on the leader too.
+   */
+  void elected(String leader) {
+    for (String key : recent) {
+      Set<String> known = key.equals(recent.getLast()) ? Set.of() : readers.get(key);
+      unread.keySet().stream()
+          .filter(node -> node.equals(leader) || known == null || !known.contains(node))
+          .forEach(node -> add(node, key));
+    }
   }
 
   void add(String node, String key) {

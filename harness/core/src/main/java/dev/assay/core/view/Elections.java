@@ -130,10 +130,11 @@ public final class Elections implements ClusterView.Listener {
     boolean slow = pace.nanos() > SLOW_NANOS || (lostNanos >= 0 && now - lostNanos > SLOW_NANOS);
     boolean prompt = !slow || node.queries < MOST_PROMPT_QUERIES || age >= SPACED_NANOS;
     if (seesEvents) {
+      boolean awaited = candidate || !view.is(name, 0, NodeStatus::reachable);
 
       return node.stirredNanos >= node.askedNanos
           ? (candidate && prompt) || age >= STIRRED_CALM_NANOS
-          : age >= (candidate ? QUIET_KEEN_NANOS : QUIET_CALM_NANOS);
+          : age >= (awaited ? QUIET_KEEN_NANOS : QUIET_CALM_NANOS);
     }
     long messages = candidate ? sent(name) + received(name) : node.messages;
     node.activeNanos = messages == node.messages ? node.activeNanos : now;

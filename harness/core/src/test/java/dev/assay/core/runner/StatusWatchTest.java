@@ -16,9 +16,9 @@ final class StatusWatchTest {
           crash -> {
             throw new AssertionError(crash);
           });
+  private final ClusterView view = new ClusterView(turns, world.cluster);
   private final StatusWatch watch =
-      new StatusWatch(
-          new ClusterView(turns, world.cluster), new Journal(world.driver, world.history::add));
+      new StatusWatch(view, new Journal(world.driver, world.history::add));
   private boolean healthy;
 
   /** Queries of n1 and n2 take two polls each, and n2's start one poll later than n1's. */
@@ -42,6 +42,21 @@ final class StatusWatchTest {
     assertThat(world.driver.runUntil(() -> healthy, 5 * SECOND)).isFalse();
     world.cluster.leader = "n2";
     assertThat(world.driver.runUntil(() -> healthy, 6 * SECOND)).isTrue();
+  }
+
+  @Test
+  void aSharingWatchAsksOnlyTheNodesThatOthersNeglect() {
+    watch.shareAnswers(true);
+    watch.start();
+    turns.after(SECOND, () -> view.ask("n1", () -> {}));
+    var _ = world.driver.runUntil(() -> false, 2_600 * MILLI);
+
+    assertThat(world.cluster.queried).containsExactly("n1", "n2", "n3", "n1", "n2", "n3");
+
+    world.cluster.queried.clear();
+    watch.awaitHealth(() -> healthy = true);
+    assertThat(world.driver.runUntil(() -> healthy, 3 * SECOND)).isTrue();
+    assertThat(world.cluster.queried).contains("n1", "n2", "n3");
   }
 
   @Test

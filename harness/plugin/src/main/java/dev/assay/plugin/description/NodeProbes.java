@@ -83,21 +83,30 @@ final class NodeProbes implements StatusProbe {
   }
 
   private NodeStatus roleStatus(NodePlan node) {
-    String host = node.hosts().getOrDefault(node.name(), "127.0.0.1");
     if (protocol != null && !hooks.has("ready") && !hooks.has("leader")) {
       return ask(protocol, node);
     }
-    try (Socket socket = Machine.current().socket()) {
-      socket.connect(new InetSocketAddress(InetAddress.getByName(host), port), CONNECT_MILLIS);
-    } catch (IOException e) {
-      return cache.down(
-          node.name(), "cannot connect to %s:%d: %s".formatted(host, port, e.getMessage()));
+    // A virtual cluster asks only a node that listens, so a connection would show nothing more.
+    String closed = Machine.current().isVirtual() ? "" : portFailure(node);
+    if (!closed.isEmpty()) {
+      return cache.down(node.name(), closed);
     }
     try {
       return cache.status(node.name(), () -> probe(node));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return new NodeStatus(false, "", -1, "interrupted");
+    }
+  }
+
+  /** Why the node's port accepts no connection; empty if it does. */
+  private String portFailure(NodePlan node) {
+    String host = node.hosts().getOrDefault(node.name(), "127.0.0.1");
+    try (Socket socket = Machine.current().socket()) {
+      socket.connect(new InetSocketAddress(InetAddress.getByName(host), port), CONNECT_MILLIS);
+      return "";
+    } catch (IOException e) {
+      return "cannot connect to %s:%d: %s".formatted(host, port, e.getMessage());
     }
   }
 

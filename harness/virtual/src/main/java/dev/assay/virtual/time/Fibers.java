@@ -56,6 +56,9 @@ public final class Fibers implements AutoCloseable {
     private boolean interrupted;
     private boolean ended;
 
+    /** The number of waits that it has begun. */
+    private long waits;
+
     private Fiber(Runnable work) {
       this.work = work;
     }
@@ -65,6 +68,13 @@ public final class Fibers implements AutoCloseable {
       if (waiting) {
         waiting = false;
         timeline.post(() -> resume(this));
+      }
+    }
+
+    /** Most deadlines outlive their wait, and must not cost two switches of threads. */
+    private void expire(long wait) {
+      if (wait == waits) {
+        wake();
       }
     }
 
@@ -208,6 +218,7 @@ public final class Fibers implements AutoCloseable {
   public boolean await(BooleanSupplier condition, Duration limit) throws InterruptedException {
     Fiber fiber = current();
     long deadline = timeline.now() + limit.toNanos();
+    long wait = ++fiber.waits;
     for (boolean first = true; !condition.getAsBoolean(); first = false) {
       if (closed) {
         throw new Over();
@@ -220,7 +231,7 @@ public final class Fibers implements AutoCloseable {
         return false;
       }
       if (first) {
-        timeline.at(deadline, fiber::wake);
+        timeline.at(deadline, () -> fiber.expire(wait));
       }
       fiber.waiting = true;
       awaitTurn(fiber);
