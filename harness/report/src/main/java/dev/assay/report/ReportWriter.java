@@ -4,7 +4,7 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.report.cause.Cause;
 import dev.assay.report.history.NodeStory;
-import dev.assay.report.page.LanesData;
+import dev.assay.report.page.MessageDiagram;
 import dev.assay.report.page.OperationPack;
 import dev.assay.report.page.Page;
 import dev.assay.report.page.PageData;
@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 public final class ReportWriter {
   private static final List<String> SCRIPTS =
       List.of(
+          "helpers",
           "theme",
           "operations",
           "window",
@@ -36,9 +37,10 @@ public final class ReportWriter {
           "filter",
           "pointer",
           "charts",
-          "lanes",
+          "message-diagram",
           "page");
-  private static final List<String> STYLES = List.of("base", "sections", "lanes", "print");
+  private static final List<String> STYLES =
+      List.of("base", "sections", "message-diagram", "print");
 
   /** The files of a run that the page links to, if they exist. */
   private static final List<String> FILES =
@@ -60,8 +62,9 @@ public final class ReportWriter {
   private ReportWriter() {}
 
   /**
-   * Writes the page atomically, and {@code diagram.txt} if the run has traced events. It reads
-   * those from the page's folder, and links to the run's files that exist there by then.
+   * Writes the page atomically, {@code diagram.txt} if the run has traced events, and the diagram's
+   * excerpt if it has a violation. It reads the events from the page's folder, and links to the
+   * run's files that exist there by then.
    */
   public static void write(ReportInput input, Path reportHtml) throws IOException {
     RunFiles files = new RunFiles(reportHtml.resolveSibling(""));
@@ -71,6 +74,9 @@ public final class ReportWriter {
     if (cause.filter(Cause::traced).isPresent()) {
       Files.writeString(files.diagram(), cause.get().text());
     }
+    if (cause.isPresent() && !input.broken().isEmpty()) {
+      MessageDiagram.writeExcerpt(bare, cause.get(), files);
+    }
     PageModel model = bare.with(beside(reportHtml));
     OperationPack pack = OperationPack.of(model);
     Page page =
@@ -78,7 +84,8 @@ public final class ReportWriter {
             .data("application/json", "data", Page.json(PageData.of(model, pack)))
             .data("text/plain", "operations", pack.columns())
             .data("text/plain", "dictionary", pack.dictionary());
-    cause.ifPresent(it -> page.data("text/plain", "lanes-data", LanesData.packed(model, it)));
+    cause.ifPresent(
+        it -> page.data("text/plain", MessageDiagram.ID, MessageDiagram.packed(model, it)));
     page.script(SCRIPTS).write(reportHtml);
   }
 

@@ -14,6 +14,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -36,6 +38,17 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
   private static final String UNSYNCED = "Not yet synced on ";
   private static final String NO_SYNCFS =
       "This assumes that the server relies on neither sync() nor syncfs(), which Assay cannot see.";
+  private static final Pattern TIMED =
+      Pattern.compile(
+          "(?:"
+              + BEFORE
+              + "|"
+              + DURING
+              + ")(?<text>.*), (?:seen at (?<at>\\d+\\.\\d+) ms"
+              + "|from (?<from>\\d+\\.\\d+) ms to (?<to>\\d+\\.\\d+) ms)\\.");
+  private static final Pattern CRASHED =
+      Pattern.compile(
+          CRASH + "(?<text>.*), at (?<at>\\d+\\.\\d+) ms\\. Restarted first: (?<first>.*)\\.");
 
   /** A counterexample's circumstances in time order; if there are many, only the nearest. */
   public static List<Circumstance> of(List<Entry> history, List<Entry> evidence) {
@@ -124,6 +137,39 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
   public static boolean isSentence(String line) {
     return Stream.of(BEFORE, DURING, CRASH, UNSYNCED, NO_SYNCFS).anyMatch(line::startsWith)
         || StretchSteps.includes(line);
+  }
+
+  /**
+   * Reads the faults, heals, elections and crashes back from an explanation's {@link #sentences}. A
+   * step of a stretch comes without Assay's waits, and counts as a fault of no duration.
+   */
+  public static List<Circumstance> listedIn(List<String> story) {
+    List<Circumstance> all = new ArrayList<>();
+    for (String line : story) {
+      Matcher step = StretchSteps.PARTS.matcher(line);
+      Matcher timed = TIMED.matcher(line);
+      Matcher crash = CRASHED.matcher(line);
+      if (step.matches()) {
+        all.add(instant(true, step.group("text"), step.group("at")));
+      } else if (timed.matches() && timed.group("at") != null) {
+        all.add(instant(false, timed.group("text"), timed.group("at")));
+      } else if (timed.matches()) {
+        long from = nanos(timed.group("from"));
+        all.add(new Circumstance(true, timed.group("text"), from, nanos(timed.group("to"))));
+      } else if (crash.matches()) {
+        String text = crash.group("text") + "; restarted first: " + crash.group("first");
+        all.add(instant(true, text, crash.group("at")));
+      }
+    }
+    return all;
+  }
+
+  private static Circumstance instant(boolean fault, String text, String millis) {
+    return new Circumstance(fault, text, nanos(millis), nanos(millis));
+  }
+
+  private static long nanos(String millis) {
+    return Math.round(Double.parseDouble(millis) * 1e6);
   }
 
   private String sentence(long beginNanos) {

@@ -1,5 +1,7 @@
 package dev.assay.checker.exercise;
 
+import static dev.assay.checker.verdict.Words.list;
+
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
@@ -8,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +18,15 @@ import org.jspecify.annotations.Nullable;
 public final class StretchSteps {
   private static final Pattern HEADING = Pattern.compile("Stretch \\d+, a chain of faults");
   private static final Pattern STEP = Pattern.compile("Step \\d+, at ");
+
+  /** A step's time and what happened, without its delay and the waits that follow. */
+  static final Pattern PARTS =
+      Pattern.compile(
+          "Step \\d+, at (?<at>\\d+\\.\\d+) ms: (?:\\d+ ms later, )?(?<text>.*?)\\.(?: Assay then"
+              + " .*)?");
+
+  private static final String WAITED = "waited for ";
+  private static final Pattern AMOUNT = Pattern.compile("(writes|messages|time|tail):(\\d{1,15})");
   private static final String ELECTION_CUE = "leader";
   private static final String CUT_SHORT = "cut short";
   private static final int MOST_STEPS = 30;
@@ -61,7 +73,7 @@ public final class StretchSteps {
         steps.add(new Step(seen.time(), seen, null, false));
       }
     }
-    steps.sort(Comparator.comparingLong(Step::nanos));
+    steps.sort(Comparator.comparingLong(Step::nanos).thenComparingLong(it -> it.line.index()));
     text.lines.add(
         ("Stretch %d, a chain of faults, ran around the violation. Its steps are circumstances"
                 + " until shrinking confirms them.")
@@ -108,8 +120,7 @@ public final class StretchSteps {
   private void write(List<Step> steps, List<List<String>> cues, long lastLine) {
     for (int at = 0; at < steps.size(); at++) {
       Step step = steps.get(at);
-      List<String> done =
-          cues.get(at).stream().map(this::cue).filter(text -> !text.isEmpty()).toList();
+      List<String> done = done(cues.get(at));
       if (!done.isEmpty()) {
         lines.add(
             lines.removeLast() + (at == 0 ? " First, Assay " : " Assay then ") + list(done) + ".");
@@ -129,6 +140,32 @@ public final class StretchSteps {
       String soon = delay < SOON_NANOS ? Math.ceilDiv(delay, 1_000_000) + " ms later, " : "";
       lines.add(start + soon + happened(step) + ".");
     }
+  }
+
+  /**
+   * What Assay did for some cues. Shrinking moves the cues of the steps that it removes to the next
+   * one, so like cues often follow one another: their numbers are added up.
+   */
+  private List<String> done(List<String> cues) {
+    List<String> merged = new ArrayList<>();
+    for (String cue : cues.stream().filter(each -> !cue(each).isEmpty()).toList()) {
+      Matcher next = AMOUNT.matcher(cue);
+      Matcher last = AMOUNT.matcher(merged.isEmpty() ? "" : merged.getLast());
+      if (next.matches() && last.matches() && next.group(1).equals(last.group(1))) {
+        long sum = Long.parseLong(last.group(2)) + Long.parseLong(next.group(2));
+        merged.set(merged.size() - 1, next.group(1) + ":" + sum);
+      } else if (merged.isEmpty() || !cue(merged.getLast()).equals(cue(cue))) {
+        merged.add(cue);
+      }
+    }
+    List<String> texts = new ArrayList<>();
+    for (String text : merged.stream().map(this::cue).toList()) {
+      boolean waitsOn =
+          !texts.isEmpty() && texts.getLast().startsWith(WAITED) && text.startsWith(WAITED);
+      texts.add(
+          waitsOn ? texts.removeLast() + " and then for " + text.substring(WAITED.length()) : text);
+    }
+    return texts;
   }
 
   private String happened(Step step) {
@@ -208,16 +245,22 @@ public final class StretchSteps {
             .toList());
   }
 
-  /** Empty for a cue that only prepares others. A wait may have ended at its deadline. */
+  /**
+   * Empty for a cue that only prepares others, or asks for nothing. A wait may have ended at its
+   * deadline.
+   */
   private String cue(String cue) {
     String number = cue.substring(cue.indexOf(':') + 1);
+    if (number.equals("0") && AMOUNT.matcher(cue).matches()) {
+      return "";
+    }
     return switch (cue.replaceFirst(":.*", "")) {
       case ELECTION_CUE -> "waited for a leader";
       case CUT_SHORT -> "cut the stretch short";
       case "resent" -> "waited for the leader to send its entries again";
       case "campaign" -> "waited for the followers to campaign";
       case "messages" -> "waited for " + count(number, "message") + " between nodes";
-      case "time" -> number.equals("0") ? "" : "waited for " + number + " % of an election's time";
+      case "time" -> "waited for " + number + " % of an election's time";
       case "writes" -> "waited for " + count(number, "acknowledged write");
       case "tail" ->
           "tried " + count(number, "write") + " on " + (leader.isEmpty() ? "the leader" : leader);
@@ -246,11 +289,5 @@ public final class StretchSteps {
 
   private static String count(String number, String thing) {
     return number + " " + thing + (number.equals("1") ? "" : "s");
-  }
-
-  private static String list(List<String> items) {
-    return items.size() < 2
-        ? String.join("", items)
-        : String.join(", ", items.subList(0, items.size() - 1)) + " and " + items.getLast();
   }
 }

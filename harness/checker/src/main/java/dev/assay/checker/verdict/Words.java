@@ -2,6 +2,7 @@ package dev.assay.checker.verdict;
 
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.OperationRecord;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,13 @@ public final class Words {
   /** " on key k" for the key k; empty for a history without keys. */
   public static String on(@Nullable String key) {
     return key == null || key.isEmpty() ? "" : " on key " + key;
+  }
+
+  /** "a, b and c". */
+  public static String list(List<String> items) {
+    return items.size() < 2
+        ? String.join("", items)
+        : String.join(", ", items.subList(0, items.size() - 1)) + " and " + items.getLast();
   }
 
   /** Capitalizes a text and appends a period. */

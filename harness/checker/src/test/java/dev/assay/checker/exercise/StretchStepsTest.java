@@ -110,6 +110,39 @@ class StretchStepsTest {
   }
 
   @Test
+  void likeWaitsAreAddedUpAndEmptyOnesAreLeftOut() {
+    Entry write = evidence();
+    List<String> cues =
+        List.of("writes:2", "lag", "writes:2", "tail:0", "writes:2", "check", "check", "idle");
+    inject(1, "kill", "n1", Map.of("until", cues)).run();
+    assertThat(steps(write, evidence()).getFirst())
+        .isEqualTo(
+            "n1 was killed. Assay then waited for 6 acknowledged writes and then for reads from"
+                + " all reachable nodes and held the clients back.");
+  }
+
+  @Test
+  void theSentencesCanBeReadBackWithoutTheWaits() {
+    leader("n1");
+    Entry write = during(1);
+    inject(0, "pause", "n2", Map.of()).run();
+    leader("n2");
+    Map<String, Object> crash = Map.of("text", "a kill", "first", List.of("n1", "n3"));
+    line(EntryType.EVENT, new Actor.Nemesis(), "crash", crash);
+    Guarantee lost =
+        Guarantee.invalid("durable", "lost", "Lost.", List.of(), List.of(write, evidence()));
+    assertThat(Circumstance.listedIn(Circumstance.sentences(lost, history)))
+        .map(each ->
+            each.fromNanos() / 1_000_000 + "-" + each.toNanos() / 1_000_000 + " " + each.text())
+        .containsExactly(
+            "1-1 the leader n1 was killed",
+            "4-4 n1 was restarted",
+            "6-9 pause of n2",
+            "10-10 n2 replaces n1 as leader",
+            "11-11 a kill; restarted first: n1, n3");
+  }
+
+  @Test
   void onlyTheFailingRepetitionIsListedAndSkippedWaitsAreNot() {
     during(4);
     during(4);

@@ -188,6 +188,11 @@ public record RunFiles(Path folder) {
     return folder.resolve("diagram.txt");
   }
 
+  /** Exists only for a violation: the diagram's rows around it, which a search's page embeds. */
+  public Path diagramExcerpt() {
+    return folder.resolve("diagram.json.gz");
+  }
+
   /** Exists only if a run on virtual time was shrunk: its deciding moment. */
   public Path moment() {
     return folder.resolve("moment.json");

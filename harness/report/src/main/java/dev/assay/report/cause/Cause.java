@@ -2,6 +2,7 @@ package dev.assay.report.cause;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.RunFiles;
@@ -12,11 +13,12 @@ import dev.assay.report.history.RunHistory;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -46,6 +48,7 @@ public record Cause(
 
   private static final int MOST_STEPS = 12;
   private static final int MOST_TEXT_ROWS = 2_000;
+  private static final int MOST_EXCERPT_ROWS = 3_000;
 
   /** A history does not say which operations read, so these are the built-in names. */
   private static final List<String> READS = List.of("read", "elements", "count", "list");
@@ -59,7 +62,6 @@ public record Cause(
       return Optional.empty();
     }
     List<Entry> evidence = evidence(input);
-
     Rows rows = new Rows(evidence);
     List<Operation> flagged = history.operations().stream().filter(rows::isEvidence).toList();
     Optional<Operation> write =
@@ -74,7 +76,8 @@ public record Cause(
             .orElse(usualFocus(evidence, write, history));
     near(history.operations(), focus, rows, !events.isEmpty()).forEach(rows::add);
     Repeats repeats = new Repeats(causes(input.history(), events));
-    for (TracedEvent each : events) {
+    List<Entry> starts = Events.of(input.history(), Events.STARTED).toList();
+    for (TracedEvent each : LogLines.joined(events, starts)) {
       rows.add(each, repeats, it -> pattern.isPresent() && pattern.get().isIn(it));
     }
     TracedEvent.read(files.states()).forEach(each -> rows.add(each, repeats, _ -> false));
@@ -186,43 +189,25 @@ public record Cause(
 
   /** Sentences on the deciding moment; empty if it was not searched for. */
   public List<String> decision() {
-    if (moment.isEmpty()) {
-      return List.of();
-    }
-    DecidingMoment found = moment.get();
-    DecidingMoment.Share before = found.total(true);
-    DecidingMoment.Share after = found.total(false);
-    List<String> all = new ArrayList<>();
-    if (after.runs() > 0 && before.runs() == 0) {
-      all.add("The violation is decided by " + Wording.at(found.nanos()) + " at the latest.");
-      all.add(
-          ("With all faults healed, it still followed in %d of %d branches from there on."
-                  + " No earlier instant was tried.")
-              .formatted(after.violating(), after.runs()));
-    } else if (after.runs() > 0) {
-      String what =
-          deciding()
-              .map(row ->
-                  (row.time() == found.nanos() ? ": " : ", on the delivery of: ")
-                      + Wording.cut((row.who() + " " + row.text()).strip(), 160))
-              .orElse("");
-      all.add("The violation is decided at " + Wording.at(found.nanos()) + what + ".");
-      all.add(
-          ("With all faults healed, it still followed in %d of %d branches from there on,"
-                  + " and in %d of %d earlier ones.")
-              .formatted(after.violating(), after.runs(), before.violating(), before.runs()));
-    } else if (before.runs() > 0) {
-      all.add(
-          ("With all faults healed early, the violation followed in only %d of %d branches,"
-                  + " so no instant before its end decides it.")
-              .formatted(before.violating(), before.runs()));
-    }
-    if (found.otherSeeds().runs() > 0) {
-      all.add(
-          "The same faults showed it with %d of %d other seeds."
-              .formatted(found.otherSeeds().violating(), found.otherSeeds().runs()));
-    }
-    return all;
+    return moment.map(it -> it.sentences(deciding())).orElse(List.of());
+  }
+
+  /**
+   * A bounded run of successive rows around the focus. Each node's last state before them comes
+   * first, so that its lane begins with the right role.
+   */
+  public List<Row> excerpt() {
+    int middle = (int) rows.stream().filter(row -> row.time() < focus).count();
+    int from =
+        Math.clamp(middle - MOST_EXCERPT_ROWS / 2, 0, Math.max(0, rows.size() - MOST_EXCERPT_ROWS));
+    Map<String, Row> states = new TreeMap<>();
+    rows.subList(0, from).stream()
+        .filter(row -> row.kind() == Row.Kind.STATE)
+        .forEach(row -> states.put(row.node(), row));
+    return Stream.concat(
+            states.values().stream().sorted(Comparator.comparingLong(Row::time)),
+            rows.stream().skip(from).limit(MOST_EXCERPT_ROWS))
+        .toList();
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.assay.report.cause;
 
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.verdict.Words;
 import dev.assay.core.run.TracedEvent;
 import dev.assay.report.history.Operation;
 import dev.assay.report.text.Wording;
@@ -160,19 +161,28 @@ final class WriteTrail {
       return title + " was not acknowledged." + (isOnDisks() ? "" : hidden);
     }
     String acknowledged = title + " was acknowledged at " + Wording.at(end);
-    return isOnDisks()
-        ? "%s, when %s had written it, and %s had synced it."
-            .formatted(
-                acknowledged, those(node -> node.written <= end), those(node -> node.synced <= end))
-        : acknowledged + "." + hidden;
+    if (!isOnDisks()) {
+      return acknowledged + "." + hidden;
+    }
+    List<String> written = those(node -> node.written <= end);
+    List<String> synced = those(node -> node.synced <= end);
+    if (written.isEmpty()) {
+      return acknowledged + ", before any node had written it.";
+    }
+    String when = acknowledged + ", when " + Words.list(written) + " had written";
+    if (synced.equals(written)) {
+      return when + " and synced it.";
+    }
+    return synced.isEmpty()
+        ? when + " it, but no node had synced it."
+        : when + " it, and " + Words.list(synced) + " had synced it.";
   }
 
-  private String those(Predicate<Node> test) {
-    List<String> names =
-        nodes.keySet().stream()
-            .filter(name -> test.test(nodes.getOrDefault(name, new Node())))
-            .toList();
-    return names.isEmpty() ? "no node" : String.join(" and ", names);
+  private List<String> those(Predicate<Node> test) {
+    return nodes.entrySet().stream()
+        .filter(each -> test.test(each.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private String story(String name, Node node) {

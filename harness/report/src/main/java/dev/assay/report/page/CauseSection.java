@@ -8,7 +8,10 @@ import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
 import java.util.List;
 
-/** The few steps before a violation, and the frame of the diagram that {@code lanes.js} draws. */
+/**
+ * The few steps before a violation, the message diagram, the followed write and the deciding
+ * moment.
+ */
 record CauseSection(PageModel model, Cause cause) {
   private static final int LONGEST_STEP = 90;
 
@@ -18,7 +21,7 @@ record CauseSection(PageModel model, Cause cause) {
       html.leaf("p", decision.getFirst(), "class", "decision");
     }
     steps(html, cause.steps(), "steps");
-    diagram(html);
+    MessageDiagram.frame(html, MessageDiagram.ID);
     if (!cause.trail().isEmpty()) {
       html.leaf("h3", "The write").leaf("p", cause.trail().getFirst(), "class", "trail");
       html.open("ul", "class", "trail");
@@ -42,61 +45,6 @@ record CauseSection(PageModel model, Cause cause) {
       html.text(" " + Wording.cut((step.who() + " " + text).strip(), LONGEST_STEP)).close();
     }
     html.close();
-  }
-
-  private void toolbar(Html html) {
-    html.open("div", "class", "lanes-bar", "id", "lanes-bar");
-    html.leaf("button", "◀", "type", "button", "data-go", "-1", "title", "Previous marked row (p)");
-    html.leaf("button", "▶", "type", "button", "data-go", "1", "title", "Next marked row (n)");
-    filter(html, "unrelated", "other keys");
-    if (cause.traced()) {
-      filter(html, "repeated", "repeated messages");
-      filter(html, "disk", "disk calls");
-      filter(html, "log", "log lines");
-    }
-    filter(html, "state", "states");
-    html.single(
-        "input",
-        "type",
-        "search",
-        "id",
-        "lanes-find",
-        "placeholder",
-        "Find, then Enter",
-        "aria-label",
-        "Find");
-    html.close();
-  }
-
-  private void diagram(Html html) {
-    toolbar(html);
-
-    html.open(
-        "div",
-        "class",
-        "lanes",
-        "id",
-        "lanes",
-        "tabindex",
-        "0",
-        "role",
-        "group",
-        "aria-label",
-        "The nodes' events in order; diagram.txt has them as text");
-    html.leaf("div", "", "class", "lanes-head", "id", "lanes-head");
-    html.leaf("div", "", "class", "lanes-body", "id", "lanes-body").close();
-    html.leaf("pre", "", "class", "lanes-detail", "id", "lanes-detail", "hidden", "hidden");
-    html.note(
-        "Time runs downwards, one row per event. A green lane leads, a dotted one is down, and"
-            + " purple marks a fault. Select a row for its details."
-            + (cause.traced()
-                ? " An arrow ends where the receiver read the message. Fields such as {1:3} are"
-                    + " guessed from the bytes. Yellow rows contain the write."
-                : ""));
-  }
-
-  private static void filter(Html html, String name, String label) {
-    html.open("label").single("input", "type", "checkbox", "name", name).text(" " + label).close();
   }
 
   private void moment(Html html, DecidingMoment moment, List<String> decision) {

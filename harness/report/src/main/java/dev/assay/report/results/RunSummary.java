@@ -150,7 +150,7 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
   }
 
   /** Reads the fields of a file that a record has; an exception names the file and the reason. */
-  public static <T> T parse(Path file, Class<T> type) throws IOException {
+  static <T> T parse(Path file, Class<T> type) throws IOException {
     try (JsonParser parser = JSON.createParser(Files.readAllBytes(file))) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new IOException(file + ": not a JSON object");

@@ -49,7 +49,7 @@ public record Activity(
 
   /**
    * Reads the history and the nodes' logs once. The history of a crash state begins with that of
-   * the recorded run, so only the part after its last crash counts.
+   * the recorded run, so only its last crash and the part after that count.
    */
   public static Activity of(RunFiles files, List<Entry> history) {
     long crash = Events.crashes(history).stream().mapToLong(Entry::index).max().orElse(-1);
@@ -64,6 +64,9 @@ public record Activity(
         memberships += membership && fault.isProven() ? 1 : 0;
       }
     }
+    Events.crashes(history).stream()
+        .filter(each -> each.index() == crash)
+        .forEach(each -> proven.merge("" + Events.fields(each).get("kind"), 1L, Long::sum));
     List<String> nodes = Events.texts(Events.run(history), "nodes");
     return new Activity(
         elections(history, crash),
@@ -93,7 +96,8 @@ public record Activity(
     Set<Actor> started = new HashSet<>();
     long restarts = 0;
     for (Entry start : Events.of(history, Events.STARTED).toList()) {
-      restarts += !started.add(start.actor()) && start.index() > crash ? 1 : 0;
+      boolean ranBefore = !started.add(start.actor()) || crash >= 0;
+      restarts += ranBefore && start.index() > crash ? 1 : 0;
     }
     return restarts;
   }

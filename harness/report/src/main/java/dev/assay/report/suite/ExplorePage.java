@@ -1,5 +1,8 @@
 package dev.assay.report.suite;
 
+import dev.assay.checker.exercise.Circumstance;
+import dev.assay.core.run.RunFiles;
+import dev.assay.report.page.MessageDiagram;
 import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.suite.ExploreTable.Finding;
@@ -13,40 +16,227 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Writes {@code explore.html}: one file that opens from disk and needs no script. */
-public record ExplorePage(ExploreTable table, Html html) {
-  private static final List<String> STYLES = List.of("base", "sections", "explore", "print");
+/**
+ * Writes {@code explore.html}: one file that opens from disk. It begins with the findings, or else
+ * with what the search has reached. Only its message diagrams need a script.
+ */
+public final class ExplorePage {
+  private static final List<String> STYLES =
+      List.of("base", "sections", "message-diagram", "explore", "print");
+  private static final List<String> SCRIPTS = List.of("helpers", "message-diagram", "explore");
+
+  /** Further findings only link to their reports, so that the page stays small. */
+  private static final int MOST_DIAGRAMS = 5;
+
   private static final int WIDTH = 800;
   private static final int HEIGHT = 160;
 
+  private final ExploreTable table;
+  private final Path file;
+  private final Html html = new Html();
+
+  /** The data of each diagram, by its id. */
+  private final Map<String, String> diagrams = new LinkedHashMap<>();
+
+  private ExplorePage(ExploreTable table, Path file) {
+    this.table = table;
+    this.file = file;
+  }
+
+  /**
+   * Of the findings' runs, which are relative to the page, it reads only the diagrams' excerpts.
+   */
   public static void write(ExploreTable table, Path file) throws IOException {
     String title = "Explore " + table.system() + " · " + Wording.title(table.overall());
-    new Page(title, STYLES, new ExplorePage(table, new Html()).body()).write(file);
+    ExplorePage content = new ExplorePage(table, file);
+    Page page = new Page(title, STYLES, content.body());
+    content.diagrams.forEach((id, data) -> page.data("text/plain", id, data));
+    (content.diagrams.isEmpty() ? page : page.script(SCRIPTS)).write(file);
   }
 
   private String body() {
-    html.masthead("explore " + table.system());
-    html.leaf("a", "Coverage", "href", "#coverage").leaf("a", "Crash points", "href", "#points");
-    html.close(2).open("main");
+    List<Finding> open = table.findings().stream().filter(each -> !isWaived(each)).toList();
+    List<Finding> waived = table.findings().stream().filter(ExplorePage::isWaived).toList();
+    html.masthead("explore " + table.system()).close(2).open("main");
+    headline(open.size(), waived.size());
+    if (open.isEmpty()) {
+      html.open("section", "id", "reached").leaf("h2", "What the search reached");
+      reached();
+      html.close();
+    }
+    open.forEach(this::finding);
+    waived.forEach(this::finding);
+    html.open("section", "id", "search").leaf("h2", "The search");
+    html.repeat("Repeat this search", table.command());
+    table.notes().forEach(html::note);
+    if (!open.isEmpty()) {
+      folded("What the search reached", this::reached);
+    }
+    folded("Trials and coverage", this::counts);
+    if (!table.points().isEmpty()) {
+      folded("Crash points", this::points);
+    }
+    return html.close(2).finished();
+  }
+
+  private static boolean isWaived(Finding finding) {
+    return finding.status() == Status.WAIVED;
+  }
+
+  private void folded(String title, Runnable content) {
+    html.open("details").leaf("summary", title);
+    content.run();
+    html.close();
+  }
+
+  private void headline(int open, int waived) {
     VerdictBadge.openHeadline(html, table.overall(), Wording.title(table.overall()));
-    long waived = table.findings().stream().filter(each -> each.status() == Status.WAIVED).count();
-    String found = Wording.count(table.findings().size() - waived, "finding");
-    html.text(" ").leaf("span", found + (waived == 0 ? "" : ", " + waived + " waived"));
-    html.close().leaf("p", table.reason(), "class", "reason").close(2);
-    html.open("dl", "class", "facts").fact("Took", Wording.lasting(table.millis() * 1_000_000));
-    html.fact("Trials", Wording.count(table.trials().size()));
-    html.fact("Crash points", Wording.count(table.points().size()));
+    String found = open == 0 ? "no finding" : Wording.count(open, "finding");
+    String besides = waived == 0 ? "" : ", besides " + waived + " waived,";
+    html.text(" ").leaf("span", found + besides + " in " + lasting(table.millis())).close();
+    if (open == 0) {
+      html.leaf("p", table.reason(), "class", "reason");
+    }
+    html.close(3);
+  }
+
+  private static String lasting(long millis) {
+    return Wording.lasting(millis * 1_000_000);
+  }
+
+  private void reached() {
+    html.open("div", "class", "scroll").open("table", "class", "reached");
+    html.headings("What", "Result", "How to reach the rest, and notes");
+    for (ReachedRows.Row row : new ReachedRows(table.reached(), table.points()).all()) {
+      html.open("tr").open("th", "scope", "row");
+      switch (row.extent()) {
+        case ALL -> html.badge("valid", "✓", row.what());
+        case SOME -> html.badge("unknown", "◐", row.what());
+        case NONE -> html.badge("unknown", "○", row.what());
+      }
+      html.close().leaf("td", row.result()).open("td").command(row.advice(), "class", "advice");
+      row.details().forEach(html::note);
+      html.close(2);
+    }
+    html.close(3);
+  }
+
+  private void finding(Finding finding) {
+    html.open("section", "class", "finding").leaf("h2", Wording.capitalized(finding.title()));
+    evidence(finding, true);
+    for (Related each : finding.related()) {
+      html.open("details", "class", "same-cause");
+      html.leaf("summary", Wording.capitalized(each.finding().title()));
+      html.note(
+          "Probably the same cause as finding %d, because %s."
+              .formatted(finding.number(), each.why()));
+      evidence(each.finding(), false);
+      html.close();
+    }
+    html.close();
+  }
+
+  private void evidence(Finding finding, boolean withDiagram) {
+    html.leaf("p", finding.reason(), "class", "broke");
+    if (!finding.waiver().isEmpty()) {
+      Status.WAIVED
+          .badge(html.open("p"), Status.WAIVED.word())
+          .text(" " + finding.waiver())
+          .close();
+    }
+    steps(finding);
+    if (withDiagram) {
+      diagram(finding);
+    }
+    boolean live = finding.crash().isEmpty();
+    html.repeat(live ? "Replay" : "Start the cluster on this data", finding.again());
+    origin(finding);
+    folded(
+        live ? "The fault schedule" : "The last disk calls before the crash",
+        () -> {
+          html.open("div", "class", "schedule scroll");
+          (live ? finding.schedule().lines().toList() : finding.lastCalls())
+              .forEach(line -> html.leaf("div", line));
+          html.close();
+        });
+  }
+
+  private void steps(Finding finding) {
+    if (!finding.steps().isEmpty()) {
+      html.open("ol", "class", "finding-steps");
+      finding.steps().forEach(step -> html.leaf("li", step));
+      html.close();
+    }
+    // The steps include the crash itself, but not what the disks had left unsynced.
+    finding.crash().stream()
+        .filter(line -> finding.steps().isEmpty() || Circumstance.listedIn(List.of(line)).isEmpty())
+        .forEach(line -> html.leaf("p", line));
+  }
+
+  private void diagram(Finding finding) {
+    if (finding.report().isEmpty() || diagrams.size() == MOST_DIAGRAMS) {
+      return;
+    }
+    RunFiles run = new RunFiles(file.resolveSibling(finding.report()).resolveSibling(""));
+    MessageDiagram.readExcerpt(run)
+        .ifPresent(data -> {
+          String id = MessageDiagram.ID + "-" + finding.number();
+          diagrams.put(id, data);
+          MessageDiagram.frame(html, id);
+        });
+  }
+
+  private void origin(Finding finding) {
+    html.open("p", "class", "note");
+    html.text("Found after " + lasting(finding.foundMillis()) + "; " + finding.state() + ". ");
+    if (!finding.report().isEmpty()) {
+      html.leaf("a", "The full report of this run", "href", Page.link(finding.report()));
+    }
+    html.close();
+    ExploreTable.OnRealTime real = finding.realTime();
+    if (real != null) {
+      html.open("p", "class", "note").text("On real time: " + real.text() + ". ");
+      if (!real.report().isEmpty()) {
+        html.leaf("a", "The report of that run", "href", Page.link(real.report()));
+      }
+      html.close();
+    }
+  }
+
+  private void counts() {
+    if (table.findings().stream().anyMatch(each -> !isWaived(each))) {
+      html.note(table.reason());
+    }
+    html.open("dl", "class", "facts").fact("Trials", Wording.count(table.trials().size()));
     html.fact("Log templates", Wording.count(table.logTemplates()));
     html.fact("Role sequences", Wording.count(table.roleSequences()));
     html.fact("Seed", Long.toString(table.seed())).close();
-    html.repeat("Repeat this search", table.command());
-    table.notes().forEach(html::note);
-    html.close();
-    table.findings().forEach(this::finding);
+    sources();
+    for (Finding each : table.everyFinding()) {
+      html.note(
+          "Finding %d was first seen in the trial “%s”, and in %s in all."
+              .formatted(each.number(), each.foundBy(), Wording.count(each.hits(), "trial")));
+    }
     coverage();
-    html.open("section", "id", "points").leaf("h2", "Crash points");
+  }
+
+  private void sources() {
+    if (table.reached().sources().isEmpty()) {
+      return;
+    }
+    html.open("table", "class", "sources").headings("Source", "Trials", "Time", "Findings");
+    for (ExploreTable.Source each : table.reached().sources()) {
+      html.open("tr").leaf("td", each.name()).number(Wording.count(each.trials()));
+      html.number(each.millis() == 0 ? "" : lasting(each.millis()));
+      html.number(Wording.count(each.findings())).close();
+    }
+    html.close(2);
+  }
+
+  private void points() {
     html.note(
         "A crash point is a disk call in a given context: the node's role, the node's phase (such"
             + " as a leader change) and the previous call. A \"state\" is what a crash of all nodes"
@@ -55,63 +245,6 @@ public record ExplorePage(ExploreTable table, Html html) {
     table.points().stream()
         .collect(Collectors.groupingBy(Point::phase, LinkedHashMap::new, Collectors.toList()))
         .forEach(this::phase);
-    return html.close(2).finished();
-  }
-
-  private void finding(Finding finding) {
-    html.open("section", "class", "finding")
-        .leaf("h2", "Finding " + finding.number() + ": " + finding.name());
-    evidence(finding);
-    for (Related each : finding.related()) {
-      html.open("div", "class", "same-cause");
-      html.leaf("h3", Wording.capitalized(each.finding().title()));
-      html.note(
-          "Probably the same cause as finding %d, because %s."
-              .formatted(finding.number(), each.why()));
-      evidence(each.finding());
-      html.close();
-    }
-    html.close();
-  }
-
-  private void evidence(Finding finding) {
-    html.leaf("p", finding.reason());
-    if (!finding.waiver().isEmpty()) {
-      Status.WAIVED
-          .badge(html.open("p"), Status.WAIVED.word())
-          .text(" " + finding.waiver())
-          .close();
-    }
-    finding.crash().forEach(line -> html.leaf("p", line));
-    html.note(
-        "Found after %d s, by the trial “%s”. Seen in %s; %s."
-            .formatted(
-                finding.foundMillis() / 1_000,
-                finding.foundBy(),
-                Wording.count(finding.hits(), "trial"),
-                finding.state()));
-    ExploreTable.OnRealTime real = finding.realTime();
-    if (real != null) {
-      html.open("p").leaf("b", "On real time:").text(" " + real.text() + ". ");
-      if (!real.report().isEmpty()) {
-        html.leaf("a", "The report of that run", "href", real.report());
-      }
-      html.close();
-    }
-    boolean live = finding.crash().isEmpty();
-
-    if (!live) {
-      html.leaf("h3", "The last disk calls before the crash");
-    }
-    html.open("div", "class", "schedule scroll");
-    (live ? finding.schedule().lines().toList() : finding.lastCalls())
-        .forEach(line -> html.leaf("div", line));
-    html.close();
-    if (!finding.report().isEmpty()) {
-      html.open("p").leaf("a", "The report of this run", "href", finding.report()).close();
-    }
-    html.repeat(
-        live ? "Run this fault schedule" : "Start the cluster on this data", finding.again());
   }
 
   private void coverage() {
@@ -121,7 +254,6 @@ public record ExplorePage(ExploreTable table, Html html) {
       long y = HEIGHT - (long) HEIGHT * trial.coverage() / most;
       path.append(" H").append(x(trial.endMillis())).append(" V").append(y);
     }
-    html.open("section", "id", "coverage").leaf("h2", "Coverage over time");
     html.note(
         "Coverage is the number of crash points, kinds of log line (log templates) and sequences of"
             + " leaders (role sequences) seen so far. A dashed line marks the time of a finding.");
@@ -138,7 +270,7 @@ public record ExplorePage(ExploreTable table, Html html) {
     label("" + most, -6, 8);
     label("0", -6, HEIGHT);
     label(table.millis() / 1_000 + " s", WIDTH, HEIGHT + 18);
-    html.close(2);
+    html.close();
   }
 
   private long x(long millis) {
@@ -154,10 +286,8 @@ public record ExplorePage(ExploreTable table, Html html) {
     if (points.stream().anyMatch(point -> point.tried().containsValue(Status.INVALID))) {
       html.with("open", "open");
     }
-    html.leaf(
-        "summary",
-        "%s: %d of %d crash points tried"
-            .formatted(name, points.stream().filter(Point::hit).count(), points.size()));
+    long hit = points.stream().filter(Point::hit).count();
+    html.leaf("summary", name + ": " + Wording.share(hit, points.size()) + " tested");
     html.open("div", "class", "scroll").open("table", "class", "points");
     html.headings("Role", "Point", "Previous call", "Faults tried");
     for (Point point : points) {

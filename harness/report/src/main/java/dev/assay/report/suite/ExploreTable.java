@@ -316,12 +316,18 @@ public record ExploreTable(
   }
 
   private static String done(int trials, int passed, List<Point> points) {
-    return "%s; %d passed (valid, and every fault took effect). The search tested %d of %s."
-        .formatted(
-            Wording.count(trials, "trial"),
-            passed,
-            points.stream().filter(Point::hit).count(),
-            Wording.count(points.size(), "crash point"));
+    String ran =
+        "%s; %s passed (valid, and every fault took effect)."
+            .formatted(
+                Wording.count(trials, "trial"), passed == 0 ? "none" : Wording.count(passed));
+    long hit = points.stream().filter(Point::hit).count();
+    return points.isEmpty()
+        ? ran
+        : "%s The search tested %s of %s."
+            .formatted(
+                ran,
+                hit == 0 ? "none" : Wording.count(hit),
+                Wording.count(points.size(), "crash point"));
   }
 
   public Verdict overall() {
@@ -330,15 +336,7 @@ public record ExploreTable(
 
   /** What was and was not reached, as short lines for a terminal. */
   public List<String> reachedLines() {
-    Activity activity = reached.activity();
-    return List.of(
-        "reached: "
-            + String.join(
-                ", ",
-                Wording.count(activity.elections(), "election"),
-                Wording.count(activity.restarts(), "restart"),
-                Wording.count(activity.snapshotsInstalled(), "installed snapshot"),
-                Wording.count(activity.membershipChanges(), "membership change")));
+    return new ReachedRows(reached, points).lines();
   }
 
   public long millis() {

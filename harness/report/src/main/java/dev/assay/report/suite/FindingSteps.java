@@ -1,39 +1,115 @@
 package dev.assay.report.suite;
 
 import dev.assay.checker.exercise.Circumstance;
-import dev.assay.checker.exercise.StretchSteps;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryJson;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.history.HistoryException;
 import dev.assay.core.run.RunFiles;
-import dev.assay.report.results.RunSummary;
+import dev.assay.report.history.Operation;
+import dev.assay.report.history.RunHistory;
+import dev.assay.report.page.ShortenedList;
+import dev.assay.report.text.Wording;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
-/** The steps that led to a run's violation, taken from the explanation in its verdict. */
+/**
+ * The steps to a run's violation: the faults and elections that its explanation lists, without
+ * Assay's waits between them, and the operations of its counterexample. It reads only {@code
+ * verdict.json}.
+ */
 public final class FindingSteps {
+  private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final int MOST_STEPS = 20;
+  private static final int MOST_OPERATIONS = 6;
+  private static final int LONGEST_STEP = 300;
+  private static final int LONGEST_VALUE = 60;
 
   private FindingSteps() {}
 
-  /** The fields of {@code verdict.json} that are needed. */
-  record VerdictFile(List<Checked> guarantees) {
-    record Checked(String verdict, List<String> story) {}
-  }
+  private record Step(long nanos, String text) {}
 
   /**
-   * One sentence or two for each step. Empty if the run has no violation, or if its {@code
-   * verdict.json} is unreadable or not yet written.
+   * One sentence for each step, in the order of time. Empty if the run has no violation, or if its
+   * verdict is unreadable or not yet written.
    */
   public static List<String> of(RunFiles files) {
     try {
-      List<String> steps =
-          RunSummary.parse(files.verdict(), VerdictFile.class).guarantees().stream()
-              .filter(each -> each.verdict().equals("invalid"))
-              .limit(1)
-              .flatMap(each -> each.story().stream())
-              .filter(line -> Circumstance.isSentence(line) && !StretchSteps.isHeading(line))
-              .toList();
-      return List.copyOf(steps.subList(Math.max(0, steps.size() - MOST_STEPS), steps.size()));
-    } catch (IOException _) {
+      return violation(JSON.readTree(Files.readAllBytes(files.verdict())))
+          .map(FindingSteps::steps)
+          .orElse(List.of());
+    } catch (IOException | JacksonException | HistoryException _) {
       return List.of();
     }
+  }
+
+  /** The violated guarantee that gives the verdict its reason, or else the first one. */
+  private static Optional<JsonNode> violation(JsonNode verdict) {
+    return verdict
+        .path("guarantees")
+        .valueStream()
+        .filter(each -> each.path("verdict").asString("").equals("invalid"))
+        .min(Comparator.comparing(each -> !each.path("reason").equals(verdict.path("reason"))));
+  }
+
+  private static List<String> steps(JsonNode violation) {
+    List<String> story = violation.path("story").valueStream().map(JsonNode::asString).toList();
+    List<Step> all = new ArrayList<>();
+    for (Circumstance each : Circumstance.listedIn(story)) {
+      String until =
+          each.toNanos() > each.fromNanos() ? ", until " + Wording.at(each.toNanos()) : "";
+      all.add(new Step(each.fromNanos(), each.text() + until));
+    }
+    ShortenedList<Operation> operations = ShortenedList.of(operations(violation), MOST_OPERATIONS);
+    operations.first().forEach(each -> all.add(step(each)));
+    operations.last().forEach(each -> all.add(step(each)));
+    all.sort(Comparator.comparingLong(Step::nanos));
+    ShortenedList<Step> shown = ShortenedList.of(all, MOST_STEPS);
+    List<String> lines = new ArrayList<>(sentences(shown.first()));
+    if (shown.left() > 0) {
+      lines.add("… " + Wording.count(shown.left(), "further step") + "; see the run's report.");
+    }
+    lines.addAll(sentences(shown.last()));
+    return List.copyOf(lines);
+  }
+
+  private static List<String> sentences(List<Step> steps) {
+    return steps.stream()
+        .map(it -> "At " + Wording.at(it.nanos) + ": " + Wording.cut(it.text, LONGEST_STEP) + ".")
+        .toList();
+  }
+
+  private static List<Operation> operations(JsonNode violation) {
+    List<Entry> lines =
+        violation
+            .path("evidence")
+            .valueStream()
+            .map(line -> EntryJson.parse(line.toString()))
+            .filter(Events::isOfOperation)
+            .toList();
+    return RunHistory.paired(lines);
+  }
+
+  private static Step step(Operation operation) {
+    String asked = "“" + Wording.cut(Wording.asked(operation.invocation()), LONGEST_VALUE) + "”";
+    String node = operation.node() == null ? "the cluster" : operation.node();
+    String answer = Wording.cut(Wording.answered(operation), LONGEST_VALUE);
+    long end = operation.end(operation.start());
+    if (operation.outcome() == EntryType.OK) {
+      return answer.isEmpty()
+          ? new Step(end, node + " acknowledged " + asked)
+          : new Step(end, node + " answered " + asked + " with " + answer);
+    }
+    return operation.outcome() == EntryType.FAIL
+        ? new Step(end, asked + " failed on " + node + (answer.isEmpty() ? "" : ": " + answer))
+        : new Step(operation.start(), asked + " was sent to " + node + ", with an unknown outcome");
   }
 }

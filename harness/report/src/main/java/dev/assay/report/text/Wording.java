@@ -122,6 +122,14 @@ public final class Wording {
     return count(number) + " " + thing + (number == 1 ? "" : "s");
   }
 
+  /** {@code none of 8}, {@code 3 of 8}, {@code all 8}. */
+  public static String share(long some, long all) {
+    if (some == all && all > 1) {
+      return all == 2 ? "both" : "all " + count(all);
+    }
+    return (some == 0 ? "none" : count(some)) + " of " + count(all);
+  }
+
   public static String actor(Actor actor) {
     return switch (actor) {
       case Actor.Client(int number) -> "process " + number;

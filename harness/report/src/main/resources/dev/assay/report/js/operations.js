@@ -1,16 +1,5 @@
 // The packed operations: the writer is OperationPack, which says what the columns are.
 
-async function unzipped(id) {
-  const text = document.getElementById(id).textContent.trim();
-  const binary = atob(text);
-  const bytes = new Uint8Array(binary.length);
-  for (let i = 0; i < binary.length; i++) {
-    bytes[i] = binary.charCodeAt(i);
-  }
-  const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
-  return new Uint8Array(await new Response(stream).arrayBuffer());
-}
-
 // Reads columns of integers: the first bytes of all, then the second bytes of those that go on, ...
 function columnReader(bytes) {
   let at = 0;

@@ -23,20 +23,6 @@ function copyCommand() {
   });
 }
 
-// Many changes, one drawing a frame.
-function onceAFrame(draw) {
-  let asked = false;
-  return () => {
-    if (!asked) {
-      asked = true;
-      requestAnimationFrame(() => {
-        asked = false;
-        draw();
-      });
-    }
-  };
-}
-
 // What the evidence names, in the order of time: operations, and events at their moments.
 function evidence(data, operations) {
   const stops = operations.flaggedList.map((i) => ({
@@ -184,7 +170,7 @@ async function main() {
   });
   drawAll();
   links.follow();
-  await lanes();
+  await messageDiagrams();
 
   new ResizeObserver(redraw).observe(canvas);
   matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redraw);

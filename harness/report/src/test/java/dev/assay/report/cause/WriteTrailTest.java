@@ -63,6 +63,19 @@ final class WriteTrailTest {
   }
 
   @Test
+  void theSummaryNamesEachNodeOnce() {
+    for (String node : List.of("n1", "n2", "n3")) {
+      at(2, Kind.WRITE, node, "log", 0, "put k1 5");
+    }
+    assertThat(sentences().getFirst())
+        .endsWith("when n1, n2 and n3 had written it, but no node had synced it.");
+    for (String node : List.of("n1", "n2", "n3")) {
+      at(3, Kind.SYNC, node, "log", 0, "");
+    }
+    assertThat(sentences().getFirst()).endsWith("when n1, n2 and n3 had written and synced it.");
+  }
+
+  @Test
   void otherKeysValuesAndExpectationsAreNotTheWrite() {
     operations.add(operation("cas", List.of(5L, 6L)));
     at(2, Kind.WRITE, "n1", "log", 0, "put k1 5");

@@ -84,7 +84,7 @@ final class NodeMessageTest {
 
   /** The diagram's data, as JSON. */
   private static String rows(String page) throws IOException {
-    Matcher data = Pattern.compile("id=\"lanes-data\"[^>]*>([^<]*)<").matcher(page);
+    Matcher data = Pattern.compile("id=\"message-diagram\"[^>]*>([^<]*)<").matcher(page);
     assertThat(data.find()).isTrue();
     byte[] zipped = Base64.getMimeDecoder().decode(data.group(1));
     try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(zipped))) {

@@ -1,4 +1,4 @@
-// The diagram of the nodes; the writer is LanesData. Only the visible rows are in the document.
+// The message diagram; the writer is MessageDiagram. Only the visible rows are in the document.
 
 const ROW = 20;
 const TIME_WIDTH = 82;
@@ -31,6 +31,10 @@ function shape(tag, style, attributes) {
 
 function seconds(nanos) {
   return (nanos / 1e9).toFixed(6) + " s";
+}
+
+function counted(number, thing) {
+  return number + " " + thing + (number === 1 ? "" : "s");
 }
 
 // The number of rows up to and including a time.
@@ -75,6 +79,20 @@ function shownRows(all, wanted) {
   return withDiskRuns(shown);
 }
 
+function diskRunText(run, file) {
+  const isSync = (row) => row.text.startsWith("syncs");
+  const syncs = run.filter(isSync).length;
+  const writes = counted(run.length - syncs, "write");
+  if (syncs === run.length) {
+    return `syncs ${file} ${syncs} times`;
+  }
+  if (syncs === 0) {
+    return `${writes} of ${file}, without a sync`;
+  }
+  const end = isSync(run[run.length - 1]) ? "ending with a sync" : "ending with a write";
+  return `${writes} and ${counted(syncs, "sync")} of ${file}, ${end}`;
+}
+
 // One row stands for a node's successive writes and syncs of one file.
 function withDiskRuns(rows) {
   const file = (row) => row.kind === "disk" && !row.flags && !row.unfolded
@@ -86,10 +104,8 @@ function withDiskRuns(rows) {
       to++;
     }
     const run = rows.slice(from, to);
-    const syncs = run.filter((row) => row.text.startsWith("syncs")).length;
-    const end = run[run.length - 1].text.startsWith("syncs") ? "ending with a sync" : "the last not synced";
-    const text = `${run.length - syncs} writes and ${syncs} syncs of ${name}, ${end}`;
-    shown.push(...run.length < 3 ? run : [{ ...run[run.length - 1], text, bytes: "", run }]);
+    shown.push(...run.length < 3 ? run
+      : [{ ...run[run.length - 1], text: diskRunText(run, name), bytes: "", run }]);
   }
   return shown;
 }
@@ -186,18 +202,17 @@ function hexDump(bytes) {
   return lines.join("\n");
 }
 
-function details(row, stops) {
+function details(row, data) {
   const lines = [seconds(row.time) + "  " + (row.who + "  " + row.text).trim()];
   if (row.kind === "message") {
     lines.push(row.ends.length ? "delivered at " + row.ends.map(seconds).join(" and ") : "never delivered");
   }
   if (row.bytes) {
     lines.push("", /^[\t\r\n -~]*$/.test(row.bytes) ? row.bytes.trimEnd() : hexDump(row.bytes));
-    lines.push(row.length > row.bytes.length ? `… of ${row.length} bytes` : `${row.length} bytes`);
+    lines.push((row.length > row.bytes.length ? "… of " : "") + counted(row.length, "byte"));
   }
-  if (stops) {
-    const command = document.getElementById("repeat-command").textContent;
-    lines.push("", "Stop a replay here: " + command + " --stop-at " + (row.time / 1e9).toFixed(9));
+  if (data.traced) {
+    lines.push("", "Stop a replay here: " + data.command + " --stop-at " + (row.time / 1e9).toFixed(9));
   }
   return lines.join("\n");
 }
@@ -221,12 +236,15 @@ function drawHead(head, data, states, place, time) {
   }), element("div", "when", "as last reported at " + seconds(time)));
 }
 
-async function lanes() {
-  const frame = document.getElementById("lanes");
-  if (!frame) {
-    return;
-  }
-  const data = JSON.parse(new TextDecoder().decode(await unzipped("lanes-data")));
+function messageDiagrams() {
+  return Promise.all([...document.querySelectorAll(".message-diagram")].map(messageDiagram));
+}
+
+async function messageDiagram(figure) {
+  const frame = figure.querySelector(".lanes");
+  const data = JSON.parse(new TextDecoder().decode(await unzipped(figure.dataset.source)));
+  figure.querySelectorAll(".traced").forEach((each) => { each.hidden = !data.traced; });
+  figure.querySelector(".excerpt").hidden = !data.excerpt;
   const all = data.rows.map(([time, kind, node, peer, text, bytes, length, ends, flags, who]) =>
     ({ time, kind, node, peer, text, bytes, length, ends, flags, who }));
   const states = new Map(data.nodes.map((node) => [node, all.filter((row) => row.node === node
@@ -236,7 +254,7 @@ async function lanes() {
   const spans = withOwnRoles(data, reporting);
   const place = laneLayout(data, all);
   const [bar, head, body, detail] = ["bar", "head", "body", "detail"]
-    .map((name) => document.getElementById("lanes-" + name));
+    .map((name) => figure.querySelector(".lanes-" + name));
   const boxes = [...bar.querySelectorAll("[type=checkbox]")];
   const few = all.filter((row) => row.flags & UNRELATED).length <= 200;
   boxes.forEach((box) => { box.checked = box.name === "unrelated" ? few : box.name !== "repeated"; });
@@ -318,7 +336,7 @@ async function lanes() {
       frame.scrollTop = y - room * 0.55;
     }
     detail.hidden = quiet === true || !row || row.run !== undefined;
-    detail.textContent = detail.hidden ? "" : details(row, data.stops);
+    detail.textContent = detail.hidden ? "" : details(row, data);
     draw();
   }
 
@@ -348,7 +366,7 @@ async function lanes() {
     filter();
     goTo(middle ? middle.time : 0, true);
   }));
-  document.getElementById("lanes-find").addEventListener("keydown", (event) => {
+  figure.querySelector(".lanes-find").addEventListener("keydown", (event) => {
     const text = event.target.value.toLowerCase();
     if (event.key === "Enter") {
       step(event.shiftKey ? -1 : 1, (row) => (row.who + " " + row.text).toLowerCase().includes(text));

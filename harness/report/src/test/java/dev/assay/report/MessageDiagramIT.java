@@ -6,6 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.TracedEvent;
 import dev.assay.core.run.TracedEvent.Kind;
+import dev.assay.report.suite.ExplorePage;
+import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.ExploreTable.Finding;
+import dev.assay.report.suite.ExploreTable.Reached;
+import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Symptom;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Uses the diagram of a run with 100,000 traced events in a real browser. */
 @Tag("runs")
 @Tag("slow")
-final class LanesIT {
+final class MessageDiagramIT {
   private static final int EVENTS = 100_000;
-  private static final String FRAME = "document.getElementById('lanes')";
-  private static final String DETAIL = "document.getElementById('lanes-detail').textContent";
+  private static final String FRAME = "document.querySelector('.lanes')";
+  private static final String DETAIL = "document.querySelector('.lanes-detail').textContent";
 
   @TempDir private Path folder;
 
@@ -37,9 +44,55 @@ final class LanesIT {
   }
 
   private static void find(Browser browser, String text) {
-    browser.evaluate("document.getElementById('lanes-find').value = '" + text + "'");
-    browser.evaluate("document.getElementById('lanes-find').focus()");
+    browser.evaluate("document.querySelector('.lanes-find').value = '" + text + "'");
+    browser.evaluate("document.querySelector('.lanes-find').focus()");
     browser.key("Enter");
+  }
+
+  private static Finding finding(int number) {
+    Symptom symptom = new Symptom("survives", "exit " + number, List.of(), true, "");
+    return new Finding(
+        number,
+        "lost",
+        Status.INVALID,
+        "",
+        "",
+        1,
+        1,
+        "",
+        "",
+        "",
+        "report.html",
+        List.of(),
+        List.of(),
+        "",
+        symptom,
+        List.of(),
+        null,
+        "",
+        0,
+        List.of());
+  }
+
+  @Test
+  void aSearchsPageDrawsAnExcerptForEachFinding() throws Exception {
+    assumeTrue(Browser.installed().isPresent(), "no chromium on the PATH");
+    writeEvents();
+    ReportWriter.write(Samples.invalid(2_000), folder.resolve("report.html"));
+    List<Finding> two = List.of(finding(1), finding(2));
+    Path page = folder.resolve("explore.html");
+    ExplorePage.write(
+        ExploreTable.of("s", 1, "", List.of(), two, List.of(), 0, 0, List.of(), Reached.NONE),
+        page);
+    assertThat(Files.size(page)).isLessThan(300_000);
+    try (Browser browser = Browser.start(Browser.installed().orElseThrow(), folder)) {
+      browser.open(page, 1280, 900);
+      browser.waitFor("document.querySelectorAll('.lanes[data-ready]').length === 2");
+      String last = "document.querySelectorAll('.message-diagram')[1]";
+      assertThat(browser.evaluate(last + ".innerText").asString())
+          .contains("write x 4: ok", "append", "Only the rows around the violation");
+      assertThat(browser.complaints()).isEmpty();
+    }
   }
 
   @Test

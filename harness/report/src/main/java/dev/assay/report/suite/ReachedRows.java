@@ -1,0 +1,265 @@
+package dev.assay.report.suite;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.verdict.Words;
+import dev.assay.report.suite.ExploreTable.Point;
+import dev.assay.report.suite.ExploreTable.Reached;
+import dev.assay.report.text.Wording;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a search has and has not reached, and what the user can change to reach the rest. */
+record ReachedRows(Reached reached, List<Point> points) {
+  private static final String MORE_TIME = "Raise --time-budget, or continue with --resume.";
+  private static final int LARGE_CLUSTER = 5;
+
+  /** How much of something was reached. */
+  enum Extent {
+    ALL,
+    SOME,
+    NONE
+  }
+
+  /**
+   * One line of the table.
+   *
+   * @param advice what to change; empty if there is no need
+   * @param details further sentences, which only the page has room for
+   */
+  record Row(String what, Extent extent, String result, String advice, List<String> details) {
+    private static Row counted(String what, long count, String advice, String... details) {
+      return count > 0
+          ? new Row(what, Extent.ALL, Wording.count(count), "", List.of(details))
+          : new Row(what, Extent.NONE, "none", advice, List.of(details));
+    }
+  }
+
+  List<Row> all() {
+    return Stream.of(
+            Stream.of(operations(), elections(), restarts(), snapshots(), memberships()),
+            Stream.of(crashPoints()),
+            clusterSizes(),
+            faults())
+        .flatMap(rows -> rows)
+        .toList();
+  }
+
+  /** One line for each row, and an indented one for its advice. */
+  List<String> lines() {
+    List<Row> rows = all();
+    int width = rows.stream().mapToInt(row -> row.what.length()).max().orElse(0) + 2;
+    List<String> lines = new ArrayList<>();
+    for (Row row : rows) {
+      lines.add(row.what + " ".repeat(width - row.what.length()) + row.result);
+      if (!row.advice.isEmpty()) {
+        lines.add(" ".repeat(width) + row.advice);
+      } else if (row.extent == Extent.NONE && !row.details.isEmpty()) {
+        lines.add(" ".repeat(width) + "The reasons are in explore.html.");
+      }
+    }
+    return lines;
+  }
+
+  private Activity activity() {
+    return reached.activity();
+  }
+
+  private Stream<FaultKind> allowed() {
+    return reached.allowedKinds().stream().flatMap(kind -> FaultKind.of(kind).stream());
+  }
+
+  private Row operations() {
+    long count = activity().acknowledged();
+    return count == 0
+        ? Row.counted("Operations", 0, "Check the server and its client with assay try.")
+        : new Row("Operations", Extent.ALL, Wording.count(count) + " acknowledged", "", List.of());
+  }
+
+  private Row elections() {
+    boolean removesLeader =
+        allowed().anyMatch(kind -> kind.effect() == FaultKind.Effect.STOPS || kind.cutsPeers());
+    return Row.counted(
+        "Elections",
+        activity().elections(),
+        removesLeader
+            ? "If the nodes elect a leader, report it with the hook leader or the client's answer"
+                + " to leads, and raise --time-budget."
+            : "Add kill, pause or partition to --faults.");
+  }
+
+  private Row restarts() {
+    boolean possible = allowed().anyMatch(kind -> kind.has(FaultKind.Trait.RESTARTS));
+    return Row.counted(
+        "Restarts", activity().restarts(), possible ? MORE_TIME : "Add kill to --faults.");
+  }
+
+  private Row snapshots() {
+    String what = "Snapshots installed";
+    String method =
+        "Assay counts the log lines in which a node installs or receives a snapshot from another"
+            + " node, such as “installed snapshot”.";
+    return activity().snapshotsInstalled() > 0
+        ? Row.counted(what, activity().snapshotsInstalled(), "", method)
+        : new Row(
+            what,
+            Extent.NONE,
+            "none recognised in the logs",
+            "Make the server compact its log after about 100 writes, with --set or in the"
+                + " description's command or files.",
+            List.of(method + " If the server logs no such line, its snapshots are not counted."));
+  }
+
+  private Row memberships() {
+    String kind = FaultKind.MEMBERSHIP.word();
+    String why = reached.unavailableKinds().get(kind);
+    String advice;
+    if (why != null) {
+      advice = sentence(why) + " " + needs(FaultKind.MEMBERSHIP);
+    } else if (!reached.allowedKinds().contains(kind)) {
+      advice = "Add membership to --faults. " + needs(FaultKind.MEMBERSHIP);
+    } else {
+      advice = activity().unproven().containsKey(kind) ? seeProof(kind) : MORE_TIME;
+    }
+    return Row.counted("Membership changes", activity().membershipChanges(), advice);
+  }
+
+  private Row crashPoints() {
+    String what = "Crash points";
+    if (points.isEmpty()) {
+      return Row.counted(
+          what,
+          0,
+          reached.excludesCrashes()
+              ? "Add kill to --faults."
+              : "Raise --time-budget. A server that claims keeps-data: false has none.");
+    }
+    long hit = points.stream().filter(Point::hit).count();
+    Extent extent = hit == points.size() ? Extent.ALL : hit > 0 ? Extent.SOME : Extent.NONE;
+    String result = Wording.share(hit, points.size()) + " tested";
+    return new Row(what, extent, result, extent == Extent.ALL ? "" : MORE_TIME, List.of());
+  }
+
+  private Stream<Row> clusterSizes() {
+    List<Integer> sizes = activity().clusterSizes();
+    if (sizes.isEmpty()) {
+      return Stream.empty();
+    }
+    boolean large = sizes.getLast() >= LARGE_CLUSTER;
+    String result =
+        Words.list(sizes.stream().map(String::valueOf).toList())
+            + (sizes.getLast() == 1 ? " node" : " nodes");
+    String advice = large ? "" : "Some bugs need two nodes to fail at once: pass --nodes 5.";
+    return Stream.of(
+        new Row("Cluster sizes", large ? Extent.ALL : Extent.SOME, result, advice, List.of()));
+  }
+
+  private Stream<Row> faults() {
+    Map<String, Long> proven = activity().proven();
+    List<String> unproven =
+        Stream.concat(activity().unproven().keySet().stream(), reached.omittedKinds().stream())
+            .filter(kind -> !proven.containsKey(kind))
+            .distinct()
+            .sorted()
+            .toList();
+    List<String> untried =
+        reached.allowedKinds().stream()
+            .filter(kind -> !proven.containsKey(kind) && !unproven.contains(kind))
+            .sorted()
+            .toList();
+    String proof = unproven.isEmpty() ? "" : seeProof(unproven.getFirst());
+    String add = "Add them to --faults; Assay refuses those that are impossible here.";
+    return Stream.of(
+            Stream.of(proven()),
+            missing("Faults never proven", unproven, proof, givenUp()),
+            missing(
+                "Faults not tried",
+                untried,
+                "Raise --time-budget, or pass fewer kinds to --faults.",
+                List.of()),
+            missing("Faults not selected", unselected(), add, List.of()),
+            missing("Faults not possible", reached.unavailableKinds().keySet(), "", reasons()))
+        .flatMap(rows -> rows);
+  }
+
+  private Row proven() {
+    Map<String, Long> proven = activity().proven();
+    String what = "Faults proven";
+    if (proven.isEmpty()) {
+      return Row.counted(what, 0, "");
+    }
+    long faults = proven.values().stream().mapToLong(Long::longValue).sum();
+    String kinds =
+        proven.entrySet().stream()
+            .map(each -> each.getKey() + " " + Wording.count(each.getValue()))
+            .collect(Collectors.joining(", "));
+    String result = Wording.count(faults) + ", of " + Wording.count(proven.size(), "kind");
+    return new Row(what, Extent.ALL, result, "", List.of(kinds));
+  }
+
+  private static Stream<Row> missing(
+      String what, Collection<String> kinds, String advice, List<String> details) {
+    return kinds.isEmpty()
+        ? Stream.empty()
+        : Stream.of(new Row(what, Extent.NONE, String.join(", ", kinds), advice, details));
+  }
+
+  private static String seeProof(String kind) {
+    return "A run with --faults " + kind + " reports why its probe saw no effect.";
+  }
+
+  private List<String> givenUp() {
+    return reached.omittedKinds().isEmpty()
+        ? List.of()
+        : List.of("The search stopped injecting " + Words.list(reached.omittedKinds()) + ".");
+  }
+
+  /** The kinds that {@code --faults all} would add, as far as they are possible. */
+  private List<String> unselected() {
+    return Arrays.stream(FaultKind.values())
+        .filter(kind -> !kind.has(FaultKind.Trait.NAMED_ONLY))
+        .map(FaultKind::word)
+        .filter(kind -> !reached.allowedKinds().contains(kind))
+        .filter(kind -> !reached.unavailableKinds().containsKey(kind))
+        .filter(kind -> !activity().proven().containsKey(kind))
+        .sorted()
+        .toList();
+  }
+
+  /** One entry for each reason, with the kinds that it rules out. */
+  private List<String> reasons() {
+    Map<String, List<String>> kinds = new TreeMap<>();
+    reached
+        .unavailableKinds()
+        .forEach((kind, why) -> {
+          String needs = FaultKind.of(kind).map(ReachedRows::needs).orElse("");
+          String reason = (why.replaceFirst("\\.?$", ". ") + needs).strip();
+          kinds.computeIfAbsent(reason, _ -> new ArrayList<>()).add(kind);
+        });
+    return kinds.entrySet().stream()
+        .map(each -> String.join(", ", each.getValue()) + ": " + each.getKey())
+        .sorted()
+        .toList();
+  }
+
+  /** What a description must have for a kind of fault; empty if it needs nothing. */
+  private static String needs(FaultKind kind) {
+    return switch (kind) {
+      case MEMBERSHIP -> "A description needs the hooks members, leave and join.";
+      case BIT_FLIP, TRUNCATE -> "A description needs the claim checked-files.";
+      default ->
+          kind.hitsLeader()
+              ? "A description needs the hook leader, or a client that answers leads."
+              : "";
+    };
+  }
+
+  private static String sentence(String clause) {
+    return Words.sentence(clause.replaceFirst("\\.$", ""));
+  }
+}

@@ -1,0 +1,135 @@
+package dev.assay.report.suite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.core.run.RunFiles;
+import dev.assay.report.ReportWriter;
+import dev.assay.report.Samples;
+import dev.assay.report.suite.ExploreTable.Finding;
+import dev.assay.report.suite.ExploreTable.Point;
+import dev.assay.report.suite.ExploreTable.Reached;
+import dev.assay.report.suite.ExploreTable.Trial;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExplorePageTest {
+  private static final Activity ACTIVITY =
+      new Activity(1_200, 0, 0, 0, 9, Map.of("pause", 5L), Map.of("reset", 2L), List.of(3));
+
+  @TempDir private Path folder;
+
+  private static ExploreTable table(List<Finding> findings, List<Point> points, Reached reached) {
+    List<Trial> trials = List.of(new Trial("swarm", Status.VALID, true, 9_000, 1, null));
+    return ExploreTable.of("s", 1, "assay", List.of(), findings, points, 0, 0, trials, reached);
+  }
+
+  private static Reached allowing(Map<String, String> unavailable, String... kinds) {
+    return new Reached(ACTIVITY, List.of(kinds), List.of("reset"), unavailable, List.of());
+  }
+
+  private static Finding finding(int number, String text) {
+    return new Finding(
+        number,
+        "lost",
+        Status.INVALID,
+        "It broke. " + text,
+        "trial",
+        1,
+        1,
+        "confirmed",
+        "kill 0 20\n",
+        "assay run --replay",
+        "run/report.html",
+        List.of(),
+        List.of(),
+        "",
+        new Symptom("survives", "exit " + number, List.of(), true, ""),
+        List.of(),
+        null,
+        "stretches",
+        2,
+        List.of("A step. " + text));
+  }
+
+  private String body(ExploreTable table) throws IOException {
+    ExplorePage.write(table, folder.resolve("explore.html"));
+    String page = Files.readString(folder.resolve("explore.html"));
+    return page.substring(page.indexOf("<body>"));
+  }
+
+  private RunFiles storedRun() throws IOException {
+    RunFiles run = new RunFiles(Files.createDirectory(folder.resolve("run")));
+    ReportWriter.write(Samples.invalid(50), run.report());
+    return run;
+  }
+
+  @Test
+  void aFindingComesFirstAndItsScheduleAndTheCountsAreFolded() throws IOException {
+    // The page needs nothing but the excerpt.
+    Files.delete(storedRun().report());
+    String body = body(table(List.of(finding(1, Samples.HOSTILE)), List.of(), Reached.NONE));
+    String unfolded = body.substring(0, body.indexOf("<details"));
+    assertThat(unfolded)
+        .containsSubsequence("It broke.", "A step.", "class=\"message-diagram\"", "--replay")
+        .doesNotContain("kill 0 20", "Trials", "Elections", "<script", "<img");
+    assertThat(body).contains("kill 0 20", "Elections", "id=\"message-diagram-1\"");
+  }
+
+  @Test
+  void onlyTheFirstFindingsHaveDiagrams() throws IOException {
+    var _ = storedRun();
+    List<Finding> many = IntStream.rangeClosed(1, 8).mapToObj(at -> finding(at, "")).toList();
+    assertThat(body(table(many, List.of(), Reached.NONE)))
+        .contains("id=\"message-diagram-5\"", "Finding 8")
+        .doesNotContain("message-diagram-6");
+  }
+
+  @Test
+  void aRunOfAnOlderVersionHasALinkButNoDiagram() throws IOException {
+    assertThat(body(table(List.of(finding(1, "")), List.of(), Reached.NONE)))
+        .contains("href=\"run/report.html\"")
+        .doesNotContain("message-diagram", "<script");
+  }
+
+  @Test
+  void withoutAFindingThePageOpensWithWhatWasReached() throws IOException {
+    Reached reached = allowing(Map.of("bit-flip", Samples.HOSTILE), "pause", "reset");
+    String body = body(table(List.of(), List.of(), reached));
+    assertThat(body.substring(0, body.indexOf("<details")))
+        .containsSubsequence("Elections", "1,200", "Snapshots installed", "none recognised")
+        .contains("its snapshots are not counted", "the claim checked-files")
+        .doesNotContain("<script", "<img");
+  }
+
+  private static String lines(List<Point> points, Reached reached) {
+    return String.join("\n", table(List.of(), points, reached).reachedLines())
+        .replaceAll(" +", " ");
+  }
+
+  @Test
+  void theAdviceDependsOnWhySomethingWasNotReached() {
+    assertThat(lines(List.of(), allowing(Map.of(), "pause", "reset", "delay")))
+        .contains(
+            "Elections 1,200\nRestarts none\n Add kill to --faults.",
+            "Membership changes none\n Add membership to --faults.",
+            "Crash points none\n Add kill to --faults.",
+            "Faults never proven reset\n",
+            "Faults not tried delay\n");
+    List<Point> points =
+        List.of(
+            new Point("restart", "leader", "write:a", "", Map.of("kill", Status.VALID)),
+            new Point("restart", "leader", "sync:a", "", Map.of("kill", Status.NOT_RUN)));
+    assertThat(lines(points, allowing(Map.of("membership", "it needs real time"), "kill")))
+        .contains(
+            "Restarts none\n Raise --time-budget",
+            "Membership changes none\n It needs real time.",
+            "Crash points 1 of 2 tested\n Raise --time-budget");
+  }
+}
