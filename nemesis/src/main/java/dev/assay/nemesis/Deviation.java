@@ -14,6 +14,7 @@ import dev.assay.nemesis.StretchBuilder.Way;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * What can go wrong at one event: a message from the <em>actor</em> to its <em>peer</em>, or a disk
@@ -67,16 +68,34 @@ public enum Deviation {
     return span == Span.LONG;
   }
 
+  /** Those for which the run allows the faults; all if it allows none of them. */
+  static List<Deviation> possible(StretchBuilder steps) {
+    List<Deviation> some = Stream.of(values()).filter(each -> each.isPossible(steps)).toList();
+    return some.isEmpty() ? List.of(values()) : some;
+  }
+
+  private boolean isPossible(StretchBuilder steps) {
+    return switch (this) {
+      case LATE_MESSAGE, LATE_ANSWER, OVERTAKEN, LOST_MESSAGE, LOST_ANSWER ->
+          steps.can(FaultKind.PARTITION_ONEWAY);
+      case ACTOR_CUT_OFF -> steps.canRemoveAny(Way.CUT);
+      case ACTOR_STALLS -> steps.canRemoveAny(Way.PAUSE);
+      case ACTOR_RESTARTS, ACTOR_RESTARTS_TWICE, PEER_RESTARTS, BOTH_RESTART ->
+          steps.canRemoveAny(Way.KILL) || steps.can(Way.POWER);
+      case CLOCK_AHEAD -> steps.can(FaultKind.CLOCK_JUMP);
+    };
+  }
+
   /** Writes its steps, and returns the faults that are still to be healed. */
   List<Integer> begin(StretchBuilder steps, boolean datagrams, RandomGenerator random) {
-    Way crash = steps.can(Way.POWER) && random.nextInt(4) > 0 ? Way.POWER : Way.KILL;
+    Way crash = steps.crash(random.nextInt(4) > 0);
     return switch (this) {
       case LATE_MESSAGE ->
           random.nextBoolean() ? steps.holdIncoming(PEER, ACTOR) : steps.holdOutgoing(ACTOR);
       case LATE_ANSWER ->
           random.nextBoolean() ? steps.holdIncoming(ACTOR, PEER) : steps.holdIncoming(ACTOR);
       case OVERTAKEN ->
-          datagrams && random.nextBoolean()
+          datagrams && steps.can(FaultKind.DATAGRAMS) && random.nextBoolean()
               ? steps.weaken(FaultKind.DATAGRAMS, List.of(ACTOR), Map.of())
               : steps.holdConnection(PEER, ACTOR);
       case LOST_MESSAGE -> lose(steps, PEER, ACTOR, datagrams);
@@ -85,9 +104,9 @@ public enum Deviation {
       case ACTOR_STALLS -> steps.remove(Way.PAUSE, ACTOR);
       case ACTOR_RESTARTS -> steps.remove(crash, ACTOR);
       case ACTOR_RESTARTS_TWICE -> {
-        steps.heal(steps.remove(Way.KILL, ACTOR));
+        steps.heal(steps.remove(steps.crash(false), ACTOR));
         steps.await(percentOfElection(30), A_LEADER, writes(1));
-        yield steps.remove(Way.POWER, ACTOR);
+        yield steps.remove(steps.crash(true), ACTOR);
       }
       case PEER_RESTARTS -> steps.remove(crash, PEER);
       case BOTH_RESTART ->

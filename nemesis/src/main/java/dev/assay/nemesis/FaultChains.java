@@ -278,6 +278,8 @@ final class FaultChains {
    * Two candidates cannot reach each other, and ask the third node for its vote at the same time.
    */
   private void rivals() {
+    // Each candidate needs its whole half of the nodes.
+    steps.heal(spare);
     // Without pre-votes, the terms are equal only at first. With them, the leader must give up.
     for (List<Cue> moment : List.of(List.of(CAMPAIGN), List.of(CAMPAIGN, percentOfElection(70)))) {
       steps.await(A_LEADER, IDLE_CLIENTS, writes(1), percentOfElection(10));
@@ -297,11 +299,12 @@ final class FaultChains {
    * no old heartbeat makes it refuse a pre-vote.
    */
   private void rivalsAtRestartedVoter() {
-    List<Integer> down = steps.remove(prefer(Way.KILL, Way.POWER), voters);
+    steps.heal(spare);
+    List<Integer> down = steps.remove(prefer(Way.KILL, Way.POWER), F2);
     steps.await(writes(1), percentOfElection(10));
     steps.inject(FaultKind.PARTITION_BRIDGE, List.of(F2), Map.of());
     steps.await(percentOfElection(150));
-    List<Integer> cut = steps.remove(Way.CUT, voters);
+    List<Integer> cut = steps.remove(Way.CUT, F2);
     steps.heal(down);
     steps.await(percentOfElection(20));
     steps.heal(cut);
@@ -526,7 +529,7 @@ final class FaultChains {
    * refused, so its first writes reach the voter before the news of any commit in its term.
    */
   private void replaceAheadOfVoter(Cue tail) {
-    out = steps.remove(Way.CUT, F2);
+    out = steps.remove(prefer(Way.CUT), F2);
     steps.await(writes(1));
     replace(prefer(Way.CUT), tail);
   }

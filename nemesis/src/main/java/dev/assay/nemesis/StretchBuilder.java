@@ -27,6 +27,8 @@ import java.util.stream.Stream;
  * #heal}.
  */
 final class StretchBuilder {
+  /** Awaits a snapshot. A server that needs more writes for one is too costly to test so. */
+  static final Cue COMPACTION = Cue.compaction(700);
 
   private final long number;
   private final List<String> kinds;
@@ -89,17 +91,48 @@ final class StretchBuilder {
   }
 
   List<Integer> remove(Way way, List<Role> roles) {
-    List<FaultKind> fitting =
-        way.kinds.stream()
-            .filter(this::can)
-            .filter(kind -> !kind.hitsLeader() || roles.equals(List.of(Role.LEADER)))
-            .toList();
+    List<FaultKind> fitting = fitting(way, roles);
     return fitting.isEmpty() || roles.isEmpty()
         ? List.of()
         : inject(
             fitting.get(random.nextInt(fitting.size())),
             roles,
             way == Way.POWER ? Map.of(FaultAction.SUDDEN, true) : Map.of());
+  }
+
+  /** Like {@link #prefer}, but passes over the ways whose allowed kinds hit only the leader. */
+  Way prefer(Way wanted, List<Role> roles) {
+    return Stream.concat(Stream.of(wanted), Stream.of(Way.values()))
+        .filter(way -> !fitting(way, roles).isEmpty())
+        .findFirst()
+        .orElse(wanted);
+  }
+
+  /** Removes nodes in the wanted way, or else in any that is allowed for them. */
+  List<Integer> takeOut(Way wanted, List<Role> roles) {
+    return remove(prefer(wanted, roles), roles);
+  }
+
+  /** Whether some way can remove any node, and not only the leader. */
+  boolean canRemoveAny() {
+    return Stream.of(Way.values()).anyMatch(this::canRemoveAny);
+  }
+
+  /** Whether this way can remove any node, and not only the leader. */
+  boolean canRemoveAny(Way way) {
+    return !fitting(way, List.of(Role.F1)).isEmpty();
+  }
+
+  /** A power loss or a kill, as wanted, or else the other. It may be that neither is allowed. */
+  Way crash(boolean power) {
+    return can(Way.POWER) && (power || !canRemoveAny(Way.KILL)) ? Way.POWER : Way.KILL;
+  }
+
+  private List<FaultKind> fitting(Way way, List<Role> roles) {
+    return way.kinds.stream()
+        .filter(this::can)
+        .filter(kind -> !kind.hitsLeader() || roles.equals(List.of(Role.LEADER)))
+        .toList();
   }
 
   /** Holds the messages to a node: those of these peers, or of all if there are none. */
@@ -142,9 +175,15 @@ final class StretchBuilder {
         : remove(Way.CUT, role);
   }
 
-  /** Breaks the connections between a node and these peers, which loses the data that they hold. */
+  /**
+   * Breaks the connections between a node and these peers, which loses the data that they hold.
+   * Without peers, it breaks those of the clients too. A later connection would miss the moment.
+   */
   List<Integer> reset(Role role, List<Role> peers) {
-    return inject(FaultKind.RESET, new FaultTarget.Current(List.of(role), peers), Map.of());
+    return inject(
+        FaultKind.RESET,
+        new FaultTarget.Current(List.of(role), peers),
+        Map.of(FaultAction.WAIT_MILLIS, 20L));
   }
 
   private List<Integer> hold(FaultTarget target, boolean inbound, Map<String, Object> more) {
@@ -194,6 +233,10 @@ final class StretchBuilder {
     List<Condition> due = List.copyOf(cues);
     cues.clear();
     return due;
+  }
+
+  boolean isEmpty() {
+    return steps.isEmpty();
   }
 
   /** Heals the remaining faults, newest first. */

@@ -52,6 +52,11 @@ public record Stretches(List<String> kinds, int voters, Seed seed) implements St
       Collections.shuffle(all.subList(common + 2, all.size()), order);
       all.get((int) ((number - 2) % all.size())).run();
     }
+    if (steps.isEmpty()) {
+      // The chain needs faults that the run lacks, such as a kill of other nodes than the leader.
+      steps = new StretchBuilder(number, kinds, random);
+      new FaultChains(steps, voters, slowRestarts, random).randomRounds();
+    }
     return steps.build();
   }
 }

@@ -8,9 +8,7 @@ import static dev.assay.core.plan.Cue.LEADER_READ;
 import static dev.assay.core.plan.Cue.ONLY_READS;
 import static dev.assay.core.plan.Cue.SETTLED;
 import static dev.assay.core.plan.Cue.SLOW_LINKS;
-import static dev.assay.core.plan.Cue.SWEEP;
 import static dev.assay.core.plan.Cue.USUAL_MIX;
-import static dev.assay.core.plan.Cue.compaction;
 import static dev.assay.core.plan.Cue.keysPerLeader;
 import static dev.assay.core.plan.Cue.percentOfElection;
 import static dev.assay.core.plan.Cue.unansweredWrites;
@@ -46,9 +44,6 @@ final class Walk {
   /** An election or a catch-up has about this many events. */
   static final int EVENTS = 12;
 
-  /** The most writes while a snapshot is awaited. */
-  private static final int SNAPSHOT_WRITES = 700;
-
   private static final int DENSE_MOVES = 8;
 
   private final StretchBuilder steps;
@@ -56,7 +51,15 @@ final class Walk {
   private final RandomGenerator random;
   private final List<Way> ways;
   private final List<Deviation> deviations;
+
+  /** The faults that leave a larger cluster with bare quorums. */
   private final List<Integer> spare;
+
+  /**
+   * Whether a turn removes two nodes, which stay connected to each other. Only then do successive
+   * quorums of five nodes share a single one.
+   */
+  private final boolean pairs;
 
   /** In percent: the turns with a restart of the voter and with a stutter, and one-way cuts. */
   private final int restarting;
@@ -97,22 +100,25 @@ final class Walk {
     this.server = server;
     this.random = random;
     this.ways = subset(List.of(Way.CUT, Way.CUT, Way.CUT, Way.PAUSE, Way.KILL, Way.POWER));
-    this.deviations = subset(List.of(Deviation.values()));
+    this.deviations = subset(Deviation.possible(steps));
     this.restarting = any(0, 0, 35, 70);
     this.stuttering = any(0, 0, 40);
     this.oneWay = any(0, 0, 0, 50);
     this.tails = subset(List.of(0, 1, 2, 9));
     this.gaps = any(List.of(0), List.of(0, 0, 60, 130));
     cues(keysPerLeader(any(2, 3, 4)), writes(any(1, 2)), IDLE_CLIENTS, SLOW_LINKS);
+    this.pairs = server.nodes() >= 5 && steps.canRemoveAny() && random.nextInt(3) > 0;
     List<Role> others =
-        IntStream.range(server.nodes() / 2 + 2, server.nodes()).mapToObj(Role::follower).toList();
-    this.spare = steps.remove(steps.prefer(Way.CUT), others);
+        IntStream.range(server.nodes() / 2 + (pairs ? 3 : 2), server.nodes())
+            .mapToObj(Role::follower)
+            .toList();
+    this.spare = steps.takeOut(Way.CUT, others);
   }
 
   /** Lets the idle nodes show their heartbeats, and then measures an election. */
   void election() {
     cues(percentOfElection(200));
-    out = steps.remove(steps.prefer(Way.CUT), LEADER);
+    out = steps.takeOut(Way.CUT, List.of(LEADER));
     cues(watch(Cue.NEVER), ONLY_READS, A_LEADER, LEADER_READ, writes(1), writes(1));
   }
 
@@ -121,19 +127,12 @@ final class Walk {
     int deviating = any(0, 25, 50, 75);
     boolean onlyLeaders = random.nextBoolean();
     if (server.compacts() && random.nextInt(16) == 0) {
-      begin(Occasion.SNAPSHOT, someEvent());
-      deviate(any(deviations), true);
-      // The writes have cost much, and an interrupted transfer is repeated.
-      for (int more = any(0, 1, 2); more > 0; more--) {
-        await(Moment.AFTERMATH);
-        deviate(any(deviations), false);
-      }
-      if (random.nextBoolean()) {
-        relyOnEach();
-      }
+      disturbedSnapshot();
+    } else if (random.nextInt(6) == 0) {
+      lostReply();
     }
     background();
-    int blackouts = steps.can(FaultKind.PARTITION_BRIDGE) ? any(0, 0, 0, 40) : 0;
+    int blackouts = steps.can(FaultKind.PARTITION_BRIDGE) && spare.isEmpty() ? any(0, 0, 0, 40) : 0;
     for (int move = any(3, 5, 7); move > 0; move--) {
       // Without an acknowledged write, there is nothing to lose.
       Moment moment = move % 4 == 0 ? Moment.WRITTEN : any(moments);
@@ -157,6 +156,25 @@ final class Walk {
     cues(lingering.isEmpty() ? List.of() : List.of(percentOfElection(10), writes(1), ALL_READ));
   }
 
+  private void disturbedSnapshot() {
+    begin(Occasion.SNAPSHOT, someEvent());
+    deviate(any(deviations), true);
+    // The writes have cost much, and an interrupted transfer is repeated.
+    for (int more = any(0, 1, 2); more > 0; more--) {
+      await(Moment.AFTERMATH);
+      deviate(any(deviations), false);
+    }
+    if (random.nextBoolean()) {
+      relyOnEach();
+    }
+  }
+
+  /** See {@link LostReply}. */
+  void lostReply() {
+    new LostReply(steps, server.nodes(), server.compacts(), random).write();
+    cues(keysPerLeader(2), IDLE_CLIENTS, SLOW_LINKS);
+  }
+
   /** Some faults matter only if they last for several moves. */
   private void background() {
     int drawn = random.nextInt(6);
@@ -172,7 +190,7 @@ final class Walk {
   /** One deviation at the event with this number, and then a quorum without the leader. */
   void single(Occasion occasion, int event, Deviation deviation) {
     begin(occasion, event);
-    deviate(deviation, false);
+    deviate(Deviation.possible(steps).contains(deviation) ? deviation : any(deviations), false);
     if (occasion == Occasion.SNAPSHOT || random.nextInt(3) == 0) {
       relyOnEach();
     }
@@ -205,9 +223,13 @@ final class Walk {
     out = List.of();
     lingering.forEach(steps::heal);
     lingering.clear();
-    for (Role absent : List.of(F1, F2)) {
+    steps.heal(spare);
+    int minority = (server.nodes() - 1) / 2;
+    for (int first : List.of(1, server.nodes() - minority)) {
       cues(SETTLED, IDLE_CLIENTS);
-      List<Integer> cut = steps.remove(steps.prefer(Way.CUT), absent);
+      List<Integer> cut =
+          steps.takeOut(
+              Way.CUT, IntStream.range(first, first + minority).mapToObj(Role::follower).toList());
       cues(writes(1));
       steps.heal(cut);
     }
@@ -219,7 +241,7 @@ final class Walk {
     switch (occasion) {
       case WRITE -> out = random.nextBoolean() ? remove(any(F1, F2)) : out;
       case ELECTION -> out = remove(LEADER);
-      case RESTART -> steps.heal(steps.remove(steps.prefer(Way.POWER, Way.KILL), any(LEADER, F1)));
+      case RESTART -> steps.heal(steps.takeOut(steps.crash(true), List.of(any(LEADER, F1))));
       case CATCH_UP, SNAPSHOT -> {
         List<Integer> absent = remove(any(LEADER, F1, F2));
         cues(unansweredWrites(any(0, 2)), A_LEADER, writes(3));
@@ -227,14 +249,14 @@ final class Walk {
           // A server may keep the log since several snapshots.
           cues(keysPerLeader(6));
           for (int snapshots = any(1, 2, 3); snapshots > 0; snapshots--) {
-            cues(compaction(SNAPSHOT_WRITES), writes(5));
+            cues(StretchBuilder.COMPACTION, writes(5));
           }
           cues(keysPerLeader(2), IDLE_CLIENTS, SLOW_LINKS);
         }
         steps.heal(absent);
         if (occasion == Occasion.SNAPSHOT && random.nextInt(3) == 0) {
           // The catch-up races with further writes and snapshots.
-          cues(compaction(SNAPSHOT_WRITES), keysPerLeader(2), IDLE_CLIENTS, SLOW_LINKS);
+          cues(StretchBuilder.COMPACTION, keysPerLeader(2), IDLE_CLIENTS, SLOW_LINKS);
         }
       }
     }
@@ -284,7 +306,7 @@ final class Walk {
     steps.heal(out);
     out = List.of();
     List<Integer> apart = steps.inject(FaultKind.PARTITION_BRIDGE, List.of(middle), Map.of());
-    List<Integer> absent = steps.remove(steps.prefer(any(Way.CUT, any(ways))), middle);
+    List<Integer> absent = steps.takeOut(any(Way.CUT, any(ways)), List.of(middle));
     cues(percentOfElection(any(90, 120, 200)));
     if (random.nextBoolean()) {
       steps.heal(apart);
@@ -300,9 +322,7 @@ final class Walk {
   /** Only the voter links the two quorums, so whatever it forgets is lost. */
   private void restartVoter() {
     for (int times = any(1, 1, 2); times > 0; times--) {
-      steps.heal(
-          steps.remove(
-              steps.can(Way.POWER) ? any(Way.POWER, Way.POWER, Way.KILL) : Way.KILL, VOTER));
+      steps.heal(steps.remove(steps.crash(random.nextInt(3) > 0), VOTER));
     }
   }
 
@@ -316,7 +336,13 @@ final class Walk {
 
   /** A cut holds the node's messages, or loses them. Some cuts leave one direction open. */
   private List<Integer> remove(Role victim) {
-    Way way = steps.prefer(any(ways));
+    if (!steps.canRemoveAny()) {
+      return steps.takeOut(any(ways), List.of(LEADER));
+    }
+    if (pairs) {
+      return steps.takeOut(any(ways), List.of(victim, victim.equals(VOTER) ? LEADER : VOTER));
+    }
+    Way way = steps.prefer(any(ways), List.of(victim));
     if (way == Way.CUT && steps.can(FaultKind.PARTITION_ONEWAY) && random.nextInt(100) < oneWay) {
       boolean inbound = random.nextInt(3) > 0;
       return server.datagrams() && random.nextBoolean()
@@ -349,19 +375,6 @@ final class Walk {
     }
     cues(deviation.end(random));
     steps.heal(faults);
-  }
-
-  /** Lets each node complete a bare quorum with one that is behind, and reads all keys there. */
-  void tour() {
-    cues(SWEEP);
-    for (int round = 1; round < server.nodes() - (spare.isEmpty() ? 0 : 2); round++) {
-      List<Integer> behind = steps.remove(steps.prefer(Way.CUT), F1);
-      steps.heal(out);
-      cues(A_LEADER, writes(1), A_LEADER, writes(1));
-      out = steps.remove(steps.prefer(Way.CUT), LEADER);
-      steps.heal(behind);
-      cues(A_LEADER, writes(1), SWEEP);
-    }
   }
 
   private void cues(Cue... more) {

@@ -46,7 +46,10 @@ public record Walks(List<String> kinds, Server server) {
     return write(number, random, Walk::dense);
   }
 
-  /** The stretch at this index among all single deviations at each event of each occasion. */
+  /**
+   * The stretch at this index among all single deviations at each event of each occasion. Another
+   * deviation replaces one that the kinds do not allow.
+   */
   public Stretch single(long number, int index, RandomGenerator random) {
     List<Deviation> deviations = List.of(Deviation.values());
     Deviation deviation = deviations.get(index % deviations.size());
@@ -58,16 +61,26 @@ public record Walks(List<String> kinds, Server server) {
     return write(number, random, walk -> walk.single(occasion, event, deviation));
   }
 
+  /**
+   * A write whose reply is lost, and a failover, a restart or a snapshot before its client retries.
+   * Some {@link #random} stretches begin with the same moves.
+   */
+  public Stretch lostReply(long number, RandomGenerator random) {
+    return write(number, random, Walk::lostReply);
+  }
+
   /** A run's last stretch, which exposes the damage that the others have left. */
   public Stretch tour(long number, RandomGenerator random) {
-    return write(number, random, Walk::tour);
+    StretchBuilder steps = new StretchBuilder(number, kinds, random);
+    Tour.write(steps, server.nodes);
+    return steps.build();
   }
 
   /** Only the steps of one deviation, to be inserted into a stretch. It may have none. */
   public Stretch deviation(long number, RandomGenerator random) {
     StretchBuilder steps = new StretchBuilder(number, kinds, random);
-    Deviation deviation =
-        List.of(Deviation.values()).get(random.nextInt(Deviation.values().length));
+    List<Deviation> possible = Deviation.possible(steps);
+    Deviation deviation = possible.get(random.nextInt(possible.size()));
     var _ = deviation.begin(steps, server.datagrams, random);
     steps.await(deviation.end(random));
     return steps.build();

@@ -274,7 +274,8 @@ public final class StretchSteps {
       case "sweep" -> "read all keys from the leader";
       case "watch" -> "watched for the nodes' event number " + number;
       case "compaction" -> "wrote until a node replaced a file";
-      case "keys", "lag", "event" -> "";
+      case "answers" -> "waited for the open writes to complete";
+      case "keys", "lag", "event", "patient" -> "";
       default -> "waited for the cue " + cue;
     };
   }

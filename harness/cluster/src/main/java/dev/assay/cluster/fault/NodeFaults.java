@@ -143,7 +143,8 @@ public final class NodeFaults implements FaultFamily {
     return down(action);
   }
 
-  private List<String> down(FaultAction action) {
+  /** The action's nodes that are not running now. */
+  public List<String> down(FaultAction action) {
     return named(action).stream()
         .filter(node -> node.running().isEmpty())
         .map(FaultyNode::name)

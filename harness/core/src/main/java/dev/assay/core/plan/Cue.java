@@ -31,6 +31,8 @@ public record Cue(Kind kind, int number) implements Condition {
   public static final Cue WRITE_BURST = new Cue(Kind.BURST, 0);
   public static final Cue SLOW_LINKS = new Cue(Kind.LAG, 0);
   public static final Cue SWEEP = new Cue(Kind.SWEEP, 0);
+  public static final Cue PATIENT = new Cue(Kind.PATIENT, 0);
+  public static final Cue ANSWERS = new Cue(Kind.ANSWERS, 0);
   public static final Cue EVENT = new Cue(Kind.EVENT, 0);
 
   /** The number of an event that does not come within a step. */
@@ -60,7 +62,9 @@ public record Cue(Kind kind, int number) implements Condition {
     EVENT(CueWaits::event, "Wait briefly for that event, and end the watch; needs virtual time"),
     COMPACTION(
         CueWaits::compaction,
-        "Write up to N times, until a node renames or deletes a file; needs virtual time");
+        "Write up to N times, until a node renames or deletes a file; needs virtual time"),
+    PATIENT(CueWaits::patient, "Leave the open writes their whole timeout, so clients can retry"),
+    ANSWERS(CueWaits::answers, "Wait until those writes have completed, while clients only read");
 
     private final CueWaits.Counted wait;
     private final boolean counted;

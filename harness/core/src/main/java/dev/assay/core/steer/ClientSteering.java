@@ -133,6 +133,9 @@ public final class ClientSteering implements Generator {
     /** Whether it may have a connection to a dead node, which would spoil its next write. */
     private boolean connected;
 
+    /** Whether its open write is not given up, however long it blocks. */
+    private boolean spared;
+
     private boolean checking;
     private long seenWrites;
 
@@ -211,6 +214,15 @@ public final class ClientSteering implements Generator {
     quotaNanos = nowNanos;
     wantedWrites = count;
     newWrites = 0;
+  }
+
+  /** Lets the clients retry the writes that are open now, until these time out. */
+  void spareOpenWrites() {
+    slots.forEach(slot -> slot.spared = slot.open != null && !reads.contains(slot.open.f()));
+  }
+
+  boolean hasSparedWrites() {
+    return slots.stream().anyMatch(slot -> slot.spared);
   }
 
   void blind(boolean tries) {
@@ -338,6 +350,7 @@ public final class ClientSteering implements Generator {
               : nowNanos
                   - (dropped ? Objects.requireNonNull(since) : Math.max(open.time(), changedNanos));
       if (open != null
+          && !slot.spared
           && Math.min(waited, nowNanos - slot.openingNanos)
               > (dropped || astray ? limit : patienceNanos) + extraNanos(slot, open)
           && (view.isLed() || !view.reportsRoles())
@@ -546,6 +559,7 @@ public final class ClientSteering implements Generator {
       startLatency.add(entry.time() - invoked.time());
     }
     slot.checking = false;
+    slot.spared = false;
     String answeredBy = Objects.requireNonNullElse(entry.answeredBy(), "");
     slot.answeredBy = answeredBy;
     if (ok) {

@@ -228,6 +228,23 @@ public final class CueWaits {
     };
   }
 
+  public static BooleanSupplier patient(Steering run) {
+    run.clients.spareOpenWrites();
+    return () -> true;
+  }
+
+  /** The operations' timeout ends it. A further write could hide that one was applied twice. */
+  public static BooleanSupplier answers(Steering run) {
+    run.clients.mix(Mix.READONLY);
+    return run.inTurn(
+        List.of(
+            () -> () -> run.isHurried() || !run.clients.hasSparedWrites(),
+            () -> {
+              run.clients.unread.changed();
+              return () -> true;
+            }));
+  }
+
   public static BooleanSupplier sweep(Steering run) {
     run.lag(0);
     run.clients.mix(Mix.READONLY);

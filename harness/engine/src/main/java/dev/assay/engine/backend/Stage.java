@@ -2,6 +2,8 @@ package dev.assay.engine.backend;
 
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.FailoverFaults;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.Plan;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
@@ -19,6 +21,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The cluster and the driver of one run. Used by the thread that opened it. */
 public interface Stage extends AutoCloseable {
@@ -71,7 +75,7 @@ public interface Stage extends AutoCloseable {
         replay ? MinorityFaults.NONE : MinorityFaults.of(spec.faults(), spec.nodeNames(), limit);
     Runner runner =
         new Runner(
-            parts.of(spec, plan, Shortlist.implied(words, spec.faults()), observing(sink)),
+            parts.of(spec, plan, optional(words, spec, plan), observing(sink)),
             parts.settings(),
             parts.steers() ? failover : null);
     List<String> kinds = spec.faultPolicy().swarm();
@@ -80,6 +84,23 @@ public interface Stage extends AutoCloseable {
     }
     execute(runner);
     return runner.plan();
+  }
+
+  /**
+   * The kinds that a run may do without if they find nothing to act on: those that only a group
+   * names, and those that only stretches use, whose steps get no second attempt.
+   */
+  private static Set<String> optional(List<String> words, RunSpec spec, List<PlannedFault> plan) {
+    Set<String> kinds = new TreeSet<>();
+    Plan.of(plan).faults().stream()
+        .collect(Collectors.groupingBy(Fault::kind))
+        .forEach((kind, faults) -> {
+          if (faults.stream().allMatch(fault -> fault.origin() instanceof Fault.InStretch)) {
+            kinds.add(kind);
+          }
+        });
+    kinds.addAll(Shortlist.implied(words, spec.faults()));
+    return kinds;
   }
 
   /** Stops the nodes. */

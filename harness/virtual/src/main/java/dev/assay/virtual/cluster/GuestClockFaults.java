@@ -58,9 +58,12 @@ final class GuestClockFaults implements FaultFamily {
 
   @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
-    List<String> down = processes.awaitRunning(action);
+    // The step of a stretch cannot wait for a restart, which is one of the later steps.
+    boolean hurried = action.parameters().containsKey(FaultAction.WAIT_MILLIS);
+    List<String> down = hurried ? processes.down(action) : processes.awaitRunning(action);
     if (!down.isEmpty()) {
-      return Evidence.skipped("not running: " + String.join(", ", down));
+      String why = "not running: " + String.join(", ", down);
+      return hurried ? Evidence.inapplicableNow(why) : Evidence.skipped(why);
     }
     Map<String, Long> before = new TreeMap<>();
     for (String node : action.nodes()) {

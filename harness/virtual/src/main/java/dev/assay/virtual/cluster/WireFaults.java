@@ -119,13 +119,20 @@ final class WireFaults implements FaultFamily, Traffic {
 
   /** Waits for a connection, since one that serves a single request lives under a millisecond. */
   private static Evidence reset(FaultAction action, List<Wire> wires) throws InterruptedException {
-    Deadline deadline = Deadline.in(RESET_WAIT);
+    Deadline deadline =
+        Deadline.in(
+            Duration.ofMillis(action.figure(FaultAction.WAIT_MILLIS, RESET_WAIT.toMillis())));
     long count;
     while ((count = wires.stream().mapToLong(Wire::reset).sum()) == 0 && !deadline.passed()) {
       Deadline.in(RESET_STEP).sleep();
     }
+    if (count == 0) {
+      return Evidence.inapplicableNow(
+          "there was no connection on the links (%s)"
+              .formatted(EvidenceText.links(action.links())));
+    }
     return new Evidence(
-        count > 0,
+        true,
         "%s ends of connections on the links (%s) were reset"
             .formatted(count, EvidenceText.links(action.links())),
         Map.of(LinkFaults.RESET_CONNECTIONS, count));

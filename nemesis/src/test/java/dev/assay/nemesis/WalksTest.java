@@ -1,0 +1,145 @@
+package dev.assay.nemesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.core.plan.Cue;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.FaultTarget;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.Role;
+import dev.assay.core.plan.Step;
+import dev.assay.core.plan.Stretch;
+import dev.assay.core.run.Seed;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class WalksTest {
+  private static final int DRAWS = 60;
+
+  private static Walks walks(String kinds, int nodes) {
+    return new Walks(Walks.usable(List.of(kinds.split(" "))), new Walks.Server(nodes, false, true));
+  }
+
+  private static List<Fault> faults(Stretch stretch) {
+    return new Plan(stretch.steps()).faults();
+  }
+
+  private static List<Role> roles(Fault fault) {
+    return ((FaultTarget.Current) fault.target()).roles();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pause partition, 3",
+    "pause partition, 5",
+    "pause, 3",
+    "pause, 5",
+    "kill, 3",
+    "kill, 5",
+    "power-loss, 3",
+    "kill-leader, 5",
+    "partition-leader kill, 4"
+  })
+  void everyStretchHasFaultsOfOnlyTheAllowedKindsOnNodesThatExist(String kinds, int nodes) {
+    Walks walks = walks(kinds, nodes);
+    Stretches chains = new Stretches(walks.kinds(), nodes, new Seed(1));
+    RandomGenerator random = new Seed(1).random();
+    List<Stretch> all = new ArrayList<>(List.of(walks.election(1, random), walks.tour(1, random)));
+    for (int at = 1; at <= DRAWS; at++) {
+      all.add(walks.random(at, random));
+      all.add(walks.dense(at, random));
+      all.add(walks.lostReply(at, random));
+      all.add(walks.single(at, random.nextInt(Walks.SINGLES), random));
+      all.add(chains.draw(at, at % 2 == 0));
+    }
+    for (Stretch stretch : all) {
+      assertThat(faults(stretch))
+          .as("%s", stretch)
+          .isNotEmpty()
+          .allMatch(fault -> walks.kinds().contains(fault.kind()))
+          .flatMap(WalksTest::roles)
+          .doesNotContain(Role.follower(nodes));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pause partition", "pause", "kill", "power-loss"})
+  void onlyDeviationsThatTheKindsAllowAreDrawn(String kinds) {
+    RandomGenerator random = new Seed(1).random();
+    for (int at = 1; at <= DRAWS; at++) {
+      assertThat(walks(kinds, 3).deviation(at, random).steps()).isNotEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"partition, 3", "partition, 5", "kill, 3", "pause, 5", "kill, 7"})
+  void theTourMakesEveryNodeLead(String kinds, int nodes) {
+    Majority cluster = new Majority(nodes, kinds.equals("partition"));
+    walks(kinds, nodes).tour(1, new Seed(1).random()).steps().forEach(cluster::take);
+    assertThat(cluster.swept).hasSize(nodes);
+  }
+
+  @Test
+  void someWalksOnFiveNodesRemoveTheLeaderTogetherWithAFollower() {
+    RandomGenerator random = new Seed(1).random();
+    assertThat(IntStream.range(1, DRAWS).mapToObj(at -> walks("partition", 5).random(at, random)))
+        .flatMap(WalksTest::faults)
+        .map(WalksTest::roles)
+        .contains(List.of(Role.LEADER, Role.VOTER), List.of(Role.follower(4)));
+  }
+
+  /** Nodes that elect, of those with the most writes, the one that led most recently. */
+  private static final class Majority {
+    private final List<Integer> succession = new ArrayList<>();
+    private final Map<Integer, List<Integer>> out = new HashMap<>();
+    private final Set<Integer> swept = new TreeSet<>();
+    private final boolean faultsStack;
+    private List<Integer> current;
+
+    Majority(int nodes, boolean faultsStack) {
+      IntStream.range(0, nodes).forEach(succession::add);
+      this.faultsStack = faultsStack;
+      this.current = List.copyOf(succession);
+    }
+
+    private boolean isIn(int node) {
+      return out.values().stream().noneMatch(nodes -> nodes.contains(node));
+    }
+
+    void take(Step step) {
+      step.conditions().forEach(condition -> await((Cue) condition));
+      if (step instanceof Step.Inject inject) {
+        out.put(
+            inject.fault().id(),
+            roles(inject.fault()).stream()
+                .map(role -> role.equals(Role.LEADER) ? 0 : role.name().charAt(1) - '0')
+                .map(succession::get)
+                .filter(node -> faultsStack || isIn(node))
+                .toList());
+      } else {
+        out.remove(Plan.faultOf(step));
+      }
+    }
+
+    private void await(Cue cue) {
+      List<Integer> in = succession.stream().filter(this::isIn).toList();
+      assertThat(2 * in.size()).isGreaterThan(succession.size());
+      Integer leader = in.stream().filter(current::contains).findFirst().orElseThrow();
+      succession.remove(/* element */ leader);
+      succession.addFirst(leader);
+      current = cue.kind() == Cue.Kind.WRITES ? in : current;
+      if (cue.equals(Cue.SWEEP)) {
+        swept.add(leader);
+      }
+    }
+  }
+}
