@@ -48,7 +48,10 @@ public final class NodeFaults implements FaultFamily {
 
   private static final String HELD = "linksHeld";
 
-  /** A hold ends only after the restart, so a node that needs a quorum to respond never would. */
+  /**
+   * A hold or a pause may end only after the restart, so a node that needs a quorum to respond
+   * never would.
+   */
   private static final Duration HELD_START = Duration.ofSeconds(1);
 
   private static final Duration BETWEEN_STARTS = Duration.ofMillis(200);
@@ -340,7 +343,7 @@ public final class NodeFaults implements FaultFamily {
       Life life = start.getValue();
       Deadline.Condition quorum =
           () ->
-              !(action.parameters().containsKey(HELD) && held.passed())
+              !(held.passed() && (action.parameters().containsKey(HELD) || pausesTakeQuorum(node)))
                   && majority.apply(node).holds();
       NodeHealth.Started came = NodeHealth.started(node, life, quorum, stalled);
       long millis = (MonotonicClock.nanos() - began) / 1_000_000;
@@ -387,6 +390,15 @@ public final class NodeFaults implements FaultFamily {
       }
     }
     return started;
+  }
+
+  private synchronized boolean pausesTakeQuorum(FaultyNode member) {
+    List<FaultyNode> group = member.groupAmong(nodes.values());
+    long awake =
+        group.stream()
+            .filter(node -> node.running().isPresent() && faults(paused, node.name()).isEmpty())
+            .count();
+    return 2 * awake <= group.size() && majorityRuns(member);
   }
 
   private boolean majorityRuns(FaultyNode member) {

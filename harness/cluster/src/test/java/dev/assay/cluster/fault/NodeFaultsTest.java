@@ -15,9 +15,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -198,18 +200,23 @@ class NodeFaultsTest {
   /** Ends the pretended processes with the status that a shell tells. */
   private static final class Killing implements ProcessControl {
     int statusAfterKill = 137;
+    private final Set<Life> stopped = new HashSet<>();
 
     @Override
     public void signal(Signal signal, Collection<? extends Life> lives) {
       int status = signal == Signal.KILL ? statusAfterKill : 143;
       if (signal == Signal.KILL || signal == Signal.TERM) {
         lives.forEach(life -> ((PretendedNode.Lived) life).end(status));
+      } else if (signal == Signal.STOP) {
+        stopped.addAll(lives);
+      } else {
+        stopped.removeAll(lives);
       }
     }
 
     @Override
     public Held look(Life life) {
-      return new Held(0, 1, "in state T");
+      return new Held(stopped.contains(life) ? 1 : 0, 1, "in state T");
     }
   }
 
@@ -237,6 +244,18 @@ class NodeFaultsTest {
     Evidence cut = damage.inject(on(3, ActionKind.TRUNCATE, "n1"));
     assertThat(cut.proof()).startsWith("n1 has only one log file, wal,");
     assertThat(cut.wasSkipped()).isTrue();
+  }
+
+  @Test
+  void aRestartDoesNotWaitForAQuorumThatIsPaused() throws Exception {
+    FaultAction kill = on(1, ActionKind.KILL, "n1");
+    assertThat(faults.inject(kill).proven()).isTrue();
+    assertThat(faults.inject(on(2, ActionKind.KILL, "n3")).proven()).isTrue();
+    assertThat(faults.inject(on(3, ActionKind.PAUSE, "n2")).proven()).isTrue();
+    node("n1").awaitQuorum();
+    Evidence healed = faults.heal(kill);
+    assertThat(healed.proven()).as(healed.proof()).isTrue();
+    assertThat(healed.proof()).contains("cannot respond until");
   }
 
   @Test
