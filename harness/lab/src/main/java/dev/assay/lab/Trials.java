@@ -86,11 +86,12 @@ public final class Trials {
     this.began = began;
   }
 
-  /** The same loop with a part of the budget. Cancelling either cancels both. */
+  /** The same loop with a part of the remaining budget. Cancelling either cancels both. */
   public Trials share(int percent) {
-    Trials part = new Trials(threads, budget.dividedBy(100).multipliedBy(percent), nanos, began);
+    Duration later = budget.minusNanos(elapsedNanos()).multipliedBy(100 - percent).dividedBy(100);
+    Trials part = new Trials(threads, budget.minus(later), nanos, began);
     part.cancelled = cancelled;
-    return part;
+    return budget.equals(UNLIMITED) ? this : part;
   }
 
   /** Until the result is closed, Ctrl-C cancels and the process waits for the caller to finish. */

@@ -91,4 +91,19 @@ final class TrialsTest {
         .hasMessage("disk full");
     assertThat(finished).isTrue();
   }
+
+  @Test
+  void aShareEndsEarlierAndIsCancelledWithTheWhole() {
+    long[] clock = {0};
+    Trials whole = new Trials(1, Duration.ofNanos(120), () -> clock[0]);
+    clock[0] = 20;
+    Trials half = whole.share(50);
+    clock[0] = 69;
+    assertThat(half.over()).isFalse();
+    clock[0] = 70;
+    assertThat(half.over()).isTrue();
+    assertThat(whole.over()).isFalse();
+    whole.cancel();
+    assertThat(half.cancelled()).isTrue();
+  }
 }

@@ -7,11 +7,9 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.core.runner.OperationChoice;
 import dev.assay.engine.RunResult;
-import dev.assay.engine.Variation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +17,20 @@ import org.jspecify.annotations.Nullable;
  * A run that has the violation.
  *
  * @param evidence the counterexample's entries; empty if the violation has none
- * @param run null if it ran in memory
+ * @param operations on virtual time, the names of those that it sent, as in {@link OperationChoice}
+ * @param run null unless the oracle has its files
  */
 public record Failure(
-    Variant variant, List<Entry> history, List<Entry> evidence, @Nullable RunResult run) {
+    Variant variant,
+    List<Entry> history,
+    List<Entry> evidence,
+    List<String> operations,
+    @Nullable RunResult run) {
+  /** A run without files. */
+  public Failure(Variant variant, List<Entry> history, List<Entry> evidence) {
+    this(variant, history, evidence, List.of(), null);
+  }
+
   public ShrinkCandidate candidate() {
     return variant.candidate();
   }
@@ -34,10 +42,9 @@ public record Failure(
         .toList();
   }
 
-  /** On virtual time, the names of those operations, as in {@link OperationChoice}. */
-  List<String> operations() {
-    Variation sent = run == null ? variant.variation() : Variation.of(run.description().hosted());
-    return Objects.requireNonNullElse(sent.operations(), List.of());
+  /** Whether an entry belongs to an operation of the counterexample. */
+  boolean shows(Entry entry) {
+    return evidence.stream().anyMatch(it -> it.op() == entry.op());
   }
 
   /**
@@ -46,6 +53,17 @@ public record Failure(
    */
   long shownMillis() {
     return evidence.stream().mapToLong(Entry::time).max().orElse(0) / 1_000_000;
+  }
+
+  /** Whether a node has exited by itself, or has not started again. */
+  boolean hasExit() {
+    List<Entry> starts = Events.of(history, Events.STARTED).toList();
+    return Events.of(history, Events.DIED)
+        .anyMatch(death ->
+            !Boolean.TRUE.equals(Events.fields(death).get("provoked"))
+                || starts.stream()
+                    .noneMatch(
+                        it -> it.actor().equals(death.actor()) && it.index() > death.index()));
   }
 
   /** The stretches that began before the counterexample was complete, in order. */
@@ -64,7 +82,8 @@ public record Failure(
 
   /** A smaller candidate that sends the same operations. */
   Variant with(ShrinkCandidate smaller) {
-    if (!variant.omits()) {
+    List<String> chosen = variant.variation().operations();
+    if (chosen == null) {
       return new Variant(smaller);
     }
     // A run numbers its faults anew, in the order of the plan.
@@ -83,7 +102,6 @@ public record Failure(
       }
     }
     return new Variant(smaller)
-        .sending(
-            operations().stream().map(it -> OperationChoice.withoutSteps(it, removed)).toList());
+        .sending(chosen.stream().map(it -> OperationChoice.withoutSteps(it, removed)).toList());
   }
 }

@@ -2,7 +2,6 @@ package dev.assay.lab.shrink;
 
 import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.Events;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
@@ -10,16 +9,22 @@ import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.RunSpec;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The passes that remove a run's stretches, faults, time, clients and operations. */
 public final class Passes {
-  /** In the order of their use. Stretches and faults come first, since they shorten the run. */
+  /** The guesses that are cheaper than a repetition of the original. */
+  public static final List<Reducer.Pass> GUESSES = List.of(Passes::suspects, Passes::prefix);
+
+  /**
+   * On real time, in the order of their use. Stretches and faults come first, since they shorten
+   * the run.
+   */
   static final List<Reducer.Pass> USUAL =
       List.of(Passes::stretches, Passes::faults, Passes::time, Passes::clients, Passes::rate);
 
@@ -34,38 +39,65 @@ public final class Passes {
   /** The first fault needs some earlier operations to act on. */
   private static final long LEAD_MILLIS = 1_000;
 
+  /** A reader can follow this many faults, so fewer are not worth further seeds. */
+  private static final int FEW_FAULTS = 5;
+
+  private static final int MOST_SEEDS = 8;
+
   private Passes() {}
 
   /**
-   * Guesses the few stretches that suffice. The cause is mostly in a suspect stretch, or shortly
-   * before. The first stretch measures an election, and the last one exposes damage.
+   * Guesses the few stretches that suffice, and tries them on a fresh cluster. The cause is mostly
+   * in a suspect stretch, or shortly before.
    */
-  public static void suspects(Reducer reducer) throws IOException, InterruptedException {
+  static void suspects(Reducer reducer) throws IOException, InterruptedException {
     Failure best = reducer.best();
-    List<Long> all = best.candidate().stretches();
-    if (all.isEmpty()) {
-      return;
-    }
     List<Long> begun = best.begunStretches();
-    List<Long> suspects = SuspectStretches.of(best.history(), best.evidence());
-    ShrinkCandidate timed = best.candidate().withoutStretches(all);
-    if (suspects.isEmpty() && !timed.plan().isEmpty() && reducer.adopt(earlier(timed))) {
+    List<Long> found = SuspectStretches.of(best.history(), best.evidence());
+    if (begun.isEmpty() || (found.isEmpty() && adoptTimed(reducer))) {
       return;
     }
-    suspects = suspects.isEmpty() && !begun.isEmpty() ? List.of(begun.getLast()) : suspects;
+    List<Long> suspects = found.isEmpty() ? List.of(begun.getLast()) : found;
+    List<Long> first = suspects.subList(0, 1);
+    if (!reducer.isVirtual()) {
+      adoptAny(reducer, List.of(first, List.of(suspects.getLast()), suspects));
+      return;
+    }
+    // The first stretch measures an election for the cues, and the last one exposes damage.
+    List<Long> all = best.candidate().stretches();
     List<List<Long>> guesses = new ArrayList<>();
-    suspects.forEach(each -> guesses.add(List.of(each)));
-    guesses.add(suspects);
-    if (reducer.isVirtual() && !suspects.isEmpty()) {
+    guesses.add(first);
+    guesses.add(List.of(all.getFirst(), suspects.getFirst(), suspects.getLast()));
+    guesses.add(near(begun, suspects.getFirst(), 1));
+    if (suspects.size() > 1) {
       guesses.add(List.of(all.getFirst(), suspects.getFirst(), all.getLast()));
+      guesses.add(List.of(all.getFirst(), suspects.getLast()));
     }
-    boolean found = adoptAny(reducer, guesses);
-    for (int length = 2; !found && length < begun.size() && reducer.isVirtual(); length *= 2) {
-      found = adoptAny(reducer, List.of(begun.subList(begun.size() - length, begun.size())));
+    boolean adopted = adoptAny(reducer, guesses);
+    for (int reach = 2; !adopted && reach <= begun.size() / 4; reach *= 2) {
+      adopted = adoptAny(reducer, List.of(near(begun, suspects.getFirst(), reach)));
     }
-    if (!found && (timed.plan().isEmpty() || !reducer.adopt(earlier(timed)))) {
-      var _ = adoptAny(reducer, List.of(begun));
+  }
+
+  /** The first and the last stretch, and those within this distance of the suspect. */
+  private static List<Long> near(List<Long> all, long suspect, int reach) {
+    int at = all.indexOf(suspect);
+    List<Long> near = new ArrayList<>(List.of(all.getFirst(), all.getLast()));
+    near.addAll(all.subList(Math.max(0, at - reach), Math.min(all.size(), at + reach + 1)));
+    return near;
+  }
+
+  /** Tries the timed faults alone, and then the stretches up to the violation. */
+  static void prefix(Reducer reducer) throws IOException, InterruptedException {
+    if (!adoptTimed(reducer)) {
+      adoptAny(reducer, List.of(reducer.best().begunStretches()));
     }
+  }
+
+  private static boolean adoptTimed(Reducer reducer) throws IOException, InterruptedException {
+    List<Long> all = reducer.candidate().stretches();
+    ShrinkCandidate timed = reducer.candidate().withoutStretches(all);
+    return !all.isEmpty() && !timed.plan().isEmpty() && reducer.adopt(earlier(timed));
   }
 
   /** Tries only these stretches. On real time, each shows a violation only sometimes. */
@@ -82,10 +114,15 @@ public final class Passes {
     return reducer.adoptFirst(variants) >= 0;
   }
 
+  /** The stretch in which the violation showed can go only with its faults, in the next pass. */
   public static void stretches(Reducer reducer) throws IOException, InterruptedException {
     reducer.minimize(
-        best -> best.candidate().stretches().size() < 2 ? List.of() : best.candidate().stretches(),
-        (List<Long> some) -> reducer.best().with(reducer.candidate().withoutStretches(some)));
+        best -> {
+          List<Long> others = new ArrayList<>(best.candidate().stretches());
+          best.begunStretches().reversed().stream().limit(1).forEach(others::remove);
+          return others;
+        },
+        some -> reducer.best().with(reducer.candidate().withoutStretches(some)));
   }
 
   /** Removes the timed faults that follow the violation, and then any that can go. */
@@ -104,11 +141,22 @@ public final class Passes {
     reducer.minimize(Passes::removable, some -> reducer.best().with(without(reducer, some)));
   }
 
+  /**
+   * On virtual time, a removal may hide the violation only with one seed. While many faults remain,
+   * this pass therefore tries more and more seeds.
+   */
+  static void faultsWithSeeds(Reducer reducer) throws IOException, InterruptedException {
+    for (int seeds = 2; seeds <= MOST_SEEDS && !reducer.best().variant().omits(); seeds *= 2) {
+      reducer.minimize(
+          best -> best.candidate().plan().size() > FEW_FAULTS ? removable(best) : List.of(),
+          (List<Integer> some) -> new Variant(without(reducer, some)),
+          seeds);
+    }
+  }
+
   /** Without the step that blocks a disk call, a crash would hit that call only by chance. */
   private static List<Integer> removable(Failure best) {
-    boolean exited =
-        Events.of(best.history(), Events.DIED)
-            .anyMatch(death -> !Boolean.TRUE.equals(Events.fields(death).get("provoked")));
+    boolean exited = best.hasExit();
     return best.candidate().plan().stream()
         .filter(fault -> !exited || !fault.parameters().containsKey(FaultAction.AT))
         .map(PlannedFault::id)
@@ -182,10 +230,9 @@ public final class Passes {
   static void operations(Reducer reducer, List<String> reads)
       throws IOException, InterruptedException {
     Failure best = reducer.best();
-    Set<Long> shown = best.evidence().stream().map(Entry::op).collect(Collectors.toSet());
     List<String> keys = best.evidence().stream().map(it -> "" + it.key()).toList();
     long end = best.evidence().stream().mapToLong(Entry::index).max().orElse(Long.MAX_VALUE);
-    Predicate<Entry> evidence = it -> shown.contains(it.op());
+    Predicate<Entry> evidence = best::shows;
     Predicate<Entry> ofKeys = it -> it.index() < end && keys.contains("" + it.key());
     Predicate<Entry> writes = it -> it.index() < end && !reads.contains(it.f());
     var _ =
@@ -193,13 +240,16 @@ public final class Passes {
             Stream.of(evidence, evidence.or(writes), evidence.or(writes).or(ofKeys))
                 .map(kept -> sending(best, names(best, kept)))
                 .toList());
-    reducer.minimize(
-        Failure::operations,
-        some -> {
-          List<String> rest = new ArrayList<>(reducer.best().operations());
-          rest.removeAll(Set.copyOf(some));
-          return sending(reducer.best(), rest);
-        });
+    reducer.minimize(Failure::operations, some -> omitting(reducer.best(), some));
+  }
+
+  /** The counterexample's operations are probably needed, so they are omitted only one by one. */
+  private static Variant omitting(Failure run, List<String> some) {
+    Set<String> omitted = new HashSet<>(some);
+    if (some.size() > 1) {
+      names(run, run::shows).forEach(omitted::remove);
+    }
+    return sending(run, run.operations().stream().filter(it -> !omitted.contains(it)).toList());
   }
 
   private static Variant sending(Failure run, List<String> names) {

@@ -16,6 +16,9 @@ import java.util.function.Function;
  * and the {@link Oracle} executes them. The result does not depend on the number of threads.
  */
 public final class Reducer {
+  /** A pass gets this much of the remaining time, so that the later ones have a turn too. */
+  private static final int PASS_PERCENT = 70;
+
   private final Oracle oracle;
   private final Trials trials;
 
@@ -23,6 +26,7 @@ public final class Reducer {
   private final Map<Variant, Integer> tried = new HashMap<>();
 
   private final Failure original;
+  private Trials ofPass;
   private Failure best;
   private ShrinkCandidate withAllOperations;
   private boolean reproduced;
@@ -44,6 +48,7 @@ public final class Reducer {
     this.reproduced = reproduced;
     this.oracle = oracle;
     this.trials = trials;
+    this.ofPass = trials;
   }
 
   /** The smallest run that has failed, or else the original. */
@@ -73,32 +78,46 @@ public final class Reducer {
     return oracle.isVirtual();
   }
 
-  /** Whether no further variant is tried. */
-  private boolean isOver() {
-    return trials.over() || runs >= oracle.mostRuns();
+  /** Whether no further variant is tried within this budget. */
+  private boolean isOver(Trials budget) {
+    return budget.over() || runs >= oracle.mostRuns();
   }
 
   /**
-   * Applies the {@code first} pass, whose variants are cheaper than the original. Only if none of
-   * them fails, the original is repeated; and only if that fails, the other passes follow.
+   * Applies the {@code guesses} until one makes the run smaller. If none does, it repeats the
+   * original. Only if a run has failed by then, the other passes follow.
    */
-  public void reduce(Pass first, List<Pass> passes) throws IOException, InterruptedException {
-    first.apply(this);
+  public void reduce(List<Pass> guesses, List<Pass> passes)
+      throws IOException, InterruptedException {
+    for (Pass guess : guesses) {
+      if (best.variant().equals(original.variant())) {
+        apply(guess);
+      }
+    }
     if (!reproduced && !reproduces()) {
       return;
     }
-    for (Variant before = null; !best.variant().equals(before); ) {
-      before = best.variant();
+    while (!complete && !isOver(trials)) {
+      Variant before = best.variant();
+      boolean ended = true;
       for (Pass pass : passes) {
-        pass.apply(this);
+        ended &= apply(pass);
       }
+      complete = ended && best.variant().equals(before);
     }
-    complete = !isOver();
+  }
+
+  /** Returns whether the pass has ended within its share of the budget. */
+  private boolean apply(Pass pass) throws IOException, InterruptedException {
+    ofPass = trials.share(PASS_PERCENT);
+    pass.apply(this);
+    return !isOver(ofPass);
   }
 
   /** The original gets one attempt even after the budget, so that there is a run to report. */
   private boolean reproduces() throws IOException, InterruptedException {
     Variant variant = original.variant();
+    ofPass = trials;
     if (trials.over() && !trials.cancelled()) {
       runs++;
       return adopts(oracle.run(variant));
@@ -116,20 +135,25 @@ public final class Reducer {
    * the index of that variant, or -1.
    */
   int adoptFirst(List<Variant> variants) throws IOException, InterruptedException {
+    return adoptFirst(variants, 1);
+  }
+
+  private int adoptFirst(List<Variant> variants, int effort)
+      throws IOException, InterruptedException {
     List<Attempt> due = new ArrayList<>();
     for (Variant each : new LinkedHashSet<>(variants)) {
       int most = reproduced && each.equals(best.variant()) ? 0 : oracle.attempts(each, best);
-      for (int number = tried.getOrDefault(each, 0); number < most; number++) {
+      for (int number = tried.getOrDefault(each, 0); number < most * effort; number++) {
         due.add(new Attempt(each, number));
       }
     }
-    if (due.isEmpty() || isOver()) {
+    if (due.isEmpty() || isOver(ofPass)) {
       return -1;
     }
     due.sort(Comparator.comparingInt(Attempt::number));
     int before = runs;
     Optional<Optional<Failure>> hit =
-        trials.first(
+        ofPass.first(
             due.size(),
             at -> run(due.get(at.intValue())),
             Optional::isPresent,
@@ -159,7 +183,14 @@ public final class Reducer {
    */
   <T> void minimize(Function<Failure, List<T>> items, Function<List<T>, Variant> without)
       throws IOException, InterruptedException {
-    for (int size = Math.ceilDiv(items.apply(best).size(), 2); size > 0 && !isOver(); ) {
+    minimize(items, without, 1);
+  }
+
+  /** The same with {@code effort} times the usual attempts. */
+  <T> void minimize(
+      Function<Failure, List<T>> items, Function<List<T>, Variant> without, int effort)
+      throws IOException, InterruptedException {
+    for (int size = Math.ceilDiv(items.apply(best).size(), 2); size > 0 && !isOver(ofPass); ) {
       for (int end = items.apply(best).size(); end > 0; ) {
         List<T> all = items.apply(best);
         end = Math.min(end, all.size());
@@ -167,7 +198,7 @@ public final class Reducer {
         for (int to = end; to > 0; to -= size) {
           variants.add(without.apply(all.subList(Math.max(0, to - size), to)));
         }
-        int hit = adoptFirst(variants);
+        int hit = adoptFirst(variants, effort);
         end = hit < 0 ? 0 : end - (hit + 1) * size;
       }
       size = size == 1 ? 0 : Math.ceilDiv(Math.min(size, items.apply(best).size()), 2);

@@ -165,7 +165,7 @@ public record Reduction(Trials trials, Path out, RunListener listener, Consumer<
                 ? stored
                 : stored.withPlan(RecordedRun.replayed(stored, history, run.judgement())));
     return new Failure(
-        variant, history, RunFindings.violations(run.judgement()).getFirst().evidence(), null);
+        variant, history, RunFindings.violations(run.judgement()).getFirst().evidence());
   }
 
   private Reducer reduced(RecordedRun run, Wanted wanted, ExactRuns runs, Trials within)
@@ -183,7 +183,7 @@ public record Reduction(Trials trials, Path out, RunListener listener, Consumer<
     TestSetup.of(spec).requireReady(spec);
     Reducer reducer = new Reducer(original, false, oracle, within);
     try {
-      reducer.reduce(Passes::suspects, passes);
+      reducer.reduce(Passes.GUESSES, passes);
     } catch (InterruptedRunException _) {
       trials.cancel();
     }

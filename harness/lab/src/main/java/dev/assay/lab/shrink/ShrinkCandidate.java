@@ -11,7 +11,6 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.TestSetup;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -46,14 +45,12 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
 
   /** Only these stretches. They run once, and are then repeated until this time limit. */
   ShrinkCandidate keeping(List<Long> numbers, long millis) {
-    return new ShrinkCandidate(
-        spec.withTimeLimitMillis(millis), inStretches(plan, numbers::contains));
+    List<PlannedFault> kept = inStretches(Plan.of(plan).stored(), numbers::contains);
+    return new ShrinkCandidate(spec.withTimeLimitMillis(millis), kept);
   }
 
   ShrinkCandidate withoutStretches(List<Long> numbers) {
-    List<PlannedFault> kept = new ArrayList<>(plan);
-    kept.removeAll(new HashSet<>(inStretches(plan, numbers::contains)));
-    return new ShrinkCandidate(spec, kept);
+    return without(inStretches(plan, numbers::contains).stream().map(PlannedFault::id).toList());
   }
 
   /**

@@ -10,8 +10,11 @@ import java.util.function.Consumer;
 
 /** On virtual time, one run decides a variant. A further attempt therefore has another seed. */
 record VirtualOracle(ExactRuns runs, Wanted wanted, Consumer<String> progress) implements Oracle {
-  /** Removing stretches changes all later timing, so it is worth this many seeds. */
+  /** A fresh cluster changes all timing, so a guess is worth up to this many seeds. */
   private static final int SEEDS = 4;
+
+  /** A long guess gets fewer seeds, so that all its attempts have about this many stretches. */
+  private static final int STRETCHES = 10;
 
   @Override
   public Optional<Failure> run(Variant variant) throws IOException, InterruptedException {
@@ -20,14 +23,12 @@ record VirtualOracle(ExactRuns runs, Wanted wanted, Consumer<String> progress) i
 
   @Override
   public int attempts(Variant variant, Failure best) {
-    if (variant.omits()) {
+    if (variant.omits() || best.run() != null) {
       return 1;
     }
     // Faults that the original drew as it went may act a little differently as a fixed plan.
-    boolean large =
-        best.run() == null
-            || variant.candidate().stretches().size() < best.candidate().stretches().size();
-    return large ? SEEDS : 1;
+    int stretches = variant.equals(best.variant()) ? 0 : variant.candidate().stretches().size();
+    return Math.clamp(STRETCHES / Math.max(1, stretches), 1, SEEDS);
   }
 
   @Override
@@ -53,7 +54,8 @@ record VirtualOracle(ExactRuns runs, Wanted wanted, Consumer<String> progress) i
   /** The clients stay, and some of them send nothing. */
   List<Reducer.Pass> passes(Workload workload) {
     List<Reducer.Pass> passes =
-        new ArrayList<>(List.of(Passes::stretches, Passes::faults, Passes::time));
+        new ArrayList<>(
+            List.of(Passes::stretches, Passes::faults, Passes::faultsWithSeeds, Passes::time));
     // A stall is the absence of successful operations, which omitting them would fake.
     if (workload.abilities().contains(Workload.Ability.STRETCHES)
         && !wanted.guarantee().equals("progress")) {

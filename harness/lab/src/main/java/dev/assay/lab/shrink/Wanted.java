@@ -3,8 +3,10 @@ package dev.assay.lab.shrink;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.engine.Run;
+import dev.assay.engine.Variation;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.lab.RunFindings;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -32,8 +34,10 @@ record Wanted(String guarantee, Predicate<Run.Checked> same) {
 
   /** Empty unless this run of the variant has the violation. */
   Optional<Failure> failure(Variant variant, Run.Checked run) {
+    List<String> sent = Variation.of(run.result().description().hosted()).operations();
+    List<String> names = sent == null ? List.of() : sent;
     return in(run.result().judgement())
         .filter(_ -> same.test(run))
-        .map(it -> new Failure(variant, run.history(), it.evidence(), run.result()));
+        .map(it -> new Failure(variant, run.history(), it.evidence(), names, run.result()));
   }
 }

@@ -1,8 +1,12 @@
 /**
- * Makes a failing run, real or simulated, smaller. {@code Shrinker} searches, {@code ShrinkRuns}
- * executes its candidates. A candidate <em>fails</em> if one of a few attempts shows the anomaly of
- * the original. One that did not fail may still be able to, so the result is small but not minimal.
- * (Zeller and Hildebrandt, <em>Simplifying and isolating failure-inducing input</em>, TSE 2002.)
+ * Makes a failing run smaller, in any hosting. {@code Reduction} is the entry point. One {@code
+ * Reducer} applies a list of {@code Passes}, and an {@code Oracle} executes their variants. A
+ * variant <em>fails</em> if one of its attempts shows the violation. One that did not fail may
+ * still be able to, so the result is small but need not be the smallest. (Zeller and Hildebrandt,
+ * <em>Simplifying and isolating failure-inducing input</em>, TSE 2002.)
+ *
+ * <p>On virtual time, the result also gets a {@code FindingArchive}, and {@code MomentSearch} finds
+ * its deciding moment.
  */
 @NullMarked
 package dev.assay.lab.shrink;

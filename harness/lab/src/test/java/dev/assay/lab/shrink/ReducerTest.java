@@ -63,7 +63,7 @@ class ReducerTest {
             double rate = form.spec().rate() == 0 ? 100 : Math.min(100, form.spec().rate());
             int operations = (int) (rate * form.spec().timeLimitMillis() / 1_000);
             List<Entry> history = Collections.nCopies(operations, operation);
-            return Optional.of(new Failure(variant, history, evidence, null))
+            return Optional.of(new Failure(variant, history, evidence))
                 .filter(_ -> fails.test(form));
           }
 
@@ -79,10 +79,10 @@ class ReducerTest {
         };
     // Each run takes one nanosecond of the budget.
     Trials trials = new Trials(1, Duration.ofNanos(budget), tried::size);
-    Failure first = new Failure(new Variant(original), List.of(), List.of(), null);
+    Failure first = new Failure(new Variant(original), List.of(), List.of());
     Reducer reducer = new Reducer(first, false, oracle, trials);
     repeated = false;
-    reducer.reduce(Passes::suspects, Passes.USUAL);
+    reducer.reduce(Passes.GUESSES, Passes.USUAL);
     return reducer;
   }
 

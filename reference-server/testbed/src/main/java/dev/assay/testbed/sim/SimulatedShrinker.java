@@ -76,7 +76,7 @@ public record SimulatedShrinker(String anomaly, Simulation.Inside inside, Consum
     ShrinkCandidate original = new ShrinkCandidate(failed.spec(), failed.plan());
     var oracle = new SimulatedShrinker(anomaly, inside, progress);
     var reducer = new Reducer(failure(new Variant(original), failed), true, oracle, trials);
-    reducer.reduce(Passes::suspects, PASSES);
+    reducer.reduce(Passes.GUESSES, PASSES);
     return new Shrunk(
         anomaly,
         original,
@@ -89,7 +89,7 @@ public record SimulatedShrinker(String anomaly, Simulation.Inside inside, Consum
 
   /** A broken invariant has no counterexample. */
   private static Failure failure(Variant variant, Simulation.Result run) {
-    return new Failure(variant, run.history(), RunResult.evidence(run.judgement()), null);
+    return new Failure(variant, run.history(), RunResult.evidence(run.judgement()));
   }
 
   @Override
