@@ -153,6 +153,18 @@ class LauncherTest {
   }
 
   @Test
+  void onlyALongSearchGetsTheOptimisingCompiler() throws IOException, InterruptedException {
+    assertThat(exit(launch("explore"))).isZero();
+    for (String budget : List.of("29m", "600s", "30m", "2h")) {
+      assertThat(exit(launch("explore", "--time-budget=" + budget))).isZero();
+    }
+    assertThat(Files.readAllLines(folder.resolve("java")))
+        .filteredOn(line -> line.contains("Main explore"))
+        .map(line -> line.contains("TieredStopAtLevel"))
+        .containsExactly(true, true, true, false, false);
+  }
+
+  @Test
   void aJvmStartFailureIsReportedWithItsReasonAndIsNotAViolation()
       throws IOException, InterruptedException {
     assertThat(exit(launch("check", "violated"))).isEqualTo(1);

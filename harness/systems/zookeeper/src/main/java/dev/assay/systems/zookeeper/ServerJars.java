@@ -1,5 +1,6 @@
 package dev.assay.systems.zookeeper;
 
+import dev.assay.core.run.JvmFlags;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,6 +101,20 @@ record ServerJars(List<Path> all) {
 
   String classPath() {
     return all.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+  }
+
+  /**
+   * The options for the launcher's class-data archive, which lies beside the jars' folder. Java
+   * ignores an archive of other jars.
+   */
+  List<String> archiveOptions() {
+    Path archive = all.getFirst().resolve("../../zookeeper.jsa").normalize();
+    if (!Files.isRegularFile(archive)) {
+      return List.of();
+    }
+    List<String> options = JvmFlags.of("trained");
+    options.add("-XX:SharedArchiveFile=" + archive);
+    return options;
   }
 
   /** Writes a quiet logging configuration to the node's folder; returns its JVM options. */
