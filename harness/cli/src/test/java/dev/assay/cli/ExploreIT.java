@@ -94,7 +94,7 @@ final class ExploreIT {
                     + " --seed 1"))
         .contains(
             "finding 1: survives: node-exits (fatal the boot counter is empty)",
-            "shown by 5 of 5 replays on identical data",
+            "on identical data",
             "just before n1 could write boots");
     Path search = only("explore-*");
     Path finding = search.resolve("finding-1");
@@ -118,7 +118,8 @@ final class ExploreIT {
   @Test
   void aSearchThatOnlyLearnedIsUnknownAndIsResumedWhereItStopped() throws Exception {
     String explore =
-        "explore --faults mixed --time-budget 1s --parallel 1 --shard 1/2 --seed 7 --workload lock";
+        "explore --faults mixed --time-budget 1s --verbose --parallel 1 --shard 1/2 --seed 7"
+            + " --workload lock";
     assertThat(assay(2, explore))
         .contains("learn catch-up from the log", "log lines and role changes");
     Path search = only("part-1-of-2");

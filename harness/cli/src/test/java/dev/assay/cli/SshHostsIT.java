@@ -478,7 +478,10 @@ final class SshHostsIT {
   @Test
   @Tag("slow")
   void aSuiteAfterASearchCopiesNothingAndConnectsOnce() throws Exception {
-    assertThat(assay(2, "explore --hosts h3 --faults kill,disk-slow --time-budget 1s --seed 1"))
+    assertThat(
+            assay(
+                2,
+                "explore --verbose --hosts h3 --faults kill,disk-slow --time-budget 1s --seed 1"))
         .containsPattern("valid +learn");
     assertThat(assay(64, "suite --hosts h3 --parallel 2")).contains("with --hosts, --parallel");
     Path files = hosts().home("h3").resolve(".assay/10.45.0.13/files");

@@ -10,13 +10,13 @@ import java.util.TreeMap;
  * The text of one fault: its kind, start and duration in milliseconds, and {@code name=value}
  * pairs. List elements are joined by plus signs.
  */
-final class FaultLine {
+public final class FaultLine {
   private static final long MILLI = 1_000_000;
 
   private FaultLine() {}
 
   /** Throws {@link IllegalArgumentException}, which names the malformed part. */
-  static PlannedFault parse(String text) {
+  public static PlannedFault parse(String text) {
     String[] words = text.split("\\s+", -1);
     Arguments.refuse(words.length < 3, "expected KIND START_MS DURATION_MS, not '" + text + "'");
     Map<String, Object> parameters = new TreeMap<>();
@@ -30,6 +30,17 @@ final class FaultLine {
     }
     return new PlannedFault(
         0, words[0], millis(words[1]) * MILLI, millis(words[2]) * MILLI, parameters);
+  }
+
+  /** The line that {@link #parse} reads as this fault. */
+  public static String text(PlannedFault fault) {
+    StringBuilder line = new StringBuilder(fault.kind());
+    line.append(' ').append(fault.atNanos() / MILLI);
+    line.append(' ').append(fault.durationNanos() / MILLI);
+    for (String name : fault.parameters().keySet()) {
+      line.append(' ').append(name).append('=').append(String.join("+", fault.texts(name)));
+    }
+    return line.toString();
   }
 
   private static Object value(String text) {

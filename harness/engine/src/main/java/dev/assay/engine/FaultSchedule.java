@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * syntax of {@link FaultLine}. The format is described in {@code docs/explore.md}.
  */
 public final class FaultSchedule {
-  private static final int MOST_BYTES = 1 << 16;
+  public static final int MOST_BYTES = 1 << 16;
 
   private static final long TAIL_MILLIS = 500;
   private static final String CALL = "(create|write|sync|rename|truncate|delete):[\\w.*?-]+";

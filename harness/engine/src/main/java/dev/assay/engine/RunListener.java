@@ -43,6 +43,14 @@ public interface RunListener {
     return false;
   }
 
+  /** Called when the cluster has started and the clients begin their work. Must not block. */
+  default void mainPhaseBegan() {}
+
+  /** Whether a run on virtual time should end at once, as after Ctrl-C. Polled very often. */
+  default boolean cancelled() {
+    return false;
+  }
+
   /** Whether the cluster stays up after a run, until the program is interrupted. */
   default boolean keep() {
     return false;

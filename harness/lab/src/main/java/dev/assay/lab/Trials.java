@@ -54,7 +54,7 @@ public final class Trials {
   private final Duration budget;
   private final LongSupplier nanos;
   private final long began;
-  private AtomicBoolean cancelled = new AtomicBoolean();
+  private final AtomicBoolean cancelled;
 
   /** One unit of work, usually one run. An exception ends the loop and reaches its caller. */
   public interface Trial<T, R> {
@@ -71,15 +71,18 @@ public final class Trials {
         threads,
         budget,
         new Stopwatch()::nanos,
-        -Collections.min(List.of(spent, budget.dividedBy(2))).toNanos());
+        -Collections.min(List.of(spent, budget.dividedBy(2))).toNanos(),
+        new AtomicBoolean());
   }
 
   /** Measures the budget on the clock {@code nanos}, which is read on any thread. */
   public Trials(int threads, Duration budget, LongSupplier nanos) {
-    this(threads, budget, nanos, nanos.getAsLong());
+    this(threads, budget, nanos, nanos.getAsLong(), new AtomicBoolean());
   }
 
-  private Trials(int threads, Duration budget, LongSupplier nanos, long began) {
+  private Trials(
+      int threads, Duration budget, LongSupplier nanos, long began, AtomicBoolean cancelled) {
+    this.cancelled = cancelled;
     this.threads = threads;
     this.budget = budget;
     this.nanos = nanos;
@@ -89,9 +92,14 @@ public final class Trials {
   /** The same loop with a part of the remaining budget. Cancelling either cancels both. */
   public Trials share(int percent) {
     Duration later = budget.minusNanos(elapsedNanos()).multipliedBy(100 - percent).dividedBy(100);
-    Trials part = new Trials(threads, budget.minus(later), nanos, began);
-    part.cancelled = cancelled;
-    return budget.equals(UNLIMITED) ? this : part;
+    return budget.equals(UNLIMITED)
+        ? this
+        : new Trials(threads, budget.minus(later), nanos, began, cancelled);
+  }
+
+  /** A loop with its own threads and a budget from now on. Cancelling either loop ends both. */
+  public Trials nested(int ownThreads, Duration ownBudget) {
+    return new Trials(ownThreads, ownBudget, nanos, nanos.getAsLong(), cancelled);
   }
 
   /** Until the result is closed, Ctrl-C cancels and the process waits for the caller to finish. */

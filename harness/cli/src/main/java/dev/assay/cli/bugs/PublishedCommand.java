@@ -9,7 +9,7 @@ import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.UsageException;
 import dev.assay.lab.Trials;
-import dev.assay.lab.explore.Lanes;
+import dev.assay.lab.explore.budget.Parallelism;
 import dev.assay.lab.published.PublishedBug;
 import dev.assay.lab.published.Releases;
 import dev.assay.lab.published.Reproducer;
@@ -95,11 +95,13 @@ final class PublishedCommand extends Subcommand.WithJson {
             + " --explore to reproduce the bugs with their fault schedules");
     int code = ExitCode.VALID;
     for (PublishedBug bug : searched) {
-      Lanes lanes = Lanes.ofMachine();
-      Trials trials = new Trials(lanes.most(), budget == null ? Duration.ofMinutes(20) : budget);
+      Parallelism parallelism = Parallelism.ofMachine();
+      Trials trials =
+          new Trials(parallelism.most(), budget == null ? Duration.ofMinutes(20) : budget);
       try (Interruption interruption = trials.cancelOnInterrupt()) {
         Optional<Reproduction.Run> run =
-            runner.explore(bug, seed, trials, lanes, new ExploreProgress(DataLimit.configured()));
+            runner.explore(
+                bug, seed, trials, parallelism, new ExploreProgress(DataLimit.configured(), false));
         long millis = run.map(Reproduction.Run::millis).orElse(trials.elapsedNanos() / 1_000_000);
         print(bug, run.isPresent(), millis);
         code = run.isPresent() ? code : ExitCode.UNKNOWN;

@@ -19,8 +19,9 @@ import dev.assay.lab.Trials;
 import dev.assay.lab.explore.ExploreFiles;
 import dev.assay.lab.explore.Explorer;
 import dev.assay.lab.explore.HostingChoice;
-import dev.assay.lab.explore.Lanes;
-import dev.assay.lab.explore.Target;
+import dev.assay.lab.explore.Journal;
+import dev.assay.lab.explore.budget.Parallelism;
+import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.suite.Waivers;
 import dev.assay.report.suite.ExploreTable;
 import dev.assay.report.suite.Part;
@@ -68,6 +69,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
   @Option(names = "--no-chains")
   private boolean noChains;
 
+  @Option(names = "--verbose")
+  private boolean verbose;
+
   @Option(names = "--parallel")
   private @Nullable Integer parallel;
 
@@ -93,8 +97,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         "the search chooses the timing of faults: omit --steady-partitions, --fault-duration and"
             + " --fault-interval");
     Shard.requireSeed(shard, seed);
-    Long earlier = resume == null ? null : ExploreFiles.seed(resume);
-    long from = givenOrRandom(seed == null ? earlier : seed);
+    Journal.Head earlier = resume == null ? null : Journal.Head.in(resume);
+    long from =
+        givenOrRandom(seed == null && earlier != null ? Long.valueOf(earlier.seed()) : seed);
     RunSpec place = request(target.cluster).place().withSeed(from);
     Waivers waivers =
         waiverFile == null
@@ -102,9 +107,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
             : Waivers.read(waiverFile, WorkloadCatalog.of(place.own().plugin()).names());
     boolean movable =
         target.cluster == null
-            && (resume == null
-                || ExploreFiles.usedNamespaces(resume)
-                || ExploreFiles.choseVirtualTime(resume));
+            && (earlier == null || earlier.usedNamespaces() || earlier.choseVirtualTime());
     Target asked =
         adjusted(
             movable
@@ -114,13 +117,14 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     Stopwatch begun = new Stopwatch();
     HostingChoice choice = hosting(asked);
 
-    Lanes usual = choice.target().isDeterministic() ? Lanes.ofCores() : Lanes.ofMachine();
+    Parallelism usual =
+        choice.target().isDeterministic() ? Parallelism.ofCores() : Parallelism.ofMachine();
     return explore(
         asked,
         choice,
         Duration.ofMillis(begun.millis()),
         waivers,
-        parallel != null || target.sharesMachines() ? Lanes.exactly(atOnce) : usual);
+        parallel != null || target.sharesMachines() ? Parallelism.exactly(atOnce) : usual);
   }
 
   /** Without {@code --cluster}, the start date is meant for a move to virtual time. */
@@ -130,7 +134,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     if (cluster == null) {
       request.startDate = null;
     } else if (request.startDate == null && resume != null && cluster.equals(StartDate.CLUSTER)) {
-      request.startDate = ExploreFiles.startDate(resume);
+      request.startDate = Journal.startDate(resume);
     }
     return request;
   }
@@ -176,7 +180,11 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
   }
 
   private int explore(
-      Target asked, HostingChoice choice, Duration controls, Waivers waivers, Lanes lanes)
+      Target asked,
+      HostingChoice choice,
+      Duration controls,
+      Waivers waivers,
+      Parallelism parallelism)
       throws IOException, InterruptedException {
     Target explored = choice.target();
     long from = asked.place().seed();
@@ -198,10 +206,11 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     why.forEach(line -> notice(line));
     Duration startup =
         Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()).minus(controls);
-    Trials trials = new Trials(lanes.most(), budget, controls);
+    Trials trials = new Trials(parallelism.most(), budget, controls);
     try (Interruption _ = trials.cancelOnInterrupt()) {
-      var progress = new ExploreProgress(dataLimit());
-      ExploreTable table = explorer.run(trials, startup, lanes, mostFindings, progress, _ -> {});
+      var progress = new ExploreProgress(dataLimit(), verbose);
+      var limits = new Explorer.Limits(trials, startup, parallelism, mostFindings);
+      ExploreTable table = explorer.run(limits, progress, _ -> {});
       print(table, files.page());
       int code = ExitCode.of(table.overall());
       var cases = table.cases().stream().map(each -> linked(each, part, files.page())).toList();
@@ -234,6 +243,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
                 finding.related().stream()
                     .map(each -> Map.of("why", each.why(), "finding", json(each.finding())))
                     .toList()));
+    fields.put("source", finding.source());
     Optional.ofNullable(finding.realTime()).ifPresent(real -> fields.put("realTime", real));
     return fields;
   }
@@ -267,6 +277,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
             each.number(), TerminalText.line(other.why()));
         evidence(other.finding(), "    ");
       }
+    }
+    if (table.findings().isEmpty()) {
+      table.reachedLines().forEach(line -> text.println(TerminalText.line(line)));
     }
     table.notes().forEach(text::println);
     text.printf("%nreport: %s%nagain:  %s%n", page, table.command());

@@ -27,8 +27,16 @@ public final class DiskPlayback implements AutoCloseable {
   private final Deque<Stamped> last = new ArrayDeque<>();
   private @Nullable Stamped next;
 
-  /** A call of the node as {@code at=} names it, and the time at which it took effect. */
-  public record Call(long nanos, String name) {}
+  /**
+   * A call of the node as {@code at=} names it, and the time at which it took effect.
+   *
+   * @param newName the pattern of a renamed file's new name; empty for other calls, or if unknown
+   */
+  public record Call(long nanos, String name, String newName) {
+    public Call(long nanos, String name) {
+      this(nanos, name, "");
+    }
+  }
 
   /**
    * A whole journal without its data.
@@ -62,10 +70,10 @@ public final class DiskPlayback implements AutoCloseable {
             && NamedCalls.CALLS.contains(call.kind().word)
             && !BackingFolder.isHidden(call.name())
             && calls.size() < MOST_CALLS) {
-          String file = call.name().substring(call.name().lastIndexOf('/') + 1);
-          String name = call.kind().word + ":" + patterns.computeIfAbsent(file, CallLog::pattern);
+          String name = call.kind().word + ":" + pattern(call.name(), patterns);
           if (calls.isEmpty() || !calls.getLast().name().equals(name)) {
-            calls.add(new Call(each.nanos(), name));
+            String newName = call.kind() == Kind.RENAME ? pattern(call.other(), patterns) : "";
+            calls.add(new Call(each.nanos(), name, newName));
           }
           if (call.kind() == Kind.WRITE) {
             long pages =
@@ -79,6 +87,10 @@ public final class DiskPlayback implements AutoCloseable {
       }
     }
     return new Outline(calls, end, mapped, straddling);
+  }
+
+  private static String pattern(String path, Map<String, String> known) {
+    return known.computeIfAbsent(path.substring(path.lastIndexOf('/') + 1), CallLog::pattern);
   }
 
   /** Applies the calls that took effect before this instant. */

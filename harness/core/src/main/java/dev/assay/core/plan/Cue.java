@@ -122,8 +122,12 @@ public record Cue(Kind kind, int number) implements Condition {
     return new Cue(Kind.COMPACTION, mostWrites);
   }
 
-  boolean needsEvents() {
-    return kind == Kind.WATCH || kind == Kind.EVENT || kind == Kind.COMPACTION;
+  public boolean needsEvents() {
+    return isOfWatch() || kind == Kind.COMPACTION;
+  }
+
+  boolean isOfWatch() {
+    return kind == Kind.WATCH || kind == Kind.EVENT;
   }
 
   public String text() {

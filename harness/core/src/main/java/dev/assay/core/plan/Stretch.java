@@ -18,6 +18,25 @@ public record Stretch(long number, List<Step> steps) {
     Stretch draw(long number, boolean slowRestarts);
   }
 
+  /**
+   * Inserts a deviation before the step with this index. The deviation waits for that step's cues,
+   * but only until the event with this number.
+   */
+  public Stretch deviating(int index, int event, Stretch deviation) {
+    if (deviation.steps.isEmpty()) {
+      return this;
+    }
+    List<Condition> cues = new ArrayList<>(steps.get(index).conditions());
+    cues.removeIf(each -> each instanceof Cue cue && cue.isOfWatch());
+    cues.addFirst(Cue.watch(event));
+    cues.add(Cue.EVENT);
+    List<Step> all = executed(0, 0);
+    List<Step> inserted = deviation.executed(0, new Plan(steps).faults().size());
+    inserted.set(0, inserted.getFirst().when(cues));
+    all.addAll(index, inserted);
+    return new Stretch(number, new Stretch(number, all).executed(0, 0));
+  }
+
   /** Its steps for one execution, which begins at this time and numbers its faults from an id. */
   public List<Step> executed(long atNanos, int firstId) {
     List<Integer> ids = new Plan(steps).faults().stream().map(Fault::id).toList();

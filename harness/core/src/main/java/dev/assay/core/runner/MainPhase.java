@@ -293,7 +293,7 @@ final class MainPhase {
     Steering cues = Objects.requireNonNull(steering);
     Map<String, Object> pace = Objects.requireNonNull(stretches).summary();
     if (plan.needsEvents()) {
-      cues.events().reached().addTo(pace);
+      cues.events().traits().addTo(pace);
     }
     journal.event(Events.PACE, pace);
     cues.stop();

@@ -4,7 +4,6 @@ import dev.assay.core.fault.Activity;
 import dev.assay.core.view.ClusterView;
 import dev.assay.core.view.Elections;
 import dev.assay.core.view.Reachability;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +30,6 @@ public final class NodeEvents {
   private static final long LONGEST_PERIOD_NANOS = 1_100_000_000;
 
   private static final int MOST_SHAPES = 20_000;
-  private static final int MOST_EVENTS = 20_000;
-  private static final int MOST_PAIRS = 2_000;
 
   private final ClusterView view;
   private final Elections elections;
@@ -41,7 +38,7 @@ public final class NodeEvents {
   private final Set<Integer> routine = new TreeSet<>();
   private final LongSupplier operations;
   private final Map<String, String> lastPeers = new TreeMap<>();
-  private final List<Placed> seen = new ArrayList<>();
+
   private final Runnable occurred;
   private String actor = "";
   private String peer = "";
@@ -50,10 +47,8 @@ public final class NodeEvents {
   private long missedCompactions;
   private boolean datagrams;
 
-  /** The steps that have completed, and the events since the last of them. */
+  /** The steps that have completed. */
   private int steps;
-
-  private int sinceStep;
 
   /** The events that a watch still waits for; -1 if none is set. */
   private int left = -1;
@@ -61,8 +56,6 @@ public final class NodeEvents {
   private record Source(String node, String peer, int shape) {}
 
   private record Last(long nanos, long causes, int repetitions) {}
-
-  private record Placed(Activity activity, int step, int event) {}
 
   /** {@code operations} counts the clients' invocations. */
   NodeEvents(ClusterView view, Elections elections, LongSupplier operations, Runnable occurred) {
@@ -74,7 +67,6 @@ public final class NodeEvents {
 
   void stepCompleted() {
     steps++;
-    sinceStep = 0;
   }
 
   /** Watches for the event with this number, counted from now. */
@@ -117,10 +109,7 @@ public final class NodeEvents {
     if (line) {
       return false;
     }
-    sinceStep++;
-    if (seen.size() < MOST_EVENTS) {
-      seen.add(new Placed(activity, steps, sinceStep));
-    }
+
     if (activity.isMessage()) {
       lastPeers.put(activity.node(), activity.peer());
       lastPeers.put(activity.peer(), activity.node());
@@ -174,18 +163,7 @@ public final class NodeEvents {
         .toList();
   }
 
-  /** Uses the shapes as they are now, when most is known of them. */
-  public Reached reached() {
-    Map<Integer, Reached.Pair> pairs = new LinkedHashMap<>();
-    Map<String, Integer> previous = new TreeMap<>();
-    for (Placed each : seen) {
-      int shape = shapes.of(each.activity);
-      Integer before = previous.put(each.activity.node(), shape);
-      int hash = 1_000_003 * (before == null ? 0 : before) + shape;
-      if (pairs.size() < MOST_PAIRS) {
-        pairs.putIfAbsent(hash, new Reached.Pair(hash, each.step, each.event));
-      }
-    }
-    return new Reached(List.copyOf(pairs.values()), compactions, missedCompactions, datagrams);
+  public NodeTraits traits() {
+    return new NodeTraits(compactions, missedCompactions, datagrams);
   }
 }

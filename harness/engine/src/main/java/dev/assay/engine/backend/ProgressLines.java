@@ -55,6 +55,11 @@ final class ProgressLines implements HistorySink {
   @Override
   public synchronized void append(Entry entry) {
     progress.seen(entry);
+    if (entry.type() == EntryType.EVENT
+        && entry.f().equals(Events.PHASE)
+        && "main".equals(entry.value())) {
+      listener.mainPhaseBegan();
+    }
     Map<?, ?> fields = Events.fields(entry);
     if (entry.actor() instanceof Actor.Nemesis
         && entry.type() == EntryType.INFO

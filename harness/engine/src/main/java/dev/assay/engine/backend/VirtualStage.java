@@ -90,12 +90,13 @@ final class VirtualStage implements Stage {
     CompletableFuture<VirtualStage> done = new CompletableFuture<>();
     try (Interruption interruption = Interruption.watch()) {
       interruption.then(() -> abandoned.set(true));
+      BooleanSupplier cancelled = () -> abandoned.get() || recording.listener().cancelled();
       Thread driver =
           Thread.ofPlatform()
               .name("virtual-driver")
               .daemon()
               .uncaughtExceptionHandler((_, failure) -> done.completeExceptionally(failure))
-              .start(() -> drive(recording, setting, variation, abandoned::get, done));
+              .start(() -> drive(recording, setting, variation, cancelled, done));
       try {
         // The kernel's watchdog and the runner's deadlines bound this.
         driver.join();

@@ -10,43 +10,57 @@ import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.Run;
+import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.lab.ResultFiles;
+import dev.assay.lab.explore.trial.Shape;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Two runs with one seed on virtual time. They pass if their hashes are equal, and each needs less
- * processor time than it is estimated to last on real time. On a busy machine, both grow.
+ * Two short runs with one seed on virtual time. They pass if their hashes are equal, and if the
+ * running cluster is not too slow there. The time of its start does not count against that, because
+ * long trials spread it.
  */
 record ControlRuns(Target target) {
   private static final int RUNS = 2;
 
   /** The time before, during and after a node's outage. */
-  private static final long PHASE_MILLIS = 3_000;
+  private static final long PHASE_MILLIS = 1_000;
 
-  /** On real time, a cluster's start, its first election and the final reads take about this. */
-  private static final long FRAME_MILLIS = 3_000;
+  private static final long RATE = 20;
 
-  private static final long REAL_MILLIS = 3 * PHASE_MILLIS + FRAME_MILLIS;
-  private static final int BUSY_FACTOR = 2;
+  /** The processor time that a run may take after its start. */
+  private static final long MOST_RUNNING_MILLIS = 12_000;
+
+  /** A start that takes more processor time is slow. */
+  private static final long SLOW_START_MILLIS = 4_000;
+
   private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final Duration SAMPLE = Duration.ofMillis(400);
+  private static final Duration SAMPLE = Duration.ofMillis(200);
 
   /** {@code text} is a clause for the user. */
-  record Result(boolean passed, String text) {}
+  record Result(boolean passed, boolean slowStart, String text) {
+    static Result failed(String text) {
+      return new Result(false, false, text);
+    }
+  }
 
   /** {@code trouble} is empty if the run has a verdict that is not about the emulation. */
   record Control(String hash, String trouble) {}
@@ -72,22 +86,23 @@ record ControlRuns(Target target) {
       throws IOException, InterruptedException {
     ProcessorTime used = new ProcessorTime();
     Stopwatch wall = new Stopwatch();
+    CountDownLatch starting = new CountDownLatch(RUNS);
     List<Future<Control>> runs =
         IntStream.range(0, RUNS)
-            .mapToObj(at -> threads.submit(() -> control(folder.resolve("" + at))))
+            .mapToObj(at -> threads.submit(() -> control(folder.resolve("" + at), starting)))
             .toList();
     threads.shutdown();
     boolean ended;
     long millis;
-    long limit;
+    long startMillis = 0;
     do {
+      boolean started = starting.getCount() == 0;
       ended = threads.awaitTermination(SAMPLE.toMillis(), TimeUnit.MILLISECONDS);
       millis = used.millis() / RUNS;
-      limit = limitMillis(millis, wall.millis());
-    } while (!ended && millis <= limit && wall.millis() < LIMIT.toMillis());
-    if (!ended && millis <= limit) {
-      return new Result(
-          false,
+      startMillis = started ? startMillis : millis;
+    } while (!ended && !isTooSlow(startMillis, millis) && wall.millis() < LIMIT.toMillis());
+    if (!ended && !isTooSlow(startMillis, millis)) {
+      return Result.failed(
           "the control runs on virtual time did not end within " + LIMIT.toMinutes() + " minutes");
     }
     List<Control> controls = new ArrayList<>();
@@ -96,56 +111,71 @@ record ControlRuns(Target target) {
         if (run.exceptionNow() instanceof InterruptedRunException interrupted) {
           throw interrupted;
         }
-        return new Result(
-            false,
+        return Result.failed(
             "a control run on virtual time failed: " + ErrorText.message(run.exceptionNow()));
       }
       controls.add(run.resultNow());
     }
-    return result(controls, millis, limit);
+    return result(controls, startMillis, millis);
   }
 
-  /** A busy machine, on which the controls wait for a processor, slows real time down too. */
-  static long limitMillis(long processorMillis, long wallMillis) {
-    return Math.clamp(
-        REAL_MILLIS * wallMillis / Math.max(1, processorMillis),
-        REAL_MILLIS,
-        BUSY_FACTOR * REAL_MILLIS);
+  /** One node starts a second time, which may take as long as the first start of all. */
+  private static boolean isTooSlow(long startMillis, long millis) {
+    return millis > 2 * startMillis + MOST_RUNNING_MILLIS;
   }
 
-  /** {@code controls} is empty if they were cut short, after {@code millis} each. */
-  static Result result(List<Control> controls, long millis, long limit) {
-    String real = "an estimated " + limit / 1_000 + " s on real time";
-    if (controls.isEmpty() || millis > limit) {
-      return new Result(false, "virtual time is slower, for a control run that takes " + real);
+  /** {@code controls} is empty if they were cut short. The times are processor time per run. */
+  static Result result(List<Control> controls, long startMillis, long millis) {
+    if (controls.isEmpty() || isTooSlow(startMillis, millis)) {
+      return Result.failed(
+          "virtual time is slower: after its start, a control run of a few seconds took over %d s of processor time"
+              .formatted(MOST_RUNNING_MILLIS / 1_000));
     }
     for (Control each : controls) {
       if (!each.trouble.isEmpty()) {
-        return new Result(false, "a control run on virtual time had no verdict: " + each.trouble);
+        return Result.failed("a control run on virtual time had no verdict: " + each.trouble);
       }
     }
     if (controls.stream().map(Control::hash).distinct().count() > 1) {
-      return new Result(false, "two control runs with one seed differed on virtual time");
+      return Result.failed("two control runs with one seed differed on virtual time");
     }
     return new Result(
         true,
+        startMillis > SLOW_START_MILLIS,
         String.format(
             Locale.ROOT,
-            "two control runs agreed, and each took %.1f s of processor time instead of %s",
-            millis / 1e3,
-            real));
+            "two control runs agreed, and each took %.1f s of processor time",
+            millis / 1e3));
   }
 
-  private Control control(Path out) throws IOException, InterruptedException {
-    Script script =
-        Script.of(target.basicWorkload())
-            .work(PHASE_MILLIS)
-            .begin(FaultKind.KILL.word(), target.roles(false).subList(0, 1))
-            .work(PHASE_MILLIS)
-            .end()
+  /** The outage is a kill if that is allowed, since a restart needs the most of the emulation. */
+  private Trial trial() {
+    Trial start =
+        Trial.of(target.basicWorkload())
+            .with(new Shape(null, null, RATE, null, null))
             .work(PHASE_MILLIS);
-    TestDefinition test = TestSetup.define(target.run(script, target.place().seed()));
-    RunResult run = Run.trial(test, out, _ -> {}, false).result();
+    return Stream.of(FaultKind.KILL, FaultKind.PARTITION_ONE, FaultKind.PAUSE)
+        .filter(target::can)
+        .findFirst()
+        .map(kind -> start.begin(kind, target.roles(false).subList(0, 1)).work(PHASE_MILLIS).end())
+        .orElse(start)
+        .work(PHASE_MILLIS);
+  }
+
+  private Control control(Path out, CountDownLatch starting)
+      throws IOException, InterruptedException {
+    TestDefinition test = TestSetup.define(target.run(trial(), target.place().seed()));
+    RunListener listener =
+        new RunListener() {
+          @Override
+          public void notice(String line) {}
+
+          @Override
+          public void mainPhaseBegan() {
+            starting.countDown();
+          }
+        };
+    RunResult run = Run.trial(test, out, listener, false).result();
     Judgement judgement = run.judgement();
     return new Control(
         RunSpecJson.read(run.files().run()).hosted().getOrDefault(RunDescription.HASH, ""),

@@ -4,6 +4,7 @@ import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.ErrorText;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
+import dev.assay.lab.explore.trial.Target;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,16 +45,22 @@ public record HostingChoice(Target target, String why) {
     ControlRuns.Result controls = new ControlRuns(virtual).run(out);
     return controls.passed()
         ? new HostingChoice(
-            virtual.sharing(real),
-            "Trials use virtual time, and some real time: " + controls.text() + ".")
+            virtual.sharing(real, controls.slowStart()),
+            (controls.slowStart()
+                    ? "The protocol search uses virtual time, and the short trials real time,"
+                        + " because the nodes start slowly: "
+                    : "Trials use virtual time, and some real time: ")
+                + controls.text()
+                + ".")
         : stay(real, controls.text());
   }
 
   /** The choice of a search that is resumed. */
   public static HostingChoice resumed(Target real, Move move, Path folder) throws IOException {
-    return ExploreFiles.choseVirtualTime(folder)
+    Journal.Head head = Journal.Head.in(folder);
+    return head.choseVirtualTime()
         ? new HostingChoice(
-            move.toVirtualTime().sharing(real),
+            move.toVirtualTime().sharing(real, Boolean.TRUE.equals(head.slowStart())),
             "Trials use virtual time, and some real time, as before.")
         : stay(real, "the search began there");
   }

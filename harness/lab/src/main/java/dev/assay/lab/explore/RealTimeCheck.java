@@ -2,30 +2,37 @@ package dev.assay.lab.explore;
 
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.plan.Condition;
 import dev.assay.core.plan.Cue;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.FaultTarget;
 import dev.assay.core.plan.Role;
+import dev.assay.core.plan.Step;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.Backend;
+import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.StalledRunException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Descriptions;
-import dev.assay.lab.explore.Findings.Finding;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.lab.Trials;
+import dev.assay.lab.explore.finding.Finding;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
 import dev.assay.report.suite.ExploreTable.OnRealTime;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.BiConsumer;
 
 /**
  * Runs the faults of a finding from virtual time once on real time. The result never changes the
@@ -33,20 +40,42 @@ import java.util.stream.Stream;
  */
 record RealTimeCheck(TrialRunner virtual) {
   /** No further check starts once those of a search have taken this long. */
-  static final long MOST_MILLIS = 120_000;
+  private static final long MOST_MILLIS = 120_000;
 
   private static final List<Role> OF_EVENT = List.of(Role.ACTOR, Role.PEER, Role.OTHER);
-  private static final String EVENT_CUE = "event|(watch|compaction):.*";
 
-  static OnRealTime notTried(String why) {
+  /** Tries those of the findings that are from virtual time. */
+  void tryAll(
+      List<Finding> findings,
+      Trials loop,
+      SearchListener listener,
+      BiConsumer<Finding, OnRealTime> done)
+      throws IOException, InterruptedException {
+    Stopwatch watch = new Stopwatch();
+    for (Finding each : findings.stream().filter(it -> it.smallest().isExact()).toList()) {
+      OnRealTime result = notTried("the other findings took the time for that");
+      if (!loop.cancelled() && watch.millis() < MOST_MILLIS) {
+        listener.announce(
+            "after the search: trying the faults of finding " + each.number() + " on real time");
+        try {
+          result = of(each);
+        } catch (InterruptedRunException _) {
+          loop.cancel();
+        }
+      }
+      done.accept(each, loop.cancelled() ? notTried("the search was interrupted") : result);
+    }
+  }
+
+  private static OnRealTime notTried(String why) {
     return new OnRealTime("not-tried", "not tried, because " + why, "");
   }
 
-  OnRealTime of(Finding finding) throws IOException, InterruptedException {
+  private OnRealTime of(Finding finding) throws IOException, InterruptedException {
     if (finding.ofState()) {
       return notTried("its crash state was computed from the disks of virtual time");
     }
-    Script found = finding.smallest.job().script();
+    Trial found = finding.smallest().job().trial();
     try {
       Target real = realTarget(found);
       Set<String> lacking = new TreeSet<>(found.kinds());
@@ -55,7 +84,7 @@ record RealTimeCheck(TrialRunner virtual) {
         return notTried("it lacks " + String.join(", ", lacking) + " here");
       }
       if (!real.watchesDisks()
-          && found.steps().stream().anyMatch(it -> it.parameters().containsKey(FaultAction.AT))) {
+          && found.faults().stream().anyMatch(it -> it.parameters().containsKey(FaultAction.AT))) {
         return notTried("disk calls cannot be observed there without FUSE");
       }
       TrialRunner runner =
@@ -65,64 +94,64 @@ record RealTimeCheck(TrialRunner virtual) {
               virtual.states(),
               virtual.waivers(),
               virtual.listener(),
-              _ -> {});
+              _ -> {},
+              () -> false);
       Job job =
           new Job(
               Purpose.REPLAY,
               translated(found, real.roles(false)),
-              finding.number,
+              finding.number(),
               true,
               null,
               null);
-      return result(finding, runner.run(job, real.place().seed(), new Stopwatch()));
+      return result(finding, runner.run(job, real.place().seed(), new Stopwatch()).orElseThrow());
     } catch (UsageException | EnvironmentException | StalledRunException refused) {
       return notTried(ErrorText.message(refused));
     }
   }
 
-  private Target realTarget(Script script) throws IOException {
+  private Target realTarget(Trial trial) throws IOException {
     Target target = virtual.target();
     if (target.hasTwoHostings()) {
-      return target.hosting(script.onRealTime());
+      return target.hosting(trial.onRealTime());
     }
     Backend real =
         Backends.NAMESPACE.unavailable().isEmpty() ? Backends.NAMESPACE : Backends.PROCESS;
     RunSpec place = target.place().withCluster(real.name()).withStartDate("");
     Descriptions.of(place.own()).ifPresent(it -> Descriptions.requireCluster(it, real.name()));
-    return Target.of(place, List.of(script.workload()), List.of("all"));
+    return Target.of(place, List.of(trial.workload()), List.of("all"));
   }
 
   /**
    * Real time shows no single events, so their cues go, and the nodes of an event become the first
    * of the {@code roles}. Stretches are repeated, since each shows a violation only sometimes.
    */
-  static Script translated(Script script, List<String> roles) {
-    Script plain =
-        script.withSteps(
-            script.steps().stream()
-                .map(step -> step.with(translated(step.parameters(), roles), step.phase()))
-                .toList());
+  static Trial translated(Trial trial, List<String> roles) {
+    Trial plain =
+        trial
+            .with(trial.shape().onRealTime())
+            .withSteps(trial.steps().stream().map(step -> translated(step, roles)).toList());
     return plain.stretches().isEmpty() ? plain : plain.repeating(plain.stretches());
   }
 
-  private static Map<String, String> translated(
-      Map<String, String> parameters, List<String> roles) {
-    Map<String, String> others = new TreeMap<>();
-    parameters.forEach((name, value) -> {
-      boolean cues = name.equals(Cue.AWAIT) || name.equals(Cue.UNTIL);
-      String words =
-          Stream.of(value.split("\\+"))
-              .filter(word -> !cues || !word.matches(EVENT_CUE))
-              .map(word -> {
-                int rank = OF_EVENT.indexOf(new Role(word));
-                return rank < 0 ? word : roles.get(rank % roles.size());
-              })
-              .collect(Collectors.joining("+"));
-      if (!words.isEmpty()) {
-        others.put(name, words);
-      }
-    });
-    return others;
+  private static Step translated(Step step, List<String> roles) {
+    List<Condition> cues = new ArrayList<>(step.conditions());
+    cues.removeIf(each -> each instanceof Cue cue && cue.needsEvents());
+    if (step instanceof Step.Inject(var _, Fault fault, var outcome)
+        && fault.target() instanceof FaultTarget.Current(var hit, var peers)) {
+      var target = new FaultTarget.Current(translated(hit, roles), translated(peers, roles));
+      return new Step.Inject(
+          cues,
+          new Fault(fault.id(), fault.kind(), target, fault.parameters(), fault.origin()),
+          outcome);
+    }
+    return step.when(cues);
+  }
+
+  private static List<Role> translated(List<Role> some, List<String> roles) {
+    return some.stream()
+        .map(it -> it.isOfEvent() ? new Role(roles.get(OF_EVENT.indexOf(it) % roles.size())) : it)
+        .toList();
   }
 
   private OnRealTime result(Finding finding, TrialRunner.Result trial) throws IOException {
@@ -135,12 +164,12 @@ record RealTimeCheck(TrialRunner virtual) {
     } else if (run != null) {
       run.result().write(run.history());
     }
-    return result(finding.smallest, outcome, report);
+    return result(finding.smallest(), outcome, report);
   }
 
   static OnRealTime result(Outcome found, Outcome real, String report) {
     if (real.status() == Status.INVALID) {
-      return Findings.guarantee(real).equals(Findings.guarantee(found))
+      return real.guarantee().equals(found.guarantee())
           ? new OnRealTime("appeared", "it appeared too", report)
           : new OnRealTime(
               "not-appeared", "another violation appeared (" + real.anomaly() + ")", report);
@@ -153,7 +182,7 @@ record RealTimeCheck(TrialRunner virtual) {
       return new OnRealTime("inconclusive", "the run was inconclusive: " + why, report);
     }
     String aim =
-        found.job().script().watches()
+        found.job().trial().plan().needsEvents()
             ? ", which cannot aim at single messages and disk calls"
             : "";
     return new OnRealTime(

@@ -4,80 +4,117 @@ import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunFiles;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.DataLimit;
+import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
+import dev.assay.engine.RunResult;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.TestSetup;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Seen;
+import dev.assay.lab.explore.crash.CrashPointReader;
+import dev.assay.lab.explore.crash.RecordedDisks;
+import dev.assay.lab.explore.crash.StateTrials;
+import dev.assay.lab.explore.finding.TrialVerdict;
+import dev.assay.lab.explore.finding.WaiverCheck;
+import dev.assay.lab.explore.trial.Feedback;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.StateCut;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trace;
+import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Executes single trials, on any thread. */
-record TrialRunner(
+/**
+ * Executes single trials, on any thread.
+ *
+ * @param abandoned whether the trials on virtual time should end at once, without a result
+ */
+public record TrialRunner(
     Target target,
     ExploreFiles files,
     StateTrials states,
     WaiverCheck waivers,
-    Explorer.Listener listener,
-    Explorer.Watcher watcher) {
-  /** {@code run} is null if the cluster did not start. */
+    RunListener listener,
+    Watcher watcher,
+    BooleanSupplier abandoned) {
+  /** Sees each finished run before its folder may be deleted; called on the trial's thread. */
+  public interface Watcher {
+    void checked(RunResult run) throws IOException;
+  }
+
+  /** {@code run} is null if the cluster did not start, or its reports are written. */
   record Result(Outcome outcome, Run.@Nullable Checked run) {}
 
-  /** {@code wall} has run since the search began to choose this trial. */
-  Result run(Job job, long seed, Stopwatch wall) throws IOException, InterruptedException {
+  /**
+   * Empty if it was abandoned. {@code wall} has run since the search began to choose this trial.
+   */
+  Optional<Result> run(Job job, long seed, Stopwatch wall)
+      throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
     StateCut state = job.state();
+    OfTrial own = new OfTrial(this, state != null, new AtomicReference<>());
     try {
-      boolean records = job.finding() == 0 && states.isOn() && target.records(job.script());
+      boolean records = job.finding() == 0 && states.isOn() && target.records(job.trial());
       Run.Checked checked =
           state != null
-              ? recover(state)
+              ? recover(state, own)
               : Run.trial(
-                  TestSetup.define(target.hosting(job.script()).run(job.script(), seed)),
+                  TestSetup.define(target.hosting(job.trial()).run(job.trial(), seed)),
                   files.runs(),
-                  listenerOfTrial(),
+                  own,
                   records);
       watcher.checked(checked.result());
-      String folder = files.link(checked.result().files().folder());
-      Observer observer =
-          new Observer(
-              target.hosting(job.script()), job.script(), checked.result(), checked.history());
-      Outcome outcome = observer.outcome(job, folder, waivers);
-      Seen seen =
-          outcome
-              .seen()
-              .with(outcome.seen().points(), observer.states(folder, states::covers))
-              .traced(Trace.of(job.script(), checked));
-      Outcome all = outcome.with(seen, 0);
-      // On virtual time, the history's times say nothing about the wall time.
-      return new Result(
-          seen.trace() == null
-              ? all.withOwnMillis(OwnCost.millis(wall.millis(), checked.history()))
-              : all,
-          checked);
+      return Optional.of(new Result(outcome(job, checked, wall), checked));
     } catch (NotStartedException failed) {
-      // Some servers do not start with the library that fakes their clock.
-      Seen seen = new Seen(List.of(), List.of(), "", 0, !job.script().clockKinds().isEmpty());
-      String reason = ErrorText.message(failed);
-      return new Result(
-          new Outcome(job, Status.ERROR, false, "", "", reason, seen, "", watch.millis(), 0), null);
+      Outcome error =
+          Outcome.of(job, Status.ERROR, false, ErrorText.message(failed), watch.millis());
+      return Optional.of(new Result(error, null));
+    } catch (InterruptedRunException interrupted) {
+      Path log = own.log.get();
+      if (!abandoned.getAsBoolean() || log == null) {
+        throw interrupted;
+      }
+      RunFiles.delete(log.resolveSibling(""));
+      return Optional.empty();
     }
   }
 
-  RunListener listenerOfTrial() {
-    return new OfTrial(listener, target.hasTwoHostings(), false);
+  private Outcome outcome(Job job, Run.Checked checked, Stopwatch wall) throws IOException {
+    RunFiles run = checked.result().files();
+    String folder = files.link(run.folder());
+    Outcome outcome = new TrialVerdict(checked, waivers).of(job);
+    Feedback feedback = outcome.feedback();
+    if (outcome.status() != Status.INVALID && job.trial().stretches().isEmpty()) {
+      var reader = new CrashPointReader(target.hosting(job.trial()), job.trial(), checked);
+      feedback = reader.feedback(outcome.proven()).with(reader.states(folder, states::covers));
+    }
+    Activity activity = Activity.of(run, checked.history());
+    Trace trace = Trace.of(checked, activity);
+    // On virtual time, the history's times say nothing about the wall time.
+    Long own = trace == null ? OwnCost.millis(wall.millis(), checked.history()) : null;
+    return outcome.with(feedback.with(trace, activity)).in(folder, outcome.millis(), own);
   }
 
-  private Run.Checked recover(StateCut cut) throws IOException, InterruptedException {
+  /** For the runs that shrink a finding, which are never abandoned. */
+  RunListener listenerOfTrial() {
+    var lasting = new TrialRunner(target, files, states, waivers, listener, watcher, () -> false);
+    return new OfTrial(lasting, false, new AtomicReference<>());
+  }
+
+  private Run.Checked recover(StateCut cut, RunListener own)
+      throws IOException, InterruptedException {
     Path recording = files.resolve(cut.recording());
     if (!Files.isDirectory(recording)) {
       throw new NoInputException(
@@ -87,8 +124,7 @@ record TrialRunner(
     try {
       CrashState state = compute(cut, recording, folder);
       TestDefinition test = TestSetup.define(new ScriptedRun(state.spec(), List.of())).on(state);
-      return Run.trial(
-          test, files.runs(), new OfTrial(listener, target.hasTwoHostings(), true), true);
+      return Run.trial(test, files.runs(), own, true);
     } finally {
       RunFiles.delete(folder);
     }
@@ -100,39 +136,45 @@ record TrialRunner(
     }
   }
 
-  /**
-   * A {@code quiet} one does not report dropped data, since a crash state itself is always kept.
-   */
-  private record OfTrial(RunListener outer, boolean yields, boolean quiet) implements RunListener {
+  /** A {@code quiet} one does not report dropped data, since a crash state is always kept. */
+  private record OfTrial(TrialRunner runner, boolean quiet, AtomicReference<@Nullable Path> log)
+      implements RunListener {
     @Override
     public void notice(String line) {
       if (!quiet) {
-        outer.notice(line);
+        runner.listener.notice(line);
       }
     }
 
     @Override
-    public void status(String line) {
-      if (!quiet) {
-        outer.status(line);
-      }
-    }
+    public void status(String line) {}
 
     @Override
     public void dataDropped(String line) {
       if (!quiet) {
-        outer.dataDropped(line);
+        runner.listener.dataDropped(line);
       }
     }
 
     @Override
     public DataLimit dataLimit() {
-      return outer.dataLimit();
+      return runner.listener.dataLimit();
     }
 
     @Override
     public void logTo(Path file) {
-      outer.logTo(file);
+      log.set(file);
+      runner.listener.logTo(file);
+    }
+
+    @Override
+    public boolean yields() {
+      return runner.target.hasTwoHostings();
+    }
+
+    @Override
+    public boolean cancelled() {
+      return runner.abandoned.getAsBoolean();
     }
   }
 }

@@ -1,148 +1,136 @@
 package dev.assay.lab.explore;
 
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Purpose;
-import dev.assay.lab.explore.Outcome.Seen;
-import dev.assay.lab.explore.Sources.Row;
-import dev.assay.lab.explore.Sources.Stage;
-import dev.assay.lab.explore.TrialSource.Turn;
+import dev.assay.lab.explore.budget.Parallelism;
+import dev.assay.lab.explore.budget.TimeBudget;
+import dev.assay.lab.explore.budget.TrialDurations;
+import dev.assay.lab.explore.finding.Avoidance;
+import dev.assay.lab.explore.protocol.ChainTrials;
+import dev.assay.lab.explore.trial.Feedback;
+import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each free lane to the source that is furthest behind its {@linkplain Sources share}. Time
- * is counted per stage, so a source's lead or lag in one stage does not affect another.
+ * Chooses the next trial. A trial that checks a violation comes first. Otherwise, it comes from the
+ * generator that has had the least time for its {@linkplain Generators.Share share}.
  */
 final class TrialScheduler {
-  /** Until a trial has ended, nothing predicts the duration of the running ones. */
-  private static final long LEAST_TRIAL_MILLIS = 1_000;
+  /** Each generator starts with this much time, so that the larger shares have the first trials. */
+  private static final long FIRST_MILLIS = 3_000;
 
-  final TrialDurations durations = new TrialDurations();
+  /** Beside virtual time, a trial on real time counts this much less, because it mostly waits. */
+  private static final int WAITING_DIVISOR = 2;
+
+  final TrialDurations durations;
   private final Target target;
-  private final Sources sources;
-  private final Findings findings;
+  private final Generators generators;
   private final Avoidance avoidance;
-  private final Map<Account, Long> spentMillis = new HashMap<>();
+  private final Map<Purpose, Long> spentMillis = new EnumMap<>(Purpose.class);
+
+  /** Each is charged its expected time at the start, which is corrected at the end. */
   private final List<Running> running = new ArrayList<>();
-  private Stage stage;
 
-  private record Account(Stage stage, Purpose purpose) {}
+  private record Running(Job job, long chargedMillis) {}
 
-  /** Its account is charged the expected time at the start, and corrected at the end. */
-  private record Running(Job job, Account account, long expectedMillis) {}
-
-  TrialScheduler(Target target, Sources sources, Findings findings) {
+  TrialScheduler(Target target, Generators generators) {
     this.target = target;
-    this.sources = sources;
-    this.findings = findings;
-    this.avoidance = new Avoidance(target, findings);
-    this.stage = sources.stage();
+    this.generators = generators;
+    this.avoidance = new Avoidance(target, generators.findings);
+    this.durations = new TrialDurations();
   }
 
   /** Null if no trial may start before another ends. */
-  @Nullable Job next(TimeBudget budget, Lanes lanes, int mostFindings, RandomGenerator random) {
-    stage = sources.stage();
+  @Nullable Job next(TimeBudget budget, Parallelism limits, RandomGenerator random) {
     List<Job> jobs = running.stream().map(Running::job).toList();
-    boolean slow = stage == Stage.CHAINS && sources.stretches.isSlow();
-    int open = open(lanes, budget, jobs, slow);
-    if (jobs.size() >= open || jobs.stream().anyMatch(Job::alone)) {
+    if (jobs.stream().anyMatch(Job::alone) || jobs.size() >= open(limits, budget, jobs.size())) {
       return null;
     }
-    boolean closing = budget.isEnding() || findings.count(_ -> true) >= mostFindings;
-    boolean enough = findings.count(each -> each.confirmed) >= mostFindings;
-    Turn turn =
-        new Turn(
-            avoidance.next(jobs, random), budget.leftMillis(), closing, budget::admits, random);
-    long live =
-        jobs.stream().filter(job -> job.state() == null && job.purpose() != Purpose.LEARN).count();
-    // On virtual time, no trial needs an idle processor.
-    boolean crowded =
-        !slow && !target.isDeterministic() && sources.states.isOn() && haveHalf(live, open);
-    boolean full = crowded && live >= lanes.live;
-    Job job =
-        sources.table.stream()
-            .filter(row -> !enough || row.purpose() == Purpose.REPLAY)
-            .filter(row -> !full || !row.purpose().needsLiveLane())
-            .sorted(
-                Comparator.comparing((Row row) -> crowded && row.purpose().needsLiveLane())
-                    .thenComparingDouble(row -> usage(row, turn)))
-            .map(row -> row.source().next(turn))
-            .filter(Objects::nonNull)
-            .map(each -> each.with(target.placed(each.script(), false)))
-            .filter(budget::admits)
-            .findFirst()
-            .orElse(null);
-    return job != null && job.alone() && !jobs.isEmpty() ? whileDraining(jobs, turn) : job;
+    Job check = generators.nextCheck().orElse(null);
+    if (check != null) {
+      return check.alone() && !jobs.isEmpty() ? null : check;
+    }
+    Generator.Turn turn = new Generator.Turn(avoidance.next(jobs, random), budget::admits, random);
+    for (Generators.Share each :
+        generators.shares.stream().sorted(Comparator.comparingDouble(this::usage)).toList()) {
+      Job job = each.generator().next(turn);
+      job = job == null ? null : job.with(target.placed(job.trial(), false));
+      if (job != null && budget.admits(job)) {
+        if (hasRoom(job, jobs, limits)) {
+          return job;
+        } else if (isVirtual(job)) {
+          // The room that is left is for real time, which must still wait for its turn.
+          return null;
+        }
+      }
+    }
+    return null;
   }
 
-  /** The number of trials that may run now. */
-  private int open(Lanes lanes, TimeBudget budget, List<Job> jobs, boolean slow) {
+  private double usage(Generators.Share share) {
+    long spent = FIRST_MILLIS + spentMillis.getOrDefault(share.purpose(), 0L);
+    return (double) spent / (target.isDeterministic() ? share.virtual() : share.real());
+  }
+
+  private int open(Parallelism limits, TimeBudget budget, int count) {
+    ChainTrials chains = generators.chains;
     if (target.isDeterministic()) {
-      return lanes.besides(jobs.stream().filter(job -> job.script().realTime()).count());
+      return limits.most();
     }
-    int usual =
-        sources.states.isOn()
-            ? lanes.open(budget.elapsedMillis(), jobs.size(), stage == Stage.CHAINS)
-            : lanes.live;
-    return slow ? Math.max(usual, lanes.waiting()) : usual;
+    int timed = limits.timed(chains.areSlow() && chains.areNew());
+    return generators.states.isOn()
+        ? Math.max(timed, limits.open(budget.elapsedMillis(), count, chains.areNew()))
+        : timed;
   }
 
-  /** The source with the lowest value is next. */
-  private double usage(Row row, Turn turn) {
-    if (row.source().isUrgent(turn)) {
-      return -1;
+  private boolean hasRoom(Job job, List<Job> jobs, Parallelism limits) {
+    if (target.isDeterministic()) {
+      long alike = jobs.stream().filter(each -> isVirtual(each) == isVirtual(job)).count();
+      return alike < (isVirtual(job) ? limits.virtual() : limits.besideVirtual());
     }
-    return row.share(stage) == 0 ? Double.MAX_VALUE : (double) spent(row) / row.share(stage);
+    long timed = jobs.stream().filter(each -> each.purpose().dependsOnTiming()).count();
+    return !job.purpose().dependsOnTiming() || timed < limits.timed(generators.chains.areSlow());
   }
 
-  private long spent(Row row) {
-    return spentMillis.getOrDefault(new Account(stage, row.purpose()), 0L);
+  private boolean isVirtual(Job job) {
+    return target.isDeterministic() && !job.trial().realTime();
   }
 
-  /** Live trials get more than half of the lanes, or of a single one, only if no state can run. */
-  private boolean haveHalf(long live, int open) {
-    long leadMillis =
-        sources.table.stream()
-            .mapToLong(row -> row.purpose().needsLiveLane() ? spent(row) : -spent(row))
-            .sum();
-    return open > 1 ? live >= open / 2 : leadMillis > 0;
-  }
-
-  /** A trial waits to run alone. Crash states are short, and fill the time until live ones end. */
-  private @Nullable Job whileDraining(List<Job> jobs, Turn turn) {
-    Job state =
-        jobs.stream().anyMatch(job -> job.state() == null)
-            ? sources.states.nextUntried(turn)
-            : null;
-    return state != null && turn.fits().test(state) ? state : null;
+  private long charged(Job job, long millis) {
+    return job.trial().realTime() ? millis / WAITING_DIVISOR : millis;
   }
 
   void started(Job job) {
-    Account account = new Account(stage, job.finding() > 0 ? Purpose.REPLAY : job.purpose());
-    long expected = Math.max(LEAST_TRIAL_MILLIS, durations.expectedMillis(job));
-    running.add(new Running(job, account, expected));
-    spentMillis.merge(account, expected, Long::sum);
-    sources.table.forEach(row -> row.source().started(job));
+    long expected = charged(job, Math.max(FIRST_MILLIS, durations.expectedMillis(job)));
+    running.add(new Running(job, expected));
+    spentMillis.merge(job.purpose(), expected, Long::sum);
+    generators.started(job);
   }
 
-  /** Records a finished trial, and returns its new coverage. */
-  Seen ended(Outcome outcome) {
-    Running trial =
-        running.stream().filter(each -> each.job().equals(outcome.job())).findFirst().orElseThrow();
+  /** Records a finished trial, and returns its new feedback. */
+  Feedback ended(Outcome outcome) {
+    Job job = outcome.job();
+    Running trial = running.stream().filter(each -> each.job.equals(job)).findFirst().orElseThrow();
     running.remove(trial);
-    spentMillis.merge(
-        trial.account(), outcome.costMillis(target) - trial.expectedMillis(), Long::sum);
-    Seen news = sources.ended(outcome);
-    sources.states.dropRepeats(findings::knows);
+    long cost = charged(job, outcome.costMillis(target));
+    spentMillis.merge(job.purpose(), cost - trial.chargedMillis, Long::sum);
+    Feedback news = generators.ended(outcome);
     avoidance.ended(outcome);
     durations.ended(outcome);
-    stage = sources.stage();
     return news;
+  }
+
+  /** Forgets a trial that was abandoned. */
+  void abandoned(Job job) {
+    running.removeIf(each -> each.job.equals(job));
+    generators.findings.abandoned(job);
   }
 }

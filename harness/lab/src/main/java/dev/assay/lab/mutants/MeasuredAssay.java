@@ -149,7 +149,8 @@ public record MeasuredAssay(Path launcher, String label, String commit, boolean 
         verdict,
         first.has("foundMillis") ? Math.round(first.path("foundMillis").asLong() / 1e3) : seconds,
         violations.stream().map(MeasuredAssay::check).distinct().sorted().toList(),
-        message(first.path("reason").asString("")));
+        message(first.path("reason").asString("")),
+        message(first.path("source").asString("")));
   }
 
   private static String check(JsonNode violation) {

@@ -49,7 +49,7 @@ public final class MutantResults {
   public MutantResults(Path file) {
     try {
       for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
-        if (!line.isEmpty() && !line.equals(MutantRow.HEADER)) {
+        if (!line.isEmpty() && !line.startsWith("label\tlibrary\tmutant\t")) {
           MutantRow row = MutantRow.parse(line);
           rows.put(row.key(), row);
         }

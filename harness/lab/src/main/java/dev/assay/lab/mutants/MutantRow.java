@@ -7,8 +7,9 @@ import java.util.Set;
 /** One line of the results file. {@code edits} is the mutant's hash when it was measured. */
 record MutantRow(Key key, String commit, int jobs, String edits, Result result) {
   static final String HEADER =
-      "label\tlibrary\tmutant\tmode\tseed\tcommit\tjobs\tedits\toutcome\tseconds\tchecks\tmessage";
-  private static final int COLUMNS = 12;
+      "label\tlibrary\tmutant\tmode\tseed\tcommit\tjobs\tedits\toutcome\tseconds\tchecks\tmessage"
+          + "\tsource";
+  private static final int COLUMNS = 13;
 
   record Key(String label, String library, String mutant, MeasurementMode mode, int seed) {
     static final Comparator<Key> ORDER =
@@ -27,8 +28,15 @@ record MutantRow(Key key, String commit, int jobs, String edits, Result result) 
     }
   }
 
-  /** {@code outcome} is a verdict or "error"; {@code checks} are the violated guarantees. */
-  record Result(String outcome, long seconds, List<String> checks, String message) {
+  /**
+   * {@code outcome} is a verdict or "error"; {@code checks} are the violated guarantees. {@code
+   * source} is the generator of a search's first finding; else empty.
+   */
+  record Result(String outcome, long seconds, List<String> checks, String message, String source) {
+    Result(String outcome, long seconds, List<String> checks, String message) {
+      this(outcome, seconds, checks, message, "");
+    }
+
     static final Set<String> DEADLINES = Set.of("progress", "recovers");
 
     boolean error() {
@@ -47,8 +55,11 @@ record MutantRow(Key key, String commit, int jobs, String edits, Result result) 
   }
 
   static MutantRow parse(String line) {
-    String[] cells = line.split("\t", -1);
-    if (cells.length != COLUMNS || !cells[8].matches("valid|invalid|unknown|error")) {
+    // Older rows have no source.
+    String[] cells = (line + "\t").split("\t", -1);
+    if (cells.length < COLUMNS
+        || cells.length > COLUMNS + 1
+        || !cells[8].matches("valid|invalid|unknown|error")) {
       throw new IllegalArgumentException("this line is not a row of results: " + line);
     }
     MeasurementMode mode = MeasurementMode.named(cells[3]);
@@ -58,7 +69,7 @@ record MutantRow(Key key, String commit, int jobs, String edits, Result result) 
         cells[5],
         Integer.parseInt(cells[6]),
         cells[7],
-        new Result(cells[8], Long.parseLong(cells[9]), checks, cells[11]));
+        new Result(cells[8], Long.parseLong(cells[9]), checks, cells[11], cells[12]));
   }
 
   String line() {
@@ -67,6 +78,7 @@ record MutantRow(Key key, String commit, int jobs, String edits, Result result) 
         String.join("\t", key.label, key.library, key.mutant, key.mode.word(), "" + key.seed),
         String.join("\t", commit, "" + jobs, edits, result.outcome, "" + result.seconds),
         String.join(",", result.checks),
-        result.message);
+        result.message,
+        result.source);
   }
 }

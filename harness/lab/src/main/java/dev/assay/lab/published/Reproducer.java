@@ -19,8 +19,10 @@ import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.explore.ExploreFiles;
 import dev.assay.lab.explore.Explorer;
-import dev.assay.lab.explore.Lanes;
-import dev.assay.lab.explore.Target;
+import dev.assay.lab.explore.SearchListener;
+import dev.assay.lab.explore.TrialRunner;
+import dev.assay.lab.explore.budget.Parallelism;
+import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.published.Reproduction.Outcome;
 import dev.assay.lab.published.Reproduction.Run;
 import dev.assay.lab.suite.Waivers;
@@ -76,7 +78,7 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
    * Returns empty if no trial showed the bug. The result's time is that of the whole search.
    */
   public Optional<Run> explore(
-      PublishedBug bug, long seed, Trials trials, Lanes lanes, Explorer.Listener progress)
+      PublishedBug bug, long seed, Trials trials, Parallelism parallelism, SearchListener progress)
       throws IOException, InterruptedException {
     Target target =
         Target.preferringStates(bug.unscripted(seed, releases::jars), List.of(), List.of("all"));
@@ -84,7 +86,7 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
         ResultFiles.folder(out.resolve(bug.name()), "explore", new Stopwatch().began(), seed);
     String command = target.command().toString();
     AtomicReference<@Nullable Run> shown = new AtomicReference<>();
-    Explorer.Watcher signature =
+    TrialRunner.Watcher signature =
         run -> {
           if (run.judgement().verdict() != Verdict.INVALID) {
             return;
@@ -100,7 +102,10 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
         };
     var _ =
         new Explorer(target, new Shard(1, 1), new ExploreFiles(folder, seed, command), Waivers.NONE)
-            .run(trials, Duration.ZERO, lanes, Integer.MAX_VALUE, progress, signature);
+            .run(
+                new Explorer.Limits(trials, Duration.ZERO, parallelism, Integer.MAX_VALUE),
+                progress,
+                signature);
     return Optional.ofNullable(shown.get());
   }
 

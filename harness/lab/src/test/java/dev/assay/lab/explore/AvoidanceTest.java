@@ -2,10 +2,20 @@ package dev.assay.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.lab.Shard;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.lab.explore.crash.StateTrials;
+import dev.assay.lab.explore.finding.Avoidance;
+import dev.assay.lab.explore.finding.Findings;
+import dev.assay.lab.explore.finding.WaiverCheck;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Omission;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.StateCut;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -67,7 +77,7 @@ class AvoidanceTest {
 
   @Test
   void aFindingWithoutFaultsIsAvoidedByOtherWorkloads() {
-    Job calm = new Job(Purpose.MIX, Script.of("lock").work(100));
+    Job calm = new Job(Purpose.MIX, Trial.of("lock").work(100));
     ended(Searches.invalid(calm, "exclusive: two-holders", ""));
     assertThat(next().from(target).workloads()).containsExactly("register", "set");
   }
@@ -76,7 +86,7 @@ class AvoidanceTest {
   void omittedStatesArePassedOverButNotLost() {
     StateTrials states = new StateTrials(target, new Shard(1, 1));
     StateCut control = StateTrialsTest.CONTROL;
-    var _ = states.add(List.of(control, state(DiskLoss.DATA, "sync:a")), true);
+    var _ = states.add(List.of(control, state(DiskLoss.DATA, "sync:a")), true, false);
     Job first = Objects.requireNonNull(states.next(Searches.turn(Omission.NONE)));
     states.started(first);
     states.ended(Searches.valid(first, target));
@@ -88,7 +98,7 @@ class AvoidanceTest {
   @Test
   void oneBugFoundLiveAndAsACrashStateIsOneGroup() {
     losesData("sync:a");
-    Script live = Script.of("register").begin("power-loss", List.of("n1")).end();
+    Trial live = Trial.of("register").begin(FaultKind.POWER_LOSS, List.of("n1")).end();
     ended(Searches.invalid(new Job(Purpose.MIX, live), "linearizable: lost-write", ""));
     assertThat(findings.groups()).singleElement().matches(group -> group.members().size() == 2);
   }

@@ -5,8 +5,12 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.lab.explore.trial.FaultFamilies;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.suite.Waivers;
 import dev.assay.report.suite.ExploreTable;
 import dev.assay.report.suite.ExploreTable.Finding;
@@ -45,7 +49,7 @@ class ExplorerTest {
 
   /** The workloads violate different guarantees when the server loses unsynced data. */
   private static String withoutSyncs(Job job) {
-    String violation = job.script().workload().equals("register") ? LOST : "durable: lost";
+    String violation = job.trial().workload().equals("register") ? LOST : "durable: lost";
     return has(job, "power-loss") ? violation : "";
   }
 
@@ -79,7 +83,7 @@ class ExplorerTest {
 
   @Test
   void aFrequentFindingDoesNotHideAnotherBugWithTheSameViolation() throws Exception {
-    Predicate<Job> lostTerm = job -> !job.script().stretches().isEmpty() && has(job, "kill");
+    Predicate<Job> lostTerm = job -> !job.trial().stretches().isEmpty() && has(job, "kill");
     search.server = job -> has(job, "power-loss") || lostTerm.test(job) ? LOST : "";
     assertThat(search.run(ofMinutes(10)).findings())
         .extracting(each -> each.schedule().contains("power-loss"))
@@ -144,10 +148,10 @@ class ExplorerTest {
     search.startup = ofSeconds(startup);
     search.millis =
         job -> {
-          Script script = job.script();
-          return script.stretches().isEmpty()
-              ? 9_000L * (1 + script.faults().size())
-              : 9_000L * (1 + script.stretches().size());
+          Trial trial = job.trial();
+          return trial.stretches().isEmpty()
+              ? 9_000L * (1 + trial.faults().size())
+              : 9_000L * (1 + trial.stretches().size());
         };
     var _ = search.run(ofSeconds(budget));
     assertThat(startup + search.clockMillis.get() / 1_000).isBetween(limit * 3 / 4, limit);
@@ -162,7 +166,7 @@ class ExplorerTest {
     assertThat(search.outcomes)
         .extracting(each -> each.job().purpose())
         .containsExactly(Purpose.STRETCH, Purpose.REPLAY);
-    assertThat(search.lines.get(1)).contains("exceed its time budget", "replay finding 1");
+    assertThat(search.lines.getFirst()).contains("exceed its time budget", "replay finding 1");
   }
 
   @Test
@@ -171,5 +175,62 @@ class ExplorerTest {
     var _ = search.run(ofSeconds(165));
     assertThat(search.outcomes).hasSize(1);
     assertThat(search.lines.getLast()).startsWith("stopping early");
+  }
+
+  @Test
+  void aFindingIsReportedBeforeAnyReplayAndOnlyOnce() throws Exception {
+    search.server = _ -> LOST;
+    var _ = search.run(ofMinutes(2));
+    assertThat(search.found).startsWith(LOST + " after trial 1").doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aDeadlineThatWasMissedOnRealTimeIsReportedOnceAReplayAloneHasMissedItToo() throws Exception {
+    search.server = _ -> "recovers: no-recovery";
+    search.mostFindings = 1;
+    var _ = search.run(ofMinutes(2));
+    assertThat(search.found).containsExactly("recovers: no-recovery after trial 2");
+    assertThat(search.outcomes.get(1).job().alone()).isTrue();
+  }
+
+  @Test
+  void aDeadlineThatWasMissedOnVirtualTimeCountsAndIsReplayedEvenAfterTheBudget() throws Exception {
+    search.target = Searches.virtual();
+    search.server = _ -> "recovers: no-recovery";
+    search.millis = _ -> 90_000;
+    ExploreTable table = search.run(ofMinutes(1));
+    assertThat(table.overall()).isEqualTo(Verdict.INVALID);
+    assertThat(search.found).containsExactly("recovers: no-recovery after trial 1");
+    assertThat(search.outcomes.getLast().job())
+        .matches(job -> job.purpose() == Purpose.REPLAY && !job.alone());
+    assertThat(table.findings().getFirst().state()).startsWith("confirmed");
+  }
+
+  @Test
+  void withEnoughFindingsOnVirtualTimeOnlyShrinkingIsLeft() throws Exception {
+    search.target = Searches.virtual();
+    search.server = _ -> LOST;
+    search.mostFindings = 1;
+    ExploreTable table = search.run(ofMinutes(20));
+    assertThat(search.outcomes)
+        .extracting(each -> each.job().purpose())
+        .containsExactly(Purpose.DEVIATE, Purpose.SHRINK);
+    assertThat(table.findings().getFirst().source()).isEqualTo("walks");
+    assertThat(table.findings().getFirst().state()).endsWith("then shrunk");
+  }
+
+  @Test
+  void aSearchWithoutKillsUsesOnlyTheAllowedFaultsAndCanPass() throws Exception {
+    Target all = Searches.virtual();
+    List<String> kinds = List.of("partition", "pause");
+    search.target =
+        new Target(all.place(), all.workloads(), kinds, true, all.states(), all.catalog());
+    ExploreTable table = search.run(ofMinutes(3));
+    assertThat(table.overall()).isEqualTo(Verdict.VALID);
+    assertThat(table.notes()).anyMatch(note -> note.contains("--faults excludes kill"));
+    assertThat(search.outcomes).allMatch(each -> kinds.containsAll(each.job().trial().kinds()));
+    assertThat(search.outcomes)
+        .extracting(each -> each.job().purpose())
+        .contains(Purpose.STRETCH, Purpose.DEVIATE, Purpose.MIX);
   }
 }

@@ -3,9 +3,15 @@ package dev.assay.lab.explore;
 import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Purpose;
-import dev.assay.lab.explore.Outcome.Seen;
+import dev.assay.lab.explore.budget.Parallelism;
+import dev.assay.lab.explore.budget.TimeBudget;
+import dev.assay.lab.explore.trial.Feedback;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.StateCut;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +22,7 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
-/** A search on two cores and virtual time, whose trials are all valid and may overlap. */
+/** A search on a fake clock, whose trials are all valid and may overlap. */
 final class FakeMachine {
   /** The share of the processors that a trial keeps busy. */
   private static final double LOAD = 0.35;
@@ -25,12 +31,13 @@ final class FakeMachine {
   private final Queue<Outcome> running =
       new PriorityQueue<>(Comparator.comparingLong(Outcome::endMillis));
   private final Target target;
+
   private final long stretchMillis;
   private long nowMillis;
-  Lanes lanes = new Lanes(1, 2, 8, () -> LOAD * (running.size() + 1));
+  Parallelism lanes = new Parallelism(1, 2, 8, () -> LOAD * (running.size() + 1));
 
-  FakeMachine(boolean states, long stretchMillis) {
-    this.target = states ? StateTrialsTest.target() : Searches.target(3, true);
+  FakeMachine(Target target, long stretchMillis) {
+    this.target = target;
     this.stretchMillis = stretchMillis;
   }
 
@@ -40,7 +47,7 @@ final class FakeMachine {
     TimeBudget budget = new TimeBudget(loop, Duration.ZERO, scheduler.durations, _ -> {});
     RandomGenerator random = new SplittableRandom(1);
     while (true) {
-      Job job = loop.over() ? null : scheduler.next(budget, lanes, 1, random);
+      Job job = loop.over() ? null : scheduler.next(budget, lanes, random);
       if (job != null) {
         scheduler.started(job);
         budget.started(job);
@@ -68,17 +75,16 @@ final class FakeMachine {
   }
 
   private Outcome outcome(Job job) {
-    Script script = job.script();
+    Trial trial = job.trial();
     long millis =
-        script.stretches().isEmpty()
-            ? script.steps().stream().mapToLong(Script.Step::millis).sum()
-                + (1_000 + stretchMillis / 2) * (1 + script.faults().size())
-            : stretchMillis * (1 + script.stretches().size());
-    Seen seen = Searches.valid(job, target).seen();
+        trial.stretches().isEmpty()
+            ? trial.workMillis() + (1_000 + stretchMillis / 2) * (1 + trial.faults().size())
+            : stretchMillis * (1 + trial.stretches().size());
+    Feedback seen = Searches.valid(job, target).feedback();
     if (job.purpose() == Purpose.LEARN && target.computesStates()) {
-      seen = seen.with(seen.points(), states(job.title()));
+      seen = seen.with(states(job.title()));
     }
-    return new Outcome(job, Status.VALID, true, "", "", "", seen, "", millis, nowMillis + millis);
+    return Outcome.of(job, Status.VALID, true, "", millis).with(seen).endedAt(nowMillis + millis);
   }
 
   private static List<StateCut> states(String phase) {
@@ -91,5 +97,16 @@ final class FakeMachine {
           new StateCut(phase, at, DiskLoss.KILL, "n1", nodes, point, point, features, 1, false));
     }
     return cuts;
+  }
+
+  /** The number of trials on virtual time that were running at a second of the search. */
+  long virtualAt(long second) {
+    long at = 1_000 * second;
+    return outcomes.stream()
+        .filter(it ->
+            !it.job().trial().realTime()
+                && it.endMillis() - it.millis() <= at
+                && at < it.endMillis())
+        .count();
   }
 }

@@ -2,7 +2,14 @@ package dev.assay.lab.explore;
 
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
-import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.budget.Parallelism;
+import dev.assay.lab.explore.finding.Findings;
+import dev.assay.lab.explore.finding.WaiverCheck;
+import dev.assay.lab.explore.trial.Feedback;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Violations;
 import dev.assay.lab.suite.Waivers;
 import dev.assay.report.suite.ExploreTable;
 import dev.assay.report.suite.SuiteTable.Status;
@@ -12,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -19,14 +27,15 @@ import java.util.function.ToLongFunction;
 
 /** A whole search with one lane, whose trials only advance a clock. */
 final class FakeSearch {
-  final Target target = Searches.target(3, true);
+  Target target = Searches.target(3, true);
   final AtomicLong clockMillis = new AtomicLong();
   final List<Outcome> outcomes = new ArrayList<>();
   final List<String> lines = new CopyOnWriteArrayList<>();
+  final List<String> found = new ArrayList<>();
   Waivers waivers = Waivers.NONE;
   Duration startup = Duration.ZERO;
   int mostFindings = Findings.MOST;
-  ToLongFunction<Job> millis = job -> 2_000L * (1 + job.script().stretches().size());
+  ToLongFunction<Job> millis = job -> 2_000L * (1 + job.trial().stretches().size());
 
   /** A trial's violation as {@code guarantee: anomaly}; empty if it is valid. */
   Function<Job, String> server = _ -> "";
@@ -43,27 +52,63 @@ final class FakeSearch {
     ExploreFiles files = new ExploreFiles(folder, 1, target.command().toString());
     Trials loop = new Trials(1, budget, () -> clockMillis.get() * 1_000_000);
     return new Explorer(target, new Shard(1, 1), files, waivers)
-        .search(loop, startup, Lanes.exactly(1), mostFindings, lines::add, each -> run(each.job()));
+        .search(
+            new Explorer.Limits(loop, startup, Parallelism.exactly(1), mostFindings),
+            new Lines(),
+            this::run);
   }
 
-  private TrialRunner.Result run(Job job) throws IOException {
+  /** Notes the announcements, and for each finding how many trials had ended. */
+  private final class Lines implements SearchListener {
+    @Override
+    public void notice(String line) {}
+
+    @Override
+    public void ended(String line) {}
+
+    @Override
+    public void progress(String line) {}
+
+    @Override
+    public void announce(String line) {
+      lines.add(line);
+    }
+
+    @Override
+    public void found(ExploreTable.Finding finding) {
+      found.add(finding.name() + " after trial " + outcomes.size());
+    }
+  }
+
+  private Optional<TrialRunner.Result> run(Explorer.Task task) throws IOException {
+    Job job = task.job();
+    ShrinkTrial shrinking = task.shrinking();
     long took = millis.applyAsLong(job);
+    took = shrinking == null ? took : Math.min(took, shrinking.trials().budget().toMillis());
     clockMillis.addAndGet(took);
     String violation = server.apply(job);
     String run = "runs/" + outcomes.size();
     Files.createDirectories(folder.resolve(run));
     boolean valid = violation.isEmpty();
     Status status = valid ? Status.VALID : Status.INVALID;
-    Outcome.Seen seen = valid ? Searches.valid(job, target).seen() : Outcome.Seen.NOTHING;
+    Feedback seen = valid ? Searches.valid(job, target).feedback() : Feedback.NONE;
     String reason = violation + " in " + run;
-    Outcome outcome = new Outcome(job, status, true, violation, "", reason, seen, run, took, 0);
+    Outcome outcome = Outcome.of(job, status, true, reason, took).with(seen).in(run, took, null);
     if (!valid) {
-      String workload = job.script().workload();
+      String workload = job.trial().workload();
       WaiverCheck check = new WaiverCheck(waivers, target.place().system());
       boolean waived = check.find(workload, violation, false).isPresent();
-      outcome = outcome.with(new Violations(workload, List.of(violation), false, waived));
+      outcome =
+          outcome.violating(
+              violation, "", new Violations(workload, List.of(violation), false, waived));
+      if (shrinking != null) {
+        outcome =
+            outcome.with(
+                job, Searches.shrunk(job.trial(), it -> !server.apply(job.with(it)).isEmpty()));
+      }
     }
+    outcome = target.isDeterministic() ? Searches.exact(outcome) : outcome;
     outcomes.add(outcome);
-    return new TrialRunner.Result(outcome, null);
+    return Optional.of(new TrialRunner.Result(outcome, null));
   }
 }

@@ -2,33 +2,52 @@ package dev.assay.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.lab.explore.Findings.Finding;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.plan.Stretch;
+import dev.assay.lab.explore.finding.Finding;
+import dev.assay.lab.explore.finding.Findings;
+import dev.assay.lab.explore.finding.WaiverCheck;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.NodeLog;
+import dev.assay.lab.explore.trial.Omission;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Trial;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class FindingsTest {
   private final Findings findings = new Findings(WaiverCheck.NONE);
 
   private static Job job(String... kinds) {
-    Script script = Script.of("set").work(100);
+    Trial trial = Trial.of("set").work(100);
     for (String kind : kinds) {
-      script = script.begin(kind, List.of("f1")).work(100).end();
+      trial = trial.begin(FaultKind.named(kind), List.of("f1")).work(100).end();
     }
-    return new Job(Purpose.MIX, script);
+    return new Job(Purpose.MIX, trial);
   }
 
   /** Runs all replays and steps of shrinking against a server that fails under one kind. */
   private void followUp(String kind, String anomaly, String exitMessage) {
-    for (Optional<Job> next = findings.next(); next.isPresent(); next = findings.next()) {
+    Supplier<Optional<Job>> due =
+        () ->
+            findings
+                .nextReplay()
+                .or(() -> Optional.ofNullable(findings.next(Searches.turn(Omission.NONE))));
+    for (Optional<Job> next = due.get(); next.isPresent(); next = due.get()) {
       Job job = next.get();
+      Predicate<Trial> fails = trial -> trial.kinds().contains(kind);
       findings.started(job);
       findings.ended(
-          job.script().kinds().contains(kind)
+          fails.test(job.trial())
               ? Searches.invalid(job, anomaly, exitMessage)
+                  .with(
+                      job,
+                      job.purpose() == Purpose.SHRINK ? Searches.shrunk(job.trial(), fails) : null)
               : Searches.valid(job, Searches.target(3, true)));
     }
   }
@@ -40,29 +59,10 @@ class FindingsTest {
     findings.ended(Searches.invalid(job("pause", "power-loss"), "durable: stale", ""));
     assertThat(findings.all()).hasSize(1);
     Finding finding = findings.all().getFirst();
-    assertThat(finding.shrunk()).isTrue();
-    assertThat(finding.smallest.job().script().kinds()).containsExactly("power-loss");
+    assertThat(finding.progress()).endsWith("then shrunk");
+    assertThat(finding.smallest().job().trial().kinds()).containsExactly("power-loss");
     findings.ended(Searches.invalid(job("reset"), "durable: lost", ""));
     assertThat(findings.all()).hasSize(2);
-  }
-
-  @Test
-  void anExitKeepsItsCrashPointEvenIfAnUnaimedKillHitsThatPointByChance() {
-    Script aimed =
-        Script.of("set")
-            .begin("disk-slow", List.of("n1"))
-            .set("at", "write:snapshot")
-            .begin("kill", List.of("n1"))
-            .begin("delay", List.of("n1"))
-            .end()
-            .end()
-            .end();
-    Job crash = new Job(Purpose.CRASH, aimed);
-    findings.ended(Searches.invalid(crash, "survives: node-exits", "empty snapshot"));
-    followUp("kill", "survives: node-exits", "empty snapshot");
-    Finding finding = findings.all().getFirst();
-    assertThat(finding.shrunk()).isTrue();
-    assertThat(finding.smallest.job().script().kinds()).containsExactly("disk-slow", "kill");
   }
 
   @Test
@@ -71,13 +71,17 @@ class FindingsTest {
     findings.ended(first);
     findings.ended(stretch("kill"));
     assertThat(findings.all()).hasSize(1);
-    findings.ended(stretch("pause").with(first.allViolations()));
+    findings.ended(stretch("pause").violating(first.anomaly(), "", first.allViolations()));
     assertThat(findings.all()).hasSize(2);
   }
 
   private static Outcome stretch(String kind) {
-    Script script = Script.of("set").begin(kind, List.of("f1")).set("stretch", 1).end();
-    return Searches.invalid(new Job(Purpose.STRETCH, script), "durable: lost", "");
+    Trial trial =
+        Trial.of("set")
+            .plus(
+                new Stretch(
+                    1, Trial.of("").begin(FaultKind.named(kind), List.of("f1")).end().steps()));
+    return Searches.invalid(new Job(Purpose.STRETCH, trial), "durable: lost", "");
   }
 
   @Test
@@ -85,7 +89,7 @@ class FindingsTest {
     findings.ended(Searches.invalid(job("kill"), "survives: node-exits", "bad epoch"));
     findings.ended(Searches.invalid(job("power-loss"), "survives: node-exits", "bad epoch"));
     findings.ended(Searches.invalid(job("kill"), "survives: node-exits", "empty log"));
-    assertThat(findings.all()).extracting(each -> each.hits).containsExactly(2, 1);
+    assertThat(findings.all()).extracting(Finding::hits).containsExactly(2, 1);
   }
 
   @Test
@@ -96,7 +100,8 @@ class FindingsTest {
     assertThat(findings.all())
         .extracting(Finding::status)
         .containsExactly(Status.INVALID, Status.UNKNOWN);
-    assertThat(findings.all()).allMatch(each -> each.replays == Findings.MOST_REPLAYS);
+    assertThat(findings.all())
+        .allMatch(each -> each.progress().equals("not reproduced in 3 replays"));
   }
 
   @Test
@@ -110,22 +115,5 @@ class FindingsTest {
                 "Caused by: other.Exception: epoch 17 in /data/n1/epoch is too old",
                 "12:00:01.6 ERROR exiting with code 1"));
     assertThat(log.cause()).isEqualTo("other Exception epoch in is too old");
-  }
-
-  @Test
-  void theCuesOfARemovedFaultMoveToTheNextStepOfItsOwnStretch() {
-    Script script = Script.of("set");
-    for (int stretch : List.of(1, 1, 2)) {
-      script =
-          script
-              .begin("kill", List.of("f1"))
-              .set("stretch", stretch)
-              .set("await", "tail:" + script.next())
-              .set("until", "leader")
-              .end();
-    }
-    assertThat(script.without(1).lines())
-        .contains(" await=tail:1+leader+tail:2 ", " await=tail:3 ");
-    assertThat(script.without(2).lines()).contains(" await=tail:1 ", " await=tail:3 ");
   }
 }

@@ -3,6 +3,9 @@ package dev.assay.lab.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.lab.explore.finding.Headline;
+import dev.assay.lab.explore.finding.WaiverCheck;
+import dev.assay.lab.explore.trial.Violations;
 import dev.assay.lab.suite.Waivers;
 import java.time.LocalDate;
 import java.util.List;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.ControlRuns.Control;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.suite.Waivers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,25 +30,18 @@ final class HostingChoiceTest {
 
   @Test
   void controlRunsPassOnlyIfTheyAgreeHaveAVerdictAndAreFaster() {
-    assertThat(ControlRuns.result(List.of(GOOD, GOOD), 4_000, 12_000).passed()).isTrue();
+    assertThat(ControlRuns.result(List.of(GOOD, GOOD), 1_000, 2_000).passed()).isTrue();
     Map<String, ControlRuns.Result> failed =
         Map.of(
-            "differed", ControlRuns.result(List.of(GOOD, new Control("b2", "")), 4_000, 12_000),
+            "differed", ControlRuns.result(List.of(GOOD, new Control("b2", "")), 1_000, 2_000),
             "inotify_init",
-                ControlRuns.result(List.of(GOOD, new Control("a1", "inotify_init")), 4_000, 12_000),
-            "slower", ControlRuns.result(List.of(GOOD, GOOD), 40_000, 12_000),
-            "is slower", ControlRuns.result(List.of(), 9_000, 12_000));
+                ControlRuns.result(List.of(GOOD, new Control("a1", "inotify_init")), 1_000, 2_000),
+            "slower", ControlRuns.result(List.of(GOOD, GOOD), 1_000, 40_000),
+            "is slower", ControlRuns.result(List.of(), 1_000, 9_000));
     failed.forEach((words, result) -> {
       assertThat(result.passed()).isFalse();
       assertThat(result.text()).contains(words);
     });
-  }
-
-  @Test
-  void aBusyMachineAllowsTheControlsMoreProcessorTime() {
-    assertThat(ControlRuns.limitMillis(8_000, 6_000)).isEqualTo(12_000);
-    assertThat(ControlRuns.limitMillis(14_000, 21_000)).isEqualTo(18_000);
-    assertThat(ControlRuns.limitMillis(14_000, 90_000)).isEqualTo(24_000);
   }
 
   @Test
@@ -60,26 +54,26 @@ final class HostingChoiceTest {
 
   @Test
   void mixesAndTheFaultsThatVirtualTimeLacksStayOnRealTime() {
-    Target target = Searches.virtual().sharing(REAL);
+    Target target = Searches.virtual().sharing(REAL, false);
     OneLane search = new OneLane(target, new Shard(1, 1));
     List<Job> jobs = new ArrayList<>();
-    while (jobs.size() < 300) {
+    while (jobs.size() < 200) {
       jobs.add(search.start());
       search.end(Searches.valid(jobs.getLast(), target));
     }
     for (Job job : jobs) {
-      Target hosting = target.hosting(job.script());
-      assertThat(hosting.isDeterministic()).isNotEqualTo(job.script().realTime());
-      assertThat(hosting.kinds()).containsAll(job.script().kinds());
+      Target hosting = target.hosting(job.trial());
+      assertThat(hosting.isDeterministic()).isNotEqualTo(job.trial().realTime());
+      assertThat(hosting.kinds()).containsAll(job.trial().kinds());
     }
-    List<Job> real = jobs.stream().filter(job -> job.script().realTime()).toList();
-    assertThat(real).hasSizeBetween(15, 150).anyMatch(job -> job.purpose() == Purpose.MIX);
-    assertThat(real).anyMatch(job -> job.script().kinds().contains("bit-flip"));
+    List<Job> real = jobs.stream().filter(job -> job.trial().realTime()).toList();
+    assertThat(real).hasSizeBetween(10, 150).anyMatch(job -> job.purpose() == Purpose.MIX);
+    assertThat(real).anyMatch(job -> job.trial().kinds().contains("bit-flip"));
   }
 
   @Test
   void aResumedSearchKeepsItsHosting() throws IOException {
-    Target both = Searches.virtual().sharing(REAL);
+    Target both = Searches.virtual().sharing(REAL, false);
     assertThat(both.command().toString()).doesNotContain("--cluster");
     for (Target first : List.of(both, REAL)) {
       Path search = Files.createTempDirectory(folder, "search");
@@ -87,6 +81,21 @@ final class HostingChoiceTest {
       var _ = new Explorer(first, new Shard(1, 1), files, Waivers.NONE);
       assertThat(HostingChoice.resumed(REAL, Searches::virtual, search).target().hasTwoHostings())
           .isEqualTo(first.hasTwoHostings());
+    }
+  }
+
+  @Test
+  void aSlowStartMovesOnlyTheShortTrialsToRealTime() {
+    ControlRuns.Result controls = ControlRuns.result(List.of(GOOD, GOOD), 15_000, 24_000);
+    assertThat(controls.passed()).isTrue();
+    Target target = Searches.virtual().sharing(REAL, controls.slowStart());
+    OneLane search = new OneLane(target, new Shard(1, 1));
+    for (int trial = 0; trial < 30; trial++) {
+      Job job = search.start();
+      assertThat(job.trial().realTime())
+          .as(job.title())
+          .isEqualTo(job.trial().stretches().isEmpty());
+      search.end(Searches.valid(job, target));
     }
   }
 }

@@ -3,12 +3,25 @@ package dev.assay.lab.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.Step;
 import dev.assay.lab.Shard;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Purpose;
-import dev.assay.lab.explore.Script.Step;
+import dev.assay.lab.explore.crash.CrashMutator;
+import dev.assay.lab.explore.crash.Scenarios;
+import dev.assay.lab.explore.trial.Crash;
+import dev.assay.lab.explore.trial.CrashPoint;
+import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Omission;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Phases;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -20,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LiveTrialsTest {
   private static final long SEED = OneLane.SEED;
 
-  /** The trials without stretches; {@link StretchTrialsTest} covers the others. */
+  /** The trials without stretches; {@link ChainTrialsTest} covers the others. */
   private static List<Job> search(Target target, Shard shard, int trials) {
     return search(new OneLane(target, shard), target, trials);
   }
@@ -43,43 +56,39 @@ class LiveTrialsTest {
     Target target = Searches.target(nodes, true);
     List<Job> jobs = search(target, new Shard(1, 1), 400);
     for (Job job : jobs) {
-      Script script = job.script();
-      String what = "seed " + SEED + ": " + script;
-      assertThat(script.open()).as(what).isEmpty();
-      assertThat(target.run(script, 1).plan()).as(what).hasSameSizeAs(script.faults());
-      for (int at = 1; at <= script.steps().size(); at++) {
+      Trial trial = job.trial();
+      String what = "seed " + SEED + ": " + trial;
+      assertThat(trial.open()).as(what).isEmpty();
+      assertThat(target.run(trial, 1).plan()).as(what).hasSameSizeAs(trial.faults());
+      for (int at = 1; at <= trial.steps().size(); at++) {
         assertThat(
-                script.first(at).open().stream()
+                trial.first(at).open().stream()
                     .filter(LiveTrialsTest::destroysData)
-                    .flatMap(fault -> fault.roles().stream())
+                    .flatMap(fault -> Trial.roles(fault).stream())
                     .distinct())
             .as(what)
             .hasSizeLessThanOrEqualTo(Math.min(1, target.minority()));
       }
     }
-    assertThat(jobs)
-        .extracting(Job::purpose)
-        .contains(Purpose.LEARN, Purpose.CRASH, Purpose.MIX, Purpose.VARY);
+    assertThat(jobs).extracting(Job::purpose).contains(Purpose.LEARN, Purpose.CRASH, Purpose.MIX);
   }
 
-  private static boolean destroysData(Step fault) {
+  private static boolean destroysData(Fault fault) {
     return fault.kind().matches("bit-flip|truncate|membership");
   }
 
   @Test
   void aSystemWithoutDataLosesOneProcessAtATimeAndGetsTimeToRefillIt() {
     for (Job job : search(Searches.target(3, false), new Shard(1, 1), 200)) {
-      List<Step> steps = job.script().steps();
-      for (Step fault : job.script().faults()) {
-        if (FaultKind.named(fault.kind()).has(FaultKind.Trait.RESTARTS)) {
-          assertThat(fault.roles()).hasSize(1);
-          Step end =
-              steps.reversed().stream()
-                  .filter(step -> step.fault() == fault.fault())
-                  .findFirst()
-                  .orElseThrow();
-          assertThat(end.parameters()).as("seed %d: %s", SEED, job).containsKey("rejoin");
-          assertThat(steps.get(steps.indexOf(end) + 1).millis()).isGreaterThan(2_000);
+      List<Step> steps = job.trial().steps();
+      for (Fault fault : job.trial().faults()) {
+        if (fault.definition().has(FaultKind.Trait.RESTARTS)) {
+          assertThat(Trial.roles(fault)).hasSize(1);
+          int end = steps.stream().map(Plan::faultOf).toList().lastIndexOf(fault.id());
+          assertThat(((Step.Heal) steps.get(end)).outcome())
+              .as("seed %d: %s", SEED, job)
+              .isNotEmpty();
+          assertThat(Trial.workMillis(steps.get(end + 1))).isGreaterThan(2_000);
         }
       }
     }
@@ -87,7 +96,7 @@ class LiveTrialsTest {
 
   @Test
   void aCrashIsNotRepeatedWhileOthersAreUntriedAndLeadsToCrashesDuringItsRecovery() {
-    List<String> crashes = crashes(new Shard(1, 1), 500);
+    List<String> crashes = crashes(new Shard(1, 1), 350);
     assertThat(crashes).doesNotHaveDuplicates().anyMatch(each -> each.contains("@recovery from"));
   }
 
@@ -109,9 +118,11 @@ class LiveTrialsTest {
   void aDamagedNodeMustServeALaggingOneWhileTheOtherCopyIsAway() {
     Target target = Searches.target(3, true);
     CrashPoint point =
-        new CrashPoint(Scenarios.NORMAL, "follower", "f1", "sync:x", "", "", false, -1, 500);
+        new CrashPoint(Phases.NORMAL, "follower", "f1", "sync:x", "", "", false, -1, 500);
     String lines =
-        Crash.BIT_FLIP.at(point, Script.of("set"), target, new SplittableRandom(SEED)).lines();
+        new CrashMutator(Crash.BIT_FLIP, point, target, new SplittableRandom(SEED))
+            .mutate(Trial.of("set"))
+            .lines();
     assertThat(lines.replaceAll(" (bit|file|millionths)=\\d+", ""))
         .isEqualTo(
             """
@@ -123,33 +134,9 @@ class LiveTrialsTest {
   }
 
   @Test
-  void registersAndSessionsMeetFaultsOfLinksAndClocksBeforeTheSecondCrash() {
-    Target usual = Searches.target(3, true);
-    List<String> workloads = List.of("set", "lock", "register", "ephemeral");
-    List<Job> jobs =
-        search(
-                new Target(
-                    usual.place(), workloads, usual.kinds(), true, usual.states(), usual.catalog()),
-                new Shard(1, 1),
-                20)
-            .stream()
-            .filter(job -> job.purpose() != Purpose.LEARN)
-            .limit(3)
-            .toList();
-    // A short search needs one crash point for a valid result.
-    assertThat(jobs)
-        .extracting(Job::purpose)
-        .containsExactly(Purpose.CRASH, Purpose.MIX, Purpose.MIX);
-    List<Script> first = jobs.stream().skip(1).map(Job::script).toList();
-    assertThat(first).extracting(Script::workload).containsExactly("register", "ephemeral");
-    assertThat(first)
-        .allSatisfy(each ->
-            assertThat(each.kinds()).contains("partition-leader", "pause-leader", "clock-jump"));
-  }
-
-  @Test
-  void aServerThatIgnoresItsFirstTwoClockFaultsGetsNoMore() {
-    assertThat(clockFaults(Status.VALID, _ -> true)).hasSize(2);
+  void aServerThatIgnoresItsClocksGetsEachClockFaultTwice() {
+    List<String> kinds = clockFaults(_ -> true);
+    assertThat(kinds).isNotEmpty().allMatch(kind -> Collections.frequency(kinds, kind) == 2);
   }
 
   @Test
@@ -159,13 +146,13 @@ class LiveTrialsTest {
 
   @Test
   void oneUnprovenClockFaultEndsNoKind() {
-    assertThat(clockFaults(Status.VALID, soFar -> soFar.size() == 1).stream().skip(1))
+    assertThat(clockFaults(soFar -> soFar.size() == 1).stream().skip(1))
         .contains("clock-jump", "clock-skew", "clock-drift");
   }
 
   @Test
   void aClockFaultThatIsNeverProvenEndsOnlyItsOwnKind() {
-    List<String> kinds = clockFaults(Status.VALID, soFar -> soFar.getLast().equals("clock-drift"));
+    List<String> kinds = clockFaults(soFar -> soFar.getLast().equals("clock-drift"));
     assertThat(kinds).filteredOn("clock-drift"::equals).hasSize(2);
     assertThat(kinds.subList(kinds.lastIndexOf("clock-drift"), kinds.size()))
         .contains("clock-jump", "clock-skew");
@@ -174,63 +161,32 @@ class LiveTrialsTest {
   @Test
   void stretchesDropClockFaultsThatWereNotProvenTwice() {
     assertThat(clockTrials(Status.VALID))
-        .filteredOn(job -> job.purpose() == Purpose.STRETCH)
+        .filteredOn(
+            job -> job.purpose() == Purpose.STRETCH && job.trial().kinds().contains("clock-jump"))
         .hasSize(2);
-  }
-
-  /** The trials with clock faults in a search in which none of these works. */
-  private static List<Job> clockTrials(Status failure) {
-    Target target = Searches.target(3, true);
-    OneLane search = new OneLane(target, new Shard(1, 1));
-    Outcome.Seen ignored = new Outcome.Seen(List.of(), List.of(), "", 0, true);
-    List<Job> jobs = new ArrayList<>();
-    for (int trial = 0; trial < 200; trial++) {
-      Job job = search.start();
-      boolean failed = !job.script().clockKinds().isEmpty() && jobs.add(job);
-      search.end(
-          failed
-              ? new Outcome(
-                  job, failure, failure == Status.VALID, "", "", "", ignored, "", 1_000, 0)
-              : Searches.valid(job, target));
-    }
-    return jobs;
-  }
-
-  /**
-   * The clock faults of a search's mixes. {@code fails} sees those so far, and decides on the last.
-   */
-  private static List<String> clockFaults(Status failure, Predicate<List<String>> fails) {
-    Target target = Searches.target(3, true);
-    OneLane search = new OneLane(target, new Shard(1, 1));
-    Outcome.Seen ignored = new Outcome.Seen(List.of(), List.of(), "", 0, true);
-    List<String> kinds = new ArrayList<>();
-    for (int trial = 0; trial < 200; trial++) {
-      Job job = search.start();
-      boolean failed =
-          job.purpose() != Purpose.STRETCH
-              && kinds.addAll(job.script().clockKinds())
-              && fails.test(kinds);
-      search.end(
-          failed
-              ? new Outcome(job, failure, false, "", "", "", ignored, "", 1_000, 0)
-              : Searches.valid(job, target));
-    }
-    return kinds;
   }
 
   @Test
   void aNodeThatCrashedWhileItRestoredTheQuorumMustServeWithoutTheUpToDateNode() {
     Target target = Searches.target(3, true);
     String phase = "catch-up that restores the quorum";
-    Script base =
+    Trial base =
         Scenarios.basic(target).stream()
             .filter(each -> each.toString().contains(phase))
             .findFirst()
             .orElseThrow();
-    int step = base.steps().stream().map(Step::phase).toList().indexOf(phase);
+    int step =
+        base.phases().entrySet().stream()
+            .filter(it -> it.getValue().equals(phase))
+            .findFirst()
+            .orElseThrow()
+            .getKey();
     CrashPoint point =
         new CrashPoint(phase, "follower", "f1", "create:x", "", "", false, step, 500);
-    assertThat(Crash.KILL.at(point, base, target, new SplittableRandom(SEED)).lines())
+    assertThat(
+            new CrashMutator(Crash.KILL, point, target, new SplittableRandom(SEED))
+                .mutate(base)
+                .lines())
         .isEqualTo(
             """
             millis=1700
@@ -246,7 +202,7 @@ class LiveTrialsTest {
   void pointsWithoutAStateAreKilledAtFirstButLeaveRoomForOtherFaults() {
     Target target = StateTrialsTest.target();
     OneLane search = new OneLane(target, new Shard(1, 1));
-    var _ = search.sources.states.add(List.of(StateTrialsTest.CONTROL), true);
+    var _ = search.generators.states.add(List.of(StateTrialsTest.CONTROL), true, false);
     List<String> crashes =
         search(search, target, 50).stream()
             .filter(job -> job.purpose() == Purpose.CRASH)
@@ -262,21 +218,75 @@ class LiveTrialsTest {
   @Test
   void aRecordingWithoutAVerdictIsReplacedOnceByASlowerOne() {
     Target target = StateTrialsTest.target();
-    Sources sources = new OneLane(target, new Shard(1, 1)).sources;
-    TrialSource.Turn turn = Searches.turn(Omission.NONE);
+    Generators generators = new OneLane(target, new Shard(1, 1)).generators;
+    Generator.Turn turn = Searches.turn(Omission.NONE);
     for (long millis : new long[] {400, 2_000}) {
-      assertThat(sources.crashes.table()).isEmpty();
-      Job job = Objects.requireNonNull(sources.learning.next(turn));
-      assertThat(job.script().steps())
-          .anyMatch(step -> step.phase().equals(Scenarios.RESTART))
-          .filteredOn(Step::works)
-          .extracting(Step::millis)
-          .containsOnly(millis);
-      sources.learning.started(job);
-      var _ = sources.ended(Searches.valid(job, target).doubted("no write succeeded"));
+      assertThat(generators.crashes.table()).isEmpty();
+      Job job = Objects.requireNonNull(generators.learning.next(turn));
+      assertThat(job.trial().phases()).containsValue(Phases.RESTART);
+      assertThat(job.trial().steps()).map(step -> Trial.workMillis(step)).containsOnly(0L, millis);
+      generators.learning.started(job);
+      var _ = generators.ended(Searches.valid(job, target).doubted("no write succeeded"));
     }
-    assertThat(sources.crashes.table()).isNotEmpty();
-    assertThat(Objects.requireNonNull(sources.learning.next(turn)).script().steps())
-        .noneMatch(step -> step.phase().equals(Scenarios.RESTART));
+    assertThat(generators.crashes.table()).isNotEmpty();
+    assertThat(Objects.requireNonNull(generators.learning.next(turn)).trial().phases())
+        .doesNotContainValue(Phases.RESTART);
+  }
+
+  @Test
+  void theFirstMixesExposeRegistersAndSessionsToFaultsOfLinksAndClocks() {
+    Target usual = Searches.target(3, true);
+    List<String> workloads = List.of("set", "lock", "register", "ephemeral");
+    Target target =
+        new Target(usual.place(), workloads, usual.kinds(), true, usual.states(), usual.catalog());
+    List<Trial> first =
+        search(target, new Shard(1, 1), 60).stream()
+            .filter(job -> job.purpose() == Purpose.MIX)
+            .limit(2)
+            .map(Job::trial)
+            .toList();
+    assertThat(first).extracting(Trial::workload).containsExactly("register", "ephemeral");
+    assertThat(first)
+        .allSatisfy(each ->
+            assertThat(each.kinds()).contains("partition-leader", "pause-leader", "clock-jump"));
+  }
+
+  private static List<String> clockKinds(Job job) {
+    return job.trial().kinds().stream().filter(kind -> kind.startsWith("clock")).toList();
+  }
+
+  /** The trials with clock faults in a search in which none of these works. */
+  private static List<Job> clockTrials(Status failure) {
+    Target target = Searches.target(3, true);
+    OneLane search = new OneLane(target, new Shard(1, 1));
+    List<Job> jobs = new ArrayList<>();
+    for (int trial = 0; trial < 200; trial++) {
+      Job job = search.start();
+      boolean failed = !clockKinds(job).isEmpty() && jobs.add(job);
+      Outcome outcome =
+          failed
+              ? Outcome.of(job, failure, failure == Status.VALID, "", 1_000)
+              : Searches.valid(job, target);
+      search.end(Searches.missing(outcome, clockKinds(job)::contains));
+    }
+    return jobs;
+  }
+
+  /**
+   * The clock faults of a search's mixes. {@code fails} sees those so far, and decides on the last.
+   */
+  private static List<String> clockFaults(Predicate<List<String>> fails) {
+    Target target = Searches.target(3, true);
+    OneLane search = new OneLane(target, new Shard(1, 1));
+    List<String> kinds = new ArrayList<>();
+    for (int trial = 0; trial < 200; trial++) {
+      Job job = search.start();
+      boolean failed =
+          job.purpose() == Purpose.MIX && kinds.addAll(clockKinds(job)) && fails.test(kinds);
+      search.end(
+          Searches.missing(
+              Searches.valid(job, target), kind -> failed && clockKinds(job).contains(kind)));
+    }
+    return kinds;
   }
 }

@@ -2,7 +2,13 @@ package dev.assay.lab.explore;
 
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
-import dev.assay.lab.explore.Outcome.Job;
+import dev.assay.lab.explore.budget.Parallelism;
+import dev.assay.lab.explore.budget.TimeBudget;
+import dev.assay.lab.explore.finding.Findings;
+import dev.assay.lab.explore.finding.WaiverCheck;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Target;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -12,21 +18,21 @@ import java.util.random.RandomGenerator;
 final class OneLane {
   static final long SEED = 44;
 
-  final Sources sources;
+  final Generators generators;
   final TrialScheduler scheduler;
   final TimeBudget budget;
   final RandomGenerator random = new SplittableRandom(SEED);
 
   OneLane(Target target, Shard shard) {
     Findings findings = new Findings(WaiverCheck.NONE);
-    sources = new Sources(target, shard, findings);
-    scheduler = new TrialScheduler(target, sources, findings);
+    generators = new Generators(target, shard, findings);
+    scheduler = new TrialScheduler(target, generators);
     Trials loop = new Trials(1, Duration.ofDays(1), () -> 0);
     budget = new TimeBudget(loop, Duration.ZERO, scheduler.durations, _ -> {});
   }
 
   Job start() {
-    Job job = Objects.requireNonNull(scheduler.next(budget, Lanes.exactly(1), 1, random));
+    Job job = Objects.requireNonNull(scheduler.next(budget, Parallelism.exactly(1), random));
     scheduler.started(job);
     return job;
   }

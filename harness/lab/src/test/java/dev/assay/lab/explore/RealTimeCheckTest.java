@@ -3,25 +3,36 @@ package dev.assay.lab.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.exercise.GapExcuses;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.core.plan.Cue;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.FaultTarget;
+import dev.assay.core.plan.Role;
+import dev.assay.core.plan.Step;
+import dev.assay.core.plan.Stretch;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Trial;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What a search says about its findings on real time, and about the gaps of virtual time. */
 final class RealTimeCheckTest {
-  private static final Job JOB = new Job(Purpose.MIX, Script.of("set").work(100));
+  private static final Job JOB = new Job(Purpose.MIX, Trial.of("set").work(100));
   private static final Outcome LOST = Searches.invalid(JOB, "durable: lost", "");
 
   @Test
   void aDeviationLosesItsEventsAndKeepsItsFaults() {
-    Script script =
-        Script.of("set")
-            .begin("kill", List.of("actor", "peer"))
-            .set("await", "watch:3+writes:1+event")
-            .end()
-            .inStretch(1);
-    Script real = RealTimeCheck.translated(script, List.of("leader", "f1", "f2"));
+    var event = new FaultTarget.Current(List.of(Role.ACTOR, Role.PEER), List.of());
+    Step kill =
+        new Step.Inject(
+            List.of(Cue.watch(3), Cue.writes(1), Cue.EVENT),
+            new Fault(0, "kill", event, Map.of(), Fault.Single.PLANNED),
+            List.of());
+    Trial trial =
+        Trial.of("set").plus(new Stretch(1, List.of(kill, new Step.Heal(List.of(), 0, List.of()))));
+    Trial real = RealTimeCheck.translated(trial, List.of("leader", "f1", "f2"));
     assertThat(real.lines()).contains("kill 0 10 await=writes:1 roles=leader+f1 stretch=1");
   }
 

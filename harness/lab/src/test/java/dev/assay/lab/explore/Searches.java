@@ -1,18 +1,34 @@
 package dev.assay.lab.explore;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.Plan;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.workload.WorkloadCatalog;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Seen;
-import dev.assay.lab.explore.TrialSource.Turn;
+import dev.assay.lab.explore.crash.CrashPointReader;
+import dev.assay.lab.explore.trial.CrashPoint;
+import dev.assay.lab.explore.trial.Feedback;
+import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Omission;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Phases;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.StateSupport;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trace;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Targets and outcomes without a server. */
@@ -55,9 +71,9 @@ final class Searches {
   /** A valid trial in which the first node replaces a file in each phase. */
   static Outcome valid(Job job, Target target) {
     List<CrashPoint> points = new ArrayList<>();
-    List<Script.Step> steps = job.script().steps();
-    for (int at = -1; at < steps.size() && steps.size() <= Mutations.MOST_STEPS; at++) {
-      String phase = at < 0 ? Scenarios.NORMAL : steps.get(at).phase();
+    int steps = job.trial().steps().size();
+    for (int at = -1; at < steps && steps <= CrashPointReader.MOST_STEPS; at++) {
+      String phase = at < 0 ? Phases.NORMAL : job.trial().phases().getOrDefault(at, "");
       for (String call :
           phase.isEmpty()
               ? List.<String>of()
@@ -69,21 +85,60 @@ final class Searches {
       }
     }
     points.add(
-        new CrashPoint(Scenarios.FIRST_START, "leader", "n1", "write:id", "", "", false, -1, 100));
-    Seen seen =
-        new Seen(job.script().duringStart() ? List.of() : points, List.of(), "0", 1_000, false);
-    boolean stretches =
-        job.purpose() == Outcome.Purpose.STRETCH || job.purpose() == Outcome.Purpose.DEVIATE;
+        new CrashPoint(Phases.FIRST_START, "leader", "n1", "write:id", "", "", false, -1, 100));
+    Feedback seen =
+        Feedback.of(
+            job.trial().plan().runsDuringStart() ? List.of() : points, List.of(), "0", 1_000, null);
+    boolean stretches = job.purpose() == Purpose.STRETCH || job.purpose() == Purpose.DEVIATE;
     long millis = stretches ? 20_000 : 1_000;
-    return new Outcome(job, Status.VALID, true, "", "", "", seen, "", millis, 0);
+    return Outcome.of(job, Status.VALID, true, "", millis).with(seen);
   }
 
   /** A turn without a deadline. */
-  static Turn turn(Omission omission) {
-    return new Turn(omission, Long.MAX_VALUE, false, _ -> true, new SplittableRandom(1));
+  static Generator.Turn turn(Omission omission) {
+    return new Generator.Turn(omission, _ -> true, new SplittableRandom(1));
   }
 
   static Outcome invalid(Job job, String anomaly, String cause) {
-    return new Outcome(job, Status.INVALID, true, anomaly, cause, "", Seen.NOTHING, "", 1_000, 0);
+    return Outcome.of(job, Status.INVALID, true, "", 1_000).violating(anomaly, cause, null);
+  }
+
+  /** The outcome on virtual time, where each stretch takes a second. */
+  static Outcome exact(Outcome outcome) {
+    long calls = 15_000L * outcome.job().trial().stretches().size();
+    return outcome.with(
+        outcome.feedback().with(new Trace(calls, 9, false, null), outcome.feedback().activity()));
+  }
+
+  /**
+   * The outcome, in which the kinds of fault that pass a test were unproven, and the others proven.
+   */
+  static Outcome missing(Outcome outcome, Predicate<String> kinds) {
+    Map<Boolean, Map<String, Long>> counts =
+        outcome.job().trial().kinds().stream()
+            .collect(Collectors.partitioningBy(kinds, Collectors.toMap(it -> it, _ -> 1L)));
+    Activity activity =
+        new Activity(
+            0,
+            0,
+            0,
+            0,
+            0,
+            counts.getOrDefault(false, Map.of()),
+            counts.getOrDefault(true, Map.of()),
+            List.of());
+    return outcome.with(outcome.feedback().with(outcome.feedback().trace(), activity));
+  }
+
+  /** The result of shrinking a trial on a server that fails under the trials that pass a test. */
+  static Outcome.Shrunk shrunk(Trial large, Predicate<Trial> fails) {
+    Trial small = large;
+    for (Fault fault : large.faults()) {
+      Trial smaller =
+          small.withSteps(
+              small.steps().stream().filter(it -> Plan.faultOf(it) != fault.id()).toList());
+      small = fails.test(smaller) ? smaller : small;
+    }
+    return new Outcome.Shrunk(small, true);
   }
 }

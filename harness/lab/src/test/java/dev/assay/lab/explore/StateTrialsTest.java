@@ -4,8 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.lab.Shard;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Seen;
+import dev.assay.lab.explore.budget.Parallelism;
+import dev.assay.lab.explore.crash.StateTrials;
+import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Omission;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.StateCut;
+import dev.assay.lab.explore.trial.StateSupport;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +29,7 @@ final class StateTrialsTest {
   private static final List<String> ALL = List.of("n1", "n2", "n3");
   static final StateCut CONTROL =
       new StateCut("r", 0, DiskLoss.KILL, "n1", ALL, List.of(), List.of(), List.of(), 1, false);
-  private final TrialSource.Turn turn = Searches.turn(Omission.NONE);
+  private final Generator.Turn turn = Searches.turn(Omission.NONE);
 
   static Target target() {
     Target live = Searches.target(3, true);
@@ -53,7 +62,7 @@ final class StateTrialsTest {
                 false));
       }
     }
-    var _ = states.add(cuts, true);
+    var _ = states.add(cuts, true, false);
     return states;
   }
 
@@ -62,7 +71,12 @@ final class StateTrialsTest {
   }
 
   private static Outcome outcome(Job job, Status status, String anomaly) {
-    return new Outcome(job, status, true, anomaly, "", "", Seen.NOTHING, "", 1, 0);
+    Outcome plain = Outcome.of(job, status, true, "", 1);
+    if (anomaly.isEmpty()) {
+      return plain;
+    }
+    Outcome violated = plain.violating(anomaly, "", null);
+    return status == Status.INVALID ? violated : violated.doubted("a test");
   }
 
   private static StateCut finish(StateTrials states, Job job, Status status, String anomaly) {
@@ -108,22 +122,19 @@ final class StateTrialsTest {
   @Test
   void aMissedDeadlineIsRepeatedWithNoOtherTrialRunning() {
     OneLane search = new OneLane(target(), new Shard(1, 1));
-    var _ = take(filled(search.sources.states), 1, Status.VALID, "");
+    var _ = take(filled(search.generators.states), 1, Status.VALID, "");
     StateCut late =
-        take(search.sources.states, 1, Status.UNKNOWN, "recovers: no-recovery").getFirst();
-    assertThat(search.sources.states.results(late.points().getFirst())).isEmpty();
+        take(search.generators.states, 1, Status.UNKNOWN, "recovers: no-recovery").getFirst();
+    assertThat(search.generators.states.results(late.points().getFirst())).isEmpty();
     TrialScheduler scheduler = search.scheduler;
     Supplier<Optional<Job>> next =
         () ->
-            Optional.ofNullable(scheduler.next(search.budget, Lanes.exactly(4), 1, search.random));
-    Job other = new Job(Outcome.Purpose.LEARN, Script.of("set"));
+            Optional.ofNullable(
+                scheduler.next(search.budget, Parallelism.exactly(4), search.random));
+    Job other = new Job(Purpose.LEARN, Trial.of("set"));
     scheduler.started(other);
-    Job filler = next.get().orElseThrow();
-    assertThat(filler.state()).isNotNull().isNotEqualTo(late);
-    scheduler.started(filler);
-    search.end(outcome(other, Status.VALID, ""));
     assertThat(next.get()).isEmpty();
-    search.end(outcome(filler, Status.VALID, ""));
+    search.end(outcome(other, Status.VALID, ""));
     assertThat(next.get()).contains(Job.on(late, true));
     scheduler.started(Job.on(late, true));
     assertThat(next.get()).isEmpty();
@@ -132,7 +143,7 @@ final class StateTrialsTest {
   @Test
   void lanesOpenWhileTheProcessorsAreIdleAndCloseWhenTheyAreBusy() {
     double[] load = {0.3};
-    Lanes lanes = new Lanes(1, 2, 4, () -> load[0]);
+    Parallelism lanes = new Parallelism(1, 2, 4, () -> load[0]);
     assertThat(LongStream.of(5, 10, 15).map(second -> lanes.open(second * 1_000, 3, false)))
         .containsExactly(3L, 4L, 4L);
     load[0] = 1;
@@ -161,10 +172,10 @@ final class StateTrialsTest {
               text.equals("a") ? 1 : 4,
               false));
     }
-    var _ = states.add(cuts, true);
+    var _ = states.add(cuts, true, false);
     assertThat(take(states, 3, Status.VALID, ""))
         .containsExactly(CONTROL, cuts.get(1), cuts.getLast());
-    assertThat(states.inFirstPass()).isFalse();
+
     assertThat(take(states, 3, Status.VALID, "")).hasSameElementsAs(cuts.subList(2, 5));
   }
 

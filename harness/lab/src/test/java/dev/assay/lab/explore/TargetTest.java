@@ -10,6 +10,9 @@ import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.spi.Workload.Ability;
 import dev.assay.engine.workload.WorkloadCatalog;
+import dev.assay.lab.explore.trial.StateSupport;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -56,11 +59,10 @@ class TargetTest {
     assertThat(target.stretchWorkloads()).containsExactly("chained");
     assertThat(target.basicWorkload()).isEqualTo("crashed2");
     assertThat(target.workloads())
-        .filteredOn(name -> target.records(Script.of(name)))
+        .filteredOn(name -> target.records(Trial.of(name)))
         .containsExactly("crashed2");
-    assertThat(target.records(Script.of(""))).isFalse();
-    assertThat(target.run(Script.of("crashed2").work(1), 1).spec().workload())
-        .isEqualTo("crashed2");
+    assertThat(target.records(Trial.of(""))).isFalse();
+    assertThat(target.run(Trial.of("crashed2").work(1), 1).spec().workload()).isEqualTo("crashed2");
     assertThat(target.limits()).noneMatch(note -> note.contains("stretches"));
   }
 

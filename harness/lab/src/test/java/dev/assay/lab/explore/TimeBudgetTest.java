@@ -3,8 +3,12 @@ package dev.assay.lab.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.lab.Trials;
-import dev.assay.lab.explore.Outcome.Job;
-import dev.assay.lab.explore.Outcome.Purpose;
+import dev.assay.lab.explore.budget.TimeBudget;
+import dev.assay.lab.explore.budget.TrialDurations;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Trial;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,11 +23,10 @@ import org.junit.jupiter.api.Test;
 class TimeBudgetTest {
   @Test
   void aSlowFirstTrialDoesNotMakeTheOthersSeemTooLong() {
-    Job job = new Job(Purpose.LEARN, Script.of("set"));
+    Job job = new Job(Purpose.LEARN, Trial.of("set"));
     TrialDurations durations = new TrialDurations();
     for (long millis : new long[] {20_000, 3_000}) {
-      durations.ended(
-          new Outcome(job, Status.VALID, true, "", "", "", Outcome.Seen.NOTHING, "", millis, 0));
+      durations.ended(Outcome.of(job, Status.VALID, true, "", millis));
     }
     assertThat(durations.expectedMillis(job)).isEqualTo(3_000);
   }
@@ -43,7 +46,7 @@ class TimeBudgetTest {
               lines.add(line);
               announced.countDown();
             });
-    Queue<Job> jobs = new ArrayDeque<>(List.of(new Job(Purpose.LEARN, Script.of("set"))));
+    Queue<Job> jobs = new ArrayDeque<>(List.of(new Job(Purpose.LEARN, Trial.of("set"))));
     budget.started(jobs.element());
     loop.<Job, Boolean>run(
         jobs::poll,

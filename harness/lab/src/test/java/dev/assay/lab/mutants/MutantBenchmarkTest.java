@@ -170,7 +170,7 @@ final class MutantBenchmarkTest {
         .isEqualTo(Verdict.VALID);
     assertThat(home.resolve("out/new/tiny/a/run-1/a")).doesNotExist();
     assertThat(home.resolve("out/new/tiny/a/run-2/a")).exists();
-    assertThat(home.resolve("results.tsv")).content().contains("\tlost\tSee n1.log\n");
+    assertThat(home.resolve("results.tsv")).content().contains("\tlost\tSee n1.log\t\n");
     script("assay", LAUNCHER.replace("seed=$2", "seed=1"));
     assertThat(measure(one, true, MeasurementMode.RUN)).containsExactly("a/run-1", "a/run-2");
     assertThat(table(one)).contains("| miss, 0 of 2 |");

@@ -1,17 +1,44 @@
 package dev.assay.cli.output;
 
 import dev.assay.engine.DataLimit;
-import dev.assay.lab.explore.Explorer;
-import dev.assay.report.text.TerminalText;
+import dev.assay.engine.Stopwatch;
+import dev.assay.lab.explore.SearchListener;
+import dev.assay.report.suite.ExploreTable;
+import java.io.PrintStream;
 import java.nio.file.Path;
 
-/** Prints one line for each trial of a search, and of the trials' own messages only warnings. */
-public record ExploreProgress(DataLimit dataLimit) implements Explorer.Listener {
+/**
+ * Prints a search's findings as they appear, and its progress: on a terminal as one line that is
+ * overwritten, and elsewhere as a line at intervals. Of the trials' own messages, it prints only
+ * warnings. If it is {@code verbose}, it prints a line for each trial instead of the progress.
+ */
+public final class ExploreProgress implements SearchListener {
+  private static final long EVERY_MILLIS = 15_000;
+
+  private final TerminalListener screen;
+  private final boolean terminal;
+  private final boolean verbose;
+  private Stopwatch printed = new Stopwatch();
+
+  public ExploreProgress(DataLimit dataLimit, boolean verbose) {
+    this(dataLimit, verbose, System.err, Screen.ERR.terminal());
+  }
+
+  ExploreProgress(DataLimit dataLimit, boolean verbose, PrintStream out, boolean terminal) {
+    this.screen = new TerminalListener(dataLimit, false, false, out, terminal);
+    this.terminal = terminal;
+    this.verbose = verbose;
+  }
+
+  @Override
+  public DataLimit dataLimit() {
+    return screen.dataLimit();
+  }
 
   @Override
   public void notice(String line) {
     if (line.startsWith("warning: ")) {
-      System.err.println(TerminalText.line(line));
+      announce(line);
     }
   }
 
@@ -22,11 +49,33 @@ public record ExploreProgress(DataLimit dataLimit) implements Explorer.Listener 
 
   @Override
   public void logTo(Path file) {
-    RunLog.to(file);
+    screen.logTo(file);
   }
 
   @Override
   public void ended(String line) {
-    System.err.println(TerminalText.line(line));
+    if (verbose) {
+      announce(line);
+    }
+  }
+
+  @Override
+  public void announce(String line) {
+    screen.notice(line);
+  }
+
+  @Override
+  public void progress(String line) {
+    if (!verbose && (terminal || printed.millis() >= EVERY_MILLIS)) {
+      printed = new Stopwatch();
+      screen.status(line);
+    }
+  }
+
+  @Override
+  public void found(ExploreTable.Finding finding) {
+    announce("after %d s, %s".formatted(finding.foundMillis() / 1_000, finding.title()));
+    announce("  " + finding.reason());
+    announce("  again: " + finding.again());
   }
 }

@@ -66,47 +66,6 @@ public record ExploreTable(
       String source,
       long confirmedMillis,
       List<String> steps) {
-    /** A finding without a source, a confirmation or steps. */
-    public Finding(
-        int number,
-        String name,
-        Status status,
-        String reason,
-        String foundBy,
-        long foundMillis,
-        int hits,
-        String state,
-        String schedule,
-        String again,
-        String report,
-        List<String> crash,
-        List<String> lastCalls,
-        String waiver,
-        Symptom symptom,
-        List<Related> related,
-        @Nullable OnRealTime realTime) {
-      this(
-          number,
-          name,
-          status,
-          reason,
-          foundBy,
-          foundMillis,
-          hits,
-          state,
-          schedule,
-          again,
-          report,
-          crash,
-          lastCalls,
-          waiver,
-          symptom,
-          related,
-          realTime,
-          "",
-          0,
-          List.of());
-    }
 
     private boolean sure() {
       return status == Status.INVALID;
@@ -220,30 +179,6 @@ public record ExploreTable(
 
   /** A generator of trials: how many it ran, how long they took, and the findings it made first. */
   public record Source(String name, int trials, long millis, int findings) {}
-
-  /** A table without a record of what was reached. */
-  public static ExploreTable of(
-      String system,
-      long seed,
-      String command,
-      List<String> notes,
-      List<Finding> findings,
-      List<Point> points,
-      int logTemplates,
-      int roleSequences,
-      List<Trial> trials) {
-    return of(
-        system,
-        seed,
-        command,
-        notes,
-        findings,
-        points,
-        logTemplates,
-        roleSequences,
-        trials,
-        Reached.NONE);
-  }
 
   /**
    * Groups the findings. If none remains after the waivers, the search is valid only if it hit a

@@ -14,7 +14,9 @@ class ExploreTableTest {
         List.of(
             new ExploreTable.Trial("learn", Status.VALID, true, 1, 1, null),
             new ExploreTable.Trial("mix", Status.VALID, true, 2, 1, null));
-    return ExploreTable.of("s", 1, "", List.of(), List.of(), points, 0, 0, trials).verdict();
+    return ExploreTable.of(
+            "s", 1, "", List.of(), List.of(), points, 0, 0, trials, ExploreTable.Reached.NONE)
+        .verdict();
   }
 
   private static List<ExploreTable.Point> point(Map<String, Status> tried) {
@@ -51,7 +53,17 @@ class ExploreTableTest {
       trials.add(new ExploreTable.Trial("mix", Status.VALID, true, 1, 1, own));
     }
     assertThat(
-            ExploreTable.of("s", 1, "", List.of(), List.of(), List.of(), 0, 0, trials)
+            ExploreTable.of(
+                    "s",
+                    1,
+                    "",
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    0,
+                    0,
+                    trials,
+                    ExploreTable.Reached.NONE)
                 .medianOwnMillis())
         .isEqualTo(200);
   }

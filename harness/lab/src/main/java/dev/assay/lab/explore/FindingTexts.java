@@ -1,0 +1,117 @@
+package dev.assay.lab.explore;
+
+import dev.assay.checker.exercise.Circumstance;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
+import dev.assay.core.run.PastedCommand;
+import dev.assay.core.run.RunFiles;
+import dev.assay.engine.CrashState;
+import dev.assay.lab.explore.finding.Finding;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.FindingSteps;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes findings for the summaries: what broke, and the schedule and command that repeat it.
+ */
+final class FindingTexts {
+  private final Target target;
+  private final ExploreFiles files;
+
+  /** The summaries are rewritten often, so what is read from a run's folder is kept. */
+  private final Map<Integer, List<Entry>> crashes = new HashMap<>();
+
+  private final Map<Integer, Steps> steps = new HashMap<>();
+
+  private record Steps(long endMillis, List<String> sentences) {}
+
+  FindingTexts(Target target, ExploreFiles files) {
+    this.target = target;
+    this.files = files;
+  }
+
+  ExploreTable.Finding of(Finding finding, ExploreTable.@Nullable OnRealTime onRealTime) {
+    Outcome smallest = finding.smallest();
+    CrashState state =
+        finding.ofState()
+            ? files.state(finding.number(), smallest.folder(), target.place().nodeNames())
+            : null;
+    List<Entry> events =
+        state == null
+            ? List.of()
+            : crashes.computeIfAbsent(finding.number(), _ -> outline(state.history()));
+    return new ExploreTable.Finding(
+        finding.number(),
+        finding.name(),
+        finding.status(),
+        smallest.reason(),
+        finding.first().job().title(),
+        finding.first().endMillis(),
+        finding.hits(),
+        finding.progress(),
+        state == null ? schedule(smallest) : "state=" + state.folder().getFileName() + "\n",
+        state == null ? again(finding) : replay(state.folder()),
+        // Older versions deleted the runs of a finding that duplicated another.
+        Files.exists(files.resolve(smallest.folder())) ? smallest.folder() + "/report.html" : "",
+        Circumstance.ofCrashes(events),
+        events.isEmpty() ? List.of() : Events.texts(Events.fields(events.getLast()), "calls"),
+        finding.waivers().stream()
+            .map(each -> each.reason() + " (until " + each.until() + ")")
+            .collect(Collectors.joining("; ")),
+        finding.symptom(),
+        List.of(),
+        onRealTime,
+        finding.first().job().purpose().source(),
+        finding.confirmedMillis(),
+        steps(finding));
+  }
+
+  private List<String> steps(Finding finding) {
+    Outcome smallest = finding.smallest();
+    Steps known = steps.get(finding.number());
+    if (known == null || known.endMillis != smallest.endMillis() || known.sentences.isEmpty()) {
+      RunFiles run = new RunFiles(files.resolve(smallest.folder()));
+      known = new Steps(smallest.endMillis(), FindingSteps.of(run));
+      steps.put(finding.number(), known);
+    }
+    return known.sentences;
+  }
+
+  /** The run's first event, which names its hosting, and then its crashes. */
+  private static List<Entry> outline(List<Entry> history) {
+    return Stream.concat(Events.of(history, Events.RUN).limit(1), Events.crashes(history).stream())
+        .toList();
+  }
+
+  private String schedule(Outcome smallest) {
+    Trial trial = smallest.job().trial();
+    return files
+            .exactSeed(smallest)
+            .map(it -> "# Needs --cluster virtual --seed " + it + "\n")
+            .orElse("")
+        + target.hosting(trial).schedule(trial);
+  }
+
+  /** Only a replay restores the nodes' environment, on which a run on virtual time depends. */
+  private String again(Finding finding) {
+    Outcome smallest = finding.smallest();
+    Path run = files.resolve(smallest.folder());
+    return smallest.isExact() && Files.exists(new RunFiles(run).run())
+        ? replay(run)
+        : files.again(target.hosting(smallest.job().trial()), finding.number());
+  }
+
+  private static String replay(Path folder) {
+    return PastedCommand.of("run", "--replay", folder.toString());
+  }
+}

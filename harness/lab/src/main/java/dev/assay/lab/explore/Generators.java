@@ -1,0 +1,78 @@
+package dev.assay.lab.explore;
+
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.crash.Corpus;
+import dev.assay.lab.explore.crash.CrashTrials;
+import dev.assay.lab.explore.crash.LearningTrials;
+import dev.assay.lab.explore.crash.StateTrials;
+import dev.assay.lab.explore.finding.Findings;
+import dev.assay.lab.explore.protocol.ChainTrials;
+import dev.assay.lab.explore.protocol.MixedTrials;
+import dev.assay.lab.explore.protocol.WalkTrials;
+import dev.assay.lab.explore.trial.Feedback;
+import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.UnprovenFaults;
+import java.util.List;
+import java.util.Optional;
+
+/** The generators of a search, with their shares of its time, and the feedback that they share. */
+final class Generators {
+  /** A generator's shares in percent: in a search on virtual time, and on real time alone. */
+  record Share(Purpose purpose, Generator generator, int virtual, int real) {}
+
+  final UnprovenFaults unproven = new UnprovenFaults();
+  final GapTrials gaps = new GapTrials();
+  final Findings findings;
+  final ChainTrials chains;
+  final StateTrials states;
+  final Corpus corpus;
+  final LearningTrials learning;
+  final CrashTrials crashes;
+
+  /** Of two generators that are equally far behind, the earlier is next. */
+  final List<Share> shares;
+
+  Generators(Target target, Shard shard, Findings findings) {
+    this.findings = findings;
+    chains = new ChainTrials(target, shard, unproven);
+    states = new StateTrials(target, shard);
+    corpus = new Corpus(target, states);
+    learning = new LearningTrials(target, states);
+    crashes = new CrashTrials(target, shard, corpus, states);
+    shares =
+        List.of(
+            new Share(Purpose.STRETCH, chains, 30, 25),
+            new Share(Purpose.DEVIATE, new WalkTrials(target, shard, unproven), 35, 0),
+            new Share(Purpose.LEARN, learning, 10, 20),
+            new Share(Purpose.STATE, states, 10, 20),
+            new Share(Purpose.CRASH, crashes, 5, 20),
+            new Share(Purpose.MIX, new MixedTrials(target, unproven), 5, 10),
+            new Share(Purpose.SHRINK, findings, 5, 5));
+  }
+
+  /** A trial that decides whether a violation counts. These come before all others. */
+  Optional<Job> nextCheck() {
+    return findings.nextReplay().or(states::nextAlone);
+  }
+
+  void started(Job job) {
+    shares.forEach(each -> each.generator.started(job));
+  }
+
+  /** Records a finished trial, and returns as much of its feedback as a resumed search needs. */
+  Feedback ended(Outcome outcome) {
+    Feedback news =
+        learning.discards(outcome)
+            ? outcome.feedback().with(List.of(), List.of(), List.of())
+            : corpus.add(outcome);
+    gaps.add(outcome);
+    unproven.ended(outcome);
+    shares.forEach(each -> each.generator.ended(outcome));
+    states.dropRepeats(findings::knows);
+    return news;
+  }
+}

@@ -1,0 +1,193 @@
+package dev.assay.lab.explore;
+
+import dev.assay.cluster.disk.DiskLoss;
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.finding.Finding;
+import dev.assay.lab.explore.finding.Findings;
+import dev.assay.lab.explore.finding.WaiverCheck;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.suite.Waivers;
+import dev.assay.report.suite.Activity;
+import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.text.Wording;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** All that a search has learned. It follows from the trials' outcomes, and so from the journal. */
+final class SearchRecord {
+  final WaiverCheck waivers;
+  final Findings findings;
+  final Generators generators;
+  final TrialScheduler scheduler;
+
+  private final Target target;
+  private final ExploreFiles files;
+  private final FindingTexts texts;
+  private final List<ExploreTable.Trial> trials = new ArrayList<>();
+  private final Map<String, ExploreTable.Source> sources = new LinkedHashMap<>();
+  private final Map<Integer, ExploreTable.OnRealTime> onRealTime = new HashMap<>();
+  private Activity activity = Activity.NONE;
+
+  /** Reads the journal in {@code files}, if there is one. */
+  SearchRecord(Target target, Shard shard, ExploreFiles files, Waivers waivers) {
+    this.target = target;
+    this.files = files;
+    this.waivers = new WaiverCheck(waivers, target.place().system());
+    this.findings = new Findings(this.waivers);
+    this.generators = new Generators(target, shard, findings);
+    this.scheduler = new TrialScheduler(target, generators);
+    this.texts = new FindingTexts(target, files);
+    files
+        .journal()
+        .read(
+            target,
+            outcome -> {
+              scheduler.started(outcome.job());
+              var _ = remember(outcome);
+            });
+  }
+
+  int size() {
+    return trials.size();
+  }
+
+  /** The search's time, over all its commands, when the last trial ended. */
+  long endMillis() {
+    return trials.isEmpty() ? 0 : trials.getLast().endMillis();
+  }
+
+  /**
+   * Adds a finished trial to the journal, deletes the runs that are no evidence, and returns it.
+   */
+  Outcome add(Outcome finished) {
+    Outcome outcome = vetted(finished);
+    if (!files.hasRoom()) {
+      outcome = outcome.with(outcome.feedback().with(List.of()));
+    }
+    files.journal().append(remember(outcome));
+    Set<String> evidence = new HashSet<>(generators.states.recordings());
+    for (Finding each : findings.all()) {
+      evidence.addAll(List.of(each.first().folder(), each.smallest().folder()));
+    }
+    files.prune(outcome.folder(), evidence, outcome.status());
+    return outcome;
+  }
+
+  /**
+   * A crash state's violation counts only if neither the method nor the load can have caused it.
+   */
+  private Outcome vetted(Outcome outcome) {
+    Job job = outcome.job();
+    if (job.state() == null || outcome.status() != Status.INVALID) {
+      return outcome;
+    }
+    if (job.state().control()) {
+      return outcome.doubted("the live restart had passed");
+    }
+    if (job.state().loss() == DiskLoss.FOLDERS && !target.scope().syncsFolders()) {
+      return outcome.doubted("only a note, since file-system: posix is not claimed");
+    }
+    boolean mayBeLoad = outcome.missedDeadline() && !outcome.isExact() && !job.alone();
+    return mayBeLoad && !findings.knows(outcome)
+        ? outcome.doubted("this counts only if it also happens alone")
+        : outcome;
+  }
+
+  /** Returns the outcome with only its new feedback. */
+  private Outcome remember(Outcome outcome) {
+    int known = findings.all().size();
+    Outcome news = outcome.with(scheduler.ended(outcome));
+    if (!news.feedback().states().isEmpty()) {
+      files.keepRecording(outcome.folder(), target.place().nodeNames());
+    }
+    activity = activity.plus(outcome.feedback().activity());
+    String source = outcome.job().purpose().source();
+    sources.merge(
+        source,
+        new ExploreTable.Source(source, 1, outcome.millis(), findings.all().size() - known),
+        (sum, own) ->
+            new ExploreTable.Source(
+                source,
+                sum.trials() + 1,
+                sum.millis() + own.millis(),
+                sum.findings() + own.findings()));
+    trials.add(
+        new ExploreTable.Trial(
+            outcome.job().purpose().word(),
+            status(outcome),
+            outcome.proven(),
+            outcome.endMillis(),
+            generators.corpus.size(),
+            outcome.ownMillis()));
+    return news;
+  }
+
+  /** Its status, or that it is waived. */
+  Status status(Outcome outcome) {
+    boolean waived =
+        outcome.status() == Status.INVALID
+            && !waivers.covering(List.of(outcome.allViolations())).isEmpty();
+    return waived ? Status.WAIVED : outcome.status();
+  }
+
+  void triedOnRealTime(Finding finding, ExploreTable.OnRealTime result) {
+    onRealTime.put(finding.number(), result);
+  }
+
+  /** The counts for the line of progress. */
+  String counts() {
+    long undecided =
+        trials.stream()
+            .filter(it -> it.status() == Status.UNKNOWN || it.status() == Status.ERROR)
+            .count();
+    return "%s%s, %s, %s; %s"
+        .formatted(
+            Wording.count(trials.size(), "trial"),
+            undecided == 0 ? "" : " (" + undecided + " without a verdict)",
+            Wording.count(activity.elections(), "election"),
+            Wording.count(activity.proven().values().stream().mapToLong(it -> it).sum(), "fault"),
+            findings.count() == 0 ? "no finding" : Wording.count(findings.count(), "finding"));
+  }
+
+  /** Rewrites the summaries in the search's folder. */
+  ExploreTable write() {
+    var reached =
+        new ExploreTable.Reached(
+            activity,
+            target.kinds(),
+            generators.unproven.givenUp(target.kinds()),
+            target.scope().unavailable(),
+            List.copyOf(sources.values()));
+    ExploreTable table =
+        ExploreTable.of(
+            target.place().system(),
+            target.place().seed(),
+            files.again(),
+            notes(),
+            findings.all().stream().map(it -> texts.of(it, onRealTime.get(it.number()))).toList(),
+            generators.crashes.table(),
+            generators.corpus.templates(),
+            generators.corpus.roleSequences(),
+            List.copyOf(trials),
+            reached);
+    files.write(table);
+    return table;
+  }
+
+  private List<String> notes() {
+    List<String> notes = new ArrayList<>(generators.states.notes());
+    generators.learning.note().ifPresent(notes::add);
+    generators.gaps.note().ifPresent(notes::add);
+    notes.addAll(target.limits());
+    notes.addAll(files.notes());
+    return notes;
+  }
+}

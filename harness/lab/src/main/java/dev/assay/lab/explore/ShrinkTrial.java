@@ -1,0 +1,86 @@
+package dev.assay.lab.explore;
+
+import dev.assay.core.run.RunFiles;
+import dev.assay.engine.Run;
+import dev.assay.engine.Stopwatch;
+import dev.assay.engine.define.RecordedRun;
+import dev.assay.lab.Trials;
+import dev.assay.lab.explore.finding.TrialVerdict;
+import dev.assay.lab.explore.trial.Feedback;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.shrink.Reduction;
+import dev.assay.report.suite.Activity;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Shrinks a finding with the reducer of {@code assay shrink}, as one trial.
+ *
+ * @param from the finding's smallest run so far
+ * @param same whether a run has the finding's violation
+ * @param trials its threads and its time
+ * @param findsMoment whether the time that is left over goes to the deciding moment
+ */
+record ShrinkTrial(Outcome from, Predicate<Outcome> same, Trials trials, boolean findsMoment) {
+  /** On real time, a smaller run may need a second attempt to meet the same moment. */
+  private static final int ATTEMPTS = 2;
+
+  Outcome run(Job job, TrialRunner runner) throws IOException, InterruptedException {
+    Stopwatch watch = new Stopwatch();
+    ExploreFiles files = runner.files();
+    Path folder = files.findingFolder(job.finding());
+    Path source = files.resolve(from.folder());
+    Path earlier = files.runs().resolve("earlier-" + folder.getFileName());
+    Reduction reduction = new Reduction(trials, files.runs(), runner.listenerOfTrial(), _ -> {});
+    // The result replaces that of an earlier shrinking, or of a search that was killed.
+    RunFiles.delete(earlier);
+    if (Files.exists(folder)) {
+      Files.createDirectories(files.runs());
+      Files.move(folder, earlier);
+    }
+    try {
+      RecordedRun recorded = RecordedRun.read(source.equals(folder) ? earlier : source);
+      Optional<Reduction.Result> result =
+          reduction.shrink(recorded, ATTEMPTS, run -> isSame(job, run, runner), folder);
+      if (result.isEmpty()) {
+        return Outcome.of(
+            job, Status.UNKNOWN, false, "the violation did not recur", watch.millis());
+      }
+      boolean minimal = result.get().minimal() || (!from.isExact() && !trials.over());
+      if (findsMoment && from.isExact() && minimal && !trials.over()) {
+        reduction.findMoment(folder);
+      }
+      return outcome(job, result.get(), minimal, runner)
+          .in(files.link(folder), watch.millis(), null);
+    } finally {
+      if (Files.exists(earlier) && !Files.exists(folder)) {
+        Files.move(earlier, folder);
+      }
+      RunFiles.delete(earlier);
+    }
+  }
+
+  private boolean isSame(Job job, Run.Checked run, TrialRunner runner) {
+    try {
+      return same.test(new TrialVerdict(run, runner.waivers()).of(job));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private Outcome outcome(Job job, Reduction.Result result, boolean minimal, TrialRunner runner)
+      throws IOException {
+    Trial small = job.trial().shrunkTo(result.plan().spec(), result.plan().plan());
+    Outcome outcome = new TrialVerdict(result.run(), runner.waivers()).of(job.with(small));
+    Feedback feedback =
+        Feedback.suspecting(small.stretches()).with(from.feedback().trace(), Activity.NONE);
+    return outcome.with(feedback).with(job, new Outcome.Shrunk(small, minimal));
+  }
+}

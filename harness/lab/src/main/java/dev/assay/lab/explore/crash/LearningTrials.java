@@ -1,0 +1,121 @@
+package dev.assay.lab.explore.crash;
+
+import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.Writing;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Proposes the basic {@link Scenarios}, whose trials record crash points and states. */
+public final class LearningTrials implements Generator {
+  private static final long SLOW_WORK_MILLIS = 2_000;
+
+  private static final int MOST_EXTENSIONS = 3;
+
+  /** The first longer recording of sustained writes takes at most this long. */
+  private static final long FIRST_EXTENSION_MILLIS = 8_000;
+
+  private final Target target;
+  private final StateTrials states;
+  private final List<Trial> unlearned;
+  private final Set<Trial> relearned = new HashSet<>();
+  private int running;
+  private int extensions;
+
+  /** The recording with the most sustained writes. */
+  private @Nullable Writing longest;
+
+  public LearningTrials(Target target, StateTrials states) {
+    this.target = target;
+    this.states = states;
+    this.unlearned = new ArrayList<>(Scenarios.basic(target).stream().map(this::placed).toList());
+  }
+
+  /**
+   * Sustained writes wait for nothing, so virtual time would only make them several times slower.
+   */
+  private Trial placed(Trial trial) {
+    return target.placed(trial, Scenarios.isSustained(trial) && target.records(trial.onRealTime()));
+  }
+
+  /** Whether every scenario has been started. */
+  boolean isDone() {
+    return unlearned.isEmpty();
+  }
+
+  @Override
+  public @Nullable Job next(Turn turn) {
+    return isDone() ? null : new Job(Purpose.LEARN, unlearned.getFirst());
+  }
+
+  @Override
+  public void started(Job job) {
+    if (job.purpose() == Purpose.LEARN) {
+      running++;
+      unlearned.remove(job.trial());
+    }
+  }
+
+  /**
+   * Without a verdict, too few operations have succeeded for the recording's states to lose any.
+   */
+  public boolean discards(Outcome outcome) {
+    return outcome.job().purpose() == Purpose.LEARN
+        && outcome.status() == Status.UNKNOWN
+        && states.isOn()
+        && !relearned.contains(outcome.job().trial());
+  }
+
+  /**
+   * Snapshots and new log files come only after many writes. The first longer recording comes at
+   * once, since the states at its points take time too. Later ones can take a minute, and come
+   * last.
+   */
+  private void extend(Trial trial, Writing writing) {
+    longest = longest == null || writing.writes() > longest.writes() ? writing : longest;
+    long millis = writing.nextMillis();
+    if (millis == 0 || extensions++ >= MOST_EXTENSIONS) {
+      return;
+    }
+    boolean first = extensions == 1;
+    long length = first ? Math.min(millis, FIRST_EXTENSION_MILLIS) : millis;
+    unlearned.add(first ? 0 : unlearned.size(), placed(Scenarios.sustained(target, trial, length)));
+  }
+
+  /** How far the writes have reached, for the user. */
+  public Optional<String> note() {
+    return Optional.ofNullable(longest).map(Writing::note);
+  }
+
+  /** All states of a scenario depend on one recording, so a failed one gets a second try. */
+  @Override
+  public void ended(Outcome outcome) {
+    if (outcome.job().purpose() != Purpose.LEARN) {
+      return;
+    }
+    Trial trial = outcome.job().trial();
+    boolean failed = !outcome.proven() || outcome.status() == Status.INVALID;
+    if (discards(outcome)) {
+      unlearned.addFirst(trial.working(millis -> Math.max(millis, SLOW_WORK_MILLIS)));
+      relearned.addAll(List.of(trial, unlearned.getFirst()));
+    } else if (failed && states.isOn() && relearned.add(trial)) {
+      unlearned.add(trial);
+    }
+    Writing writing = outcome.feedback().writing();
+    if (writing != null && !failed) {
+      extend(trial, writing);
+    }
+    if (--running == 0 && isDone()) {
+      states.learned();
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package dev.assay.lab.explore.finding;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.lab.explore.trial.CrashSite;
+import dev.assay.lab.explore.trial.FaultFamilies;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Omission;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Symptom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+
+/**
+ * Keeps known findings from hiding others: a violation ends its trial, or masks later ones. Most of
+ * the search's time therefore goes to trials that lack something that each finding needs. The rest
+ * is unrestricted, because another bug may need the same faults.
+ */
+public final class Avoidance {
+  /** Trials that avoid all findings get this many times the time of the others. */
+  private static final int RATIO = 3;
+
+  /** A finding is frequent if at least one in this many trials with its faults shows it. */
+  private static final int FREQUENT = 4;
+
+  private final Target target;
+  private final Findings findings;
+
+  /** The number of finished trials with each combination of fault families. */
+  private final Map<Set<String>, Integer> trials = new HashMap<>();
+
+  private long avoidingMillis;
+  private long provokingMillis;
+
+  /**
+   * What a group of findings needs: one of {@code sites} if there are any, or else all of {@code
+   * faults}, or without those one of {@code workloads}.
+   */
+  private record Trigger(Set<CrashSite> sites, Set<String> faults, Set<String> workloads) {
+    boolean isIn(Job job) {
+      if (!sites.isEmpty()) {
+        return CrashSite.of(job).filter(site -> site.isAmong(sites)).isPresent();
+      }
+      return faults.isEmpty()
+          ? workloads.contains(job.trial().workload())
+          : FaultFamilies.withImplied(FaultFamilies.of(job)).containsAll(faults);
+    }
+  }
+
+  public Avoidance(Target target, Findings findings) {
+    this.target = target;
+    this.findings = findings;
+  }
+
+  /** Learning, replays and shrinking cannot choose their faults. */
+  private static boolean isChosen(Job job) {
+    return job.finding() == 0 && job.purpose() != Purpose.LEARN;
+  }
+
+  public void ended(Outcome outcome) {
+    Job job = outcome.job();
+    if (!isChosen(job)) {
+      return;
+    }
+    trials.merge(FaultFamilies.withImplied(FaultFamilies.of(job)), 1, Integer::sum);
+    List<Trigger> triggers = triggers();
+    if (provokes(job, triggers)) {
+      provokingMillis += outcome.costMillis(target);
+    } else if (!triggers.isEmpty()) {
+      avoidingMillis += outcome.costMillis(target);
+    }
+  }
+
+  private static boolean provokes(Job job, List<Trigger> triggers) {
+    return isChosen(job) && triggers.stream().anyMatch(each -> each.isIn(job));
+  }
+
+  /** What the next trial omits. Draws nothing from {@code random} while there is no finding. */
+  public Omission next(List<Job> running, RandomGenerator random) {
+    List<Trigger> triggers = triggers();
+    if (RATIO * provokingMillis < avoidingMillis
+        && running.stream().noneMatch(job -> provokes(job, triggers))) {
+      return Omission.NONE;
+    }
+    Set<String> faults = new TreeSet<>();
+    Set<CrashSite> sites = new HashSet<>();
+    Set<String> workloads = new TreeSet<>();
+    for (Trigger each : triggers) {
+      if (!each.sites().isEmpty()) {
+        sites.addAll(each.sites());
+      } else if (each.faults().isEmpty()) {
+        workloads.addAll(each.workloads());
+      } else if (Collections.disjoint(faults, each.faults())) {
+        // A fault that other findings also need is more likely their cause.
+        List<String> choices = new ArrayList<>(choices(each.faults(), faults));
+        Collections.shuffle(choices, random);
+        choices.stream()
+            .max(Comparator.comparingLong(fault -> needing(fault, triggers)))
+            .ifPresent(faults::add);
+      }
+    }
+    return new Omission(
+        faults, sites, workloads.containsAll(target.workloads()) ? Set.of() : workloads);
+  }
+
+  private static long needing(String fault, List<Trigger> triggers) {
+    return triggers.stream().filter(each -> each.faults().contains(fault)).count();
+  }
+
+  /** A destructive fault is the likeliest cause, and protocol bugs can be found without it. */
+  private List<String> choices(Set<String> needed, Set<String> omitted) {
+    List<String> possible = needed.stream().filter(each -> leavesFaults(omitted, each)).toList();
+    List<String> destructive = Symptom.DESTRUCTIVE.stream().filter(possible::contains).toList();
+    return destructive.isEmpty() ? possible : destructive.subList(0, 1);
+  }
+
+  private boolean leavesFaults(Set<String> omitted, String another) {
+    Set<String> all = new TreeSet<>(omitted);
+    all.add(another);
+    return new Omission(all, Set.of(), Set.of())
+        .from(target).kinds().stream().anyMatch(kind -> !kind.equals(FaultKind.DISK_SLOW.word()));
+  }
+
+  /** Those with the fewest faults come first, since omitting these may avoid the others too. */
+  private List<Trigger> triggers() {
+    return findings.groups().stream()
+        .filter(group -> group.members().stream().anyMatch(each -> each.status() != Status.UNKNOWN))
+        .map(group -> trigger(group.members()))
+        .sorted(Comparator.comparingInt(each -> each.faults().size()))
+        .toList();
+  }
+
+  /** A finding at a crash point is avoided only there, unless it is frequent and has spread. */
+  private Trigger trigger(List<Finding> group) {
+    Set<String> faults = new TreeSet<>(group.getFirst().neededFaults());
+    Set<CrashSite> sites = new HashSet<>();
+    List<String> workloads = new ArrayList<>();
+    int hits = 0;
+    boolean unaimed = false;
+    for (Finding each : group) {
+      faults.retainAll(each.neededFaults());
+      sites.addAll(each.sites());
+      hits += each.hits() - each.reproduced();
+      unaimed |= each.wasSeenUnaimed();
+      if (each.symptom().faults().isEmpty()) {
+        workloads.add(each.smallest().job().trial().workload());
+      }
+    }
+    boolean spread =
+        (unaimed || sites.size() > 1)
+            && FREQUENT * hits >= trialsWith(faults)
+            && !choices(faults, Set.of()).isEmpty();
+    return new Trigger(spread ? Set.of() : sites, faults, Set.copyOf(workloads));
+  }
+
+  private int trialsWith(Set<String> faults) {
+    return trials.entrySet().stream()
+        .filter(each -> each.getKey().containsAll(faults))
+        .mapToInt(Map.Entry::getValue)
+        .sum();
+  }
+}

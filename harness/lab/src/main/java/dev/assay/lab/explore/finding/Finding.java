@@ -1,0 +1,261 @@
+package dev.assay.lab.explore.finding;
+
+import dev.assay.lab.explore.trial.CrashSite;
+import dev.assay.lab.explore.trial.FaultFamilies;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.StateCut;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.Violations;
+import dev.assay.lab.suite.Waivers.Waiver;
+import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Symptom;
+import dev.assay.report.text.Wording;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One violation, with the smallest trial that reproduces it. */
+public final class Finding {
+  static final int MOST_REPLAYS = 3;
+
+  /** On real time, a crash state's violation depends on timing, and the replays show how much. */
+  private static final int STATE_REPLAYS = 5;
+
+  private final int number;
+  private final Outcome first;
+  private Outcome smallest;
+  private int hits;
+  private int replays;
+  private int reproduced;
+  private int shrinkings;
+  private boolean minimal;
+
+  /** The search's time when a further run first showed it. */
+  private long confirmedMillis;
+
+  /** Where the trials that found it aimed their faults, and whether any aimed nowhere. */
+  private final Set<CrashSite> sites = new HashSet<>();
+
+  private boolean seenUnaimed;
+  private List<Waiver> waivers = List.of();
+  private final Set<Violations> violations = new LinkedHashSet<>();
+  private final Set<String> commonFaults;
+  private @Nullable Symptom symptom;
+
+  Finding(int number, Outcome first) {
+    this.number = number;
+    this.first = first;
+    this.smallest = first;
+    this.commonFaults = FaultFamilies.withImplied(FaultFamilies.of(first.job()));
+  }
+
+  public int number() {
+    return number;
+  }
+
+  public Outcome first() {
+    return first;
+  }
+
+  public Outcome smallest() {
+    return smallest;
+  }
+
+  /** The number of runs that showed it, and of those the replays and shrunk runs. */
+  public int hits() {
+    return hits;
+  }
+
+  int reproduced() {
+    return reproduced;
+  }
+
+  int shrinkings() {
+    return shrinkings;
+  }
+
+  public long confirmedMillis() {
+    return confirmedMillis;
+  }
+
+  public Set<CrashSite> sites() {
+    return sites;
+  }
+
+  boolean wasSeenUnaimed() {
+    return seenUnaimed;
+  }
+
+  /** Empty unless all violations of the trials that found it are waived. */
+  public List<Waiver> waivers() {
+    return waivers;
+  }
+
+  /** Records a trial of the search that has shown it. */
+  public void foundBy(Outcome outcome, WaiverCheck check, boolean busy) {
+    hits++;
+    CrashSite.of(outcome.job()).ifPresentOrElse(sites::add, () -> seenUnaimed = true);
+    commonFaults.retainAll(FaultFamilies.withImplied(FaultFamilies.of(outcome.job())));
+    violations.add(outcome.allViolations());
+    waivers = check.covering(violations);
+    if (!isConfirmed() && !busy && !ofState() && outcome.job().state() == null) {
+      // This trial may reproduce more reliably than the one whose replays failed.
+      smallest = outcome;
+      symptom = null;
+      replays = Math.min(replays, MOST_REPLAYS - 1);
+    }
+  }
+
+  /** Records a replay or a shrinking, and returns whether it had this violation. */
+  boolean repeatedBy(Outcome outcome) {
+    symptom = null;
+    boolean replay = outcome.job().purpose() == Purpose.REPLAY;
+    replays += replay ? 1 : 0;
+    shrinkings += replay ? 0 : 1;
+    if (!sameSignature(outcome)) {
+      return false;
+    }
+    hits++;
+    confirmedMillis = reproduced++ == 0 ? outcome.endMillis() : confirmedMillis;
+    Outcome.Shrunk shrunk = outcome.shrunk();
+    if (shrunk != null) {
+      minimal = shrunk.minimal();
+      smallest = outcome.with(outcome.job().with(shrunk.trial()), shrunk);
+    } else if (!ofState()) {
+      smallest = outcome;
+    }
+    return true;
+  }
+
+  boolean isConfirmed() {
+    return reproduced > 0;
+  }
+
+  public boolean ofState() {
+    return first.job().state() != null;
+  }
+
+  /** The history proves any violation but a deadline that was missed on real time. */
+  public Status status() {
+    if (!waivers.isEmpty()) {
+      return Status.WAIVED;
+    }
+    boolean mayBeLoad = first.missedDeadline() && !first.isExact() && !smallest.isExact();
+    return mayBeLoad && !isConfirmed() ? Status.UNKNOWN : Status.INVALID;
+  }
+
+  /** The title of the run that also provides the text, the schedule and the report. */
+  public String name() {
+    return smallest.anomaly() + (smallest.cause().isEmpty() ? "" : " (" + smallest.cause() + ")");
+  }
+
+  /** How far it was replayed and shrunk, for the user. */
+  public String progress() {
+    if (ofState() && replays > 0) {
+      return "shown by %d of %s on identical data"
+          .formatted(reproduced, Wording.count(replays, "replay"));
+    }
+    if (isConfirmed()) {
+      return "confirmed by a replay, " + (minimal ? "then shrunk" : "but not fully shrunk");
+    }
+    if (replays > 0) {
+      return "not reproduced in " + Wording.count(replays, "replay");
+    }
+    return waivers.isEmpty() ? "not replayed yet" : "not replayed";
+  }
+
+  private Set<String> suspectedFaults() {
+    return FaultFamilies.suspected(smallest.job(), smallest.feedback().suspects());
+  }
+
+  /** The suspected families of faults that no trial with this violation has lacked. */
+  Set<String> neededFaults() {
+    Set<String> needed = FaultFamilies.withImplied(symptom().faults());
+    needed.retainAll(commonFaults);
+    return needed;
+  }
+
+  public Symptom symptom() {
+    if (symptom == null) {
+      symptom =
+          new Symptom(
+              smallest.guarantee(),
+              smallest.cause(),
+              List.copyOf(suspectedFaults()),
+              ofState() || minimal,
+              CrashSite.of(first.job()).map(CrashSite::text).orElse(""));
+    }
+    return symptom;
+  }
+
+  /** Whether a trial violates the same guarantee with the same exit message. Thread-safe. */
+  public boolean sameSignature(Outcome other) {
+    return other.status() == Status.INVALID
+        && first.guarantee().equals(other.guarantee())
+        && first.cause().equals(other.cause())
+        && (first.allViolations().waived() || !other.allViolations().waived());
+  }
+
+  /** Without an exit message, the fault kinds distinguish two bugs with the same symptom. */
+  boolean explains(Outcome other) {
+    if (first.allViolations().waived() != other.allViolations().waived() || !sameSignature(other)) {
+      return false;
+    }
+    if (!first.cause().isEmpty()) {
+      return true;
+    }
+    StateCut own = first.job().state();
+    StateCut theirs = other.job().state();
+    if (own != null || theirs != null) {
+      return own != null && theirs != null && own.resembles(theirs);
+    }
+    return hasLikeStretches(other)
+        || other.job().trial().kinds().containsAll(smallest.job().trial().kinds());
+  }
+
+  /** Older versions, which recorded no violations, treated all stretches as alike. */
+  private boolean hasLikeStretches(Outcome other) {
+    return !first.job().trial().stretches().isEmpty()
+        && !other.job().trial().stretches().isEmpty()
+        && (other.violations() == null
+            || FaultFamilies.of(other.job()).containsAll(suspectedFaults()));
+  }
+
+  /** Whether a replay can say more of it. One replay says all of an exact run. */
+  public boolean needsReplay() {
+    if (smallest.isExact()) {
+      return replays == 0 && !isConfirmed();
+    }
+    return ofState() ? replays < STATE_REPLAYS : !isConfirmed() && replays < MOST_REPLAYS;
+  }
+
+  /**
+   * On real time, the suspects among many stretches are replayed first, and at last all. A missed
+   * deadline is replayed alone there; a crash state has missed it alone before it became a finding.
+   */
+  public Job replay() {
+    Trial trial = smallest.job().trial();
+    List<Long> suspects = smallest.feedback().suspects();
+    boolean whole = suspects.isEmpty() || smallest.isExact() || replays == MOST_REPLAYS - 1;
+    boolean alone = first.missedDeadline() && !ofState() && !smallest.isExact();
+    return new Job(
+        Purpose.REPLAY,
+        whole ? trial : trial.repeating(suspects),
+        number,
+        alone,
+        first.job().state(),
+        null);
+  }
+
+  public boolean needsShrinking() {
+    return !ofState() && !minimal && (isConfirmed() || smallest.isExact());
+  }
+
+  public Job shrinking() {
+    return new Job(Purpose.SHRINK, smallest.job().trial(), number, false, null, null);
+  }
+}

@@ -1,0 +1,129 @@
+package dev.assay.lab.explore.finding;
+
+import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.report.suite.CauseGroup;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects invalid trials with the same signature into findings, and proposes the trials that
+ * replay and shrink them. Journals refer to findings by number, so an old journal must keep its
+ * numbers.
+ */
+public final class Findings implements Generator {
+  public static final int MOST = 100;
+
+  private final WaiverCheck waivers;
+  private final List<Finding> all = new ArrayList<>();
+
+  /** The numbers of the findings that have a trial running. */
+  private final Set<Integer> busy = new HashSet<>();
+
+  private List<CauseGroup<Finding>> groups = List.of();
+
+  public Findings(WaiverCheck waivers) {
+    this.waivers = waivers;
+  }
+
+  public List<Finding> all() {
+    return List.copyOf(all);
+  }
+
+  public Finding numbered(int number) {
+    return all.get(number - 1);
+  }
+
+  public List<CauseGroup<Finding>> groups() {
+    return groups;
+  }
+
+  /** One finding for each probable cause that is not waived. */
+  public List<Finding> leads() {
+    return groups.stream().map(CauseGroup::lead).filter(each -> each.waivers().isEmpty()).toList();
+  }
+
+  /** The number of probable causes that make the search invalid. */
+  public long count() {
+    return leads().stream().filter(each -> each.status() == Status.INVALID).count();
+  }
+
+  /** The findings that are not waived, those that lead a group first. */
+  public List<Finding> byImportance() {
+    return Stream.concat(leads().stream(), all.stream())
+        .distinct()
+        .filter(each -> each.waivers().isEmpty())
+        .toList();
+  }
+
+  private Stream<Finding> idle() {
+    return byImportance().stream().filter(each -> !busy.contains(each.number()));
+  }
+
+  /** A replay that is due during the search. An exact run is replayed as it is shrunk. */
+  public Optional<Job> nextReplay() {
+    return idle()
+        .filter(each -> each.needsReplay() && (each.ofState() || !each.smallest().isExact()))
+        .findFirst()
+        .map(Finding::replay);
+  }
+
+  /** Each finding is shrunk once during the search, which tells later trials what to avoid. */
+  @Override
+  public @Nullable Job next(Turn turn) {
+    return idle()
+        .filter(each -> busy.isEmpty() && each.needsShrinking() && each.shrinkings() == 0)
+        .findFirst()
+        .map(Finding::shrinking)
+        .orElse(null);
+  }
+
+  /** Whether this violation belongs to a finding that the load of other trials has not caused. */
+  public boolean knows(Outcome outcome) {
+    return all.stream()
+        .anyMatch(each -> (each.isConfirmed() || each.ofState()) && each.explains(outcome));
+  }
+
+  @Override
+  public void started(Job job) {
+    if (job.finding() > 0) {
+      busy.add(job.finding());
+    }
+  }
+
+  public void abandoned(Job job) {
+    busy.remove(job.finding());
+  }
+
+  @Override
+  public void ended(Outcome outcome) {
+    int number = outcome.job().finding();
+    busy.remove(number);
+    boolean repeated = number > 0 && numbered(number).repeatedBy(outcome);
+    boolean found = !repeated && outcome.status() == Status.INVALID;
+    if (found) {
+      add(outcome);
+    }
+    if (found || number > 0) {
+      groups = CauseGroup.of(all, Finding::status, Finding::symptom);
+    }
+  }
+
+  private void add(Outcome outcome) {
+    Finding finding = all.stream().filter(each -> each.explains(outcome)).findFirst().orElse(null);
+    if (finding == null && all.size() < MOST) {
+      finding = new Finding(all.size() + 1, outcome);
+      all.add(finding);
+    }
+    if (finding != null) {
+      finding.foundBy(outcome, waivers, busy.contains(finding.number()));
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package dev.assay.lab.explore.finding;
+
+import dev.assay.checker.judge.Judge;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.lab.RunFindings;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The one violation of a trial that gives a finding both its title and its text.
+ *
+ * @param cause the template of the message with which a node exited, if that explains it
+ */
+public record Headline(Guarantee violation, String cause) {
+  static final String NODE_EXITS = "survives: node-exits";
+  private static final String SURVIVES = "survives";
+
+  /**
+   * Prefers a violation that is not waived, and then one of safety. A node that exits by itself
+   * explains a failed recovery, but not lost or stale data.
+   *
+   * @param exit the template of an exited node's message; else empty
+   */
+  public static Headline of(List<Guarantee> broken, String exit, Predicate<Guarantee> waived) {
+    Guarantee first =
+        broken.stream()
+            .min(
+                Comparator.comparing(waived::test)
+                    .thenComparing(Headline::ofLiveness)
+                    .thenComparing(each -> !exit.isEmpty() && !each.name().equals(SURVIVES)))
+            .orElseThrow();
+    return new Headline(first, ofLiveness(first) ? exit : "");
+  }
+
+  static boolean ofLiveness(Guarantee guarantee) {
+    return Judge.LIVENESS.contains(guarantee.name());
+  }
+
+  public String anomaly() {
+    return cause.isEmpty() ? RunFindings.classOf(violation) : NODE_EXITS;
+  }
+
+  public String reason() {
+    return cause.isEmpty() || violation.name().equals(SURVIVES)
+        ? violation.reason()
+        : "A node exited. " + violation.reason();
+  }
+}

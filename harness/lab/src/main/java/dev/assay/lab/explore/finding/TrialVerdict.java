@@ -1,0 +1,123 @@
+package dev.assay.lab.explore.finding;
+
+import dev.assay.checker.exercise.GapExcuses;
+import dev.assay.checker.exercise.SuspectStretches;
+import dev.assay.checker.fault.FaultFields;
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.engine.Run;
+import dev.assay.engine.RunResult;
+import dev.assay.lab.RunFindings;
+import dev.assay.lab.explore.trial.Feedback;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.NodeLog;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.StateCut;
+import dev.assay.lab.explore.trial.Violations;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether the server caused a trial's verdict, and whether its faults took effect. */
+public final class TrialVerdict {
+  private final RunResult run;
+  private final List<Entry> history;
+  private final WaiverCheck waivers;
+
+  public TrialVerdict(Run.Checked checked, WaiverCheck waivers) {
+    this.run = checked.result();
+    this.history = checked.history();
+    this.waivers = waivers;
+  }
+
+  /** Its feedback has only the suspect stretches. */
+  public Outcome of(Job job) throws IOException {
+    Judgement judgement = run.judgement();
+    boolean proven =
+        job.trial().stretches().isEmpty()
+            ? judgement.faultsProven() == job.trial().faults().size() && keptOrder(job.state())
+            : sawElection();
+    Set<String> nodes = Set.copyOf(run.spec().nodeNames());
+    List<Guarantee> broken =
+        RunFindings.violations(judgement).stream()
+            .filter(each -> !excused(each, history, nodes))
+            .toList();
+    if (broken.isEmpty()) {
+      Status status = judgement.verdict() == Verdict.UNKNOWN ? Status.UNKNOWN : Status.VALID;
+      return Outcome.of(job, status, proven, judgement.reason(), run.millis());
+    }
+    String node = exited().filter(nodes::contains).orElse(null);
+    String exit = node == null ? "" : NodeLog.read(run.files().nodeLog(node)).cause();
+    String workload = run.spec().workload();
+    Predicate<Guarantee> waived =
+        each -> waivers.find(workload, RunFindings.worstClassOf(each), !exit.isEmpty()).isPresent();
+    Headline headline = Headline.of(broken, exit, waived);
+    List<String> classes = broken.stream().map(RunFindings::worstClassOf).toList();
+    var all = new Violations(workload, classes, !exit.isEmpty(), waived.test(headline.violation()));
+    return Outcome.of(job, Status.INVALID, proven, headline.reason(), run.millis())
+        .violating(headline.anomaly(), headline.cause(), all)
+        .with(Feedback.suspecting(SuspectStretches.of(history, headline.violation().evidence())));
+  }
+
+  /** Whether the nodes that started first on a crash state have served without the others. */
+  private boolean keptOrder(@Nullable StateCut state) {
+    return state == null
+        || state.first().size() == run.spec().nodes()
+        || Events.of(history, Events.QUORUM_SERVED).findAny().isPresent();
+  }
+
+  /** Some cuts of a stretch meet no traffic. The check {@code exercised} covers each kind. */
+  private boolean sawElection() {
+    return Events.of(history, Events.PACE)
+        .anyMatch(pace -> Events.fields(pace).get("elections") instanceof Long count && count > 0);
+  }
+
+  /** A node that exited by itself, or whose last process is gone. */
+  private Optional<String> exited() {
+    List<Entry> starts = Events.of(history, Events.STARTED).toList();
+    GapExcuses gaps = new GapExcuses(history);
+    return Events.of(history, Events.DIED)
+        .filter(death -> !gaps.explainsExit(death))
+        .filter(death ->
+            !Boolean.TRUE.equals(Events.fields(death).get("provoked"))
+                || starts.stream()
+                    .noneMatch(start ->
+                        start.actor().equals(death.actor()) && start.index() > death.index()))
+        .map(death -> death.actor().toString())
+        .findFirst();
+  }
+
+  /**
+   * A node may stop serving, or exit, after an I/O error until it is restarted. That is correct as
+   * long as the other nodes serve.
+   */
+  public static boolean excused(Guarantee broken, List<Entry> history, Set<String> nodes) {
+    List<String> failed =
+        history.stream()
+            .filter(
+                entry -> entry.actor() instanceof Actor.Nemesis && entry.type() == EntryType.INFO)
+            .map(Events::fields)
+            .filter(fields -> Boolean.FALSE.equals(fields.get("restart")))
+            .flatMap(fields -> Events.texts(fields, FaultFields.NODES).stream())
+            .toList();
+    if (failed.isEmpty() || !Headline.ofLiveness(broken)) {
+      return false;
+    }
+    long finalPhase = Events.finalPhase(history);
+    Set<String> serving = new TreeSet<>(failed);
+    history.stream()
+        .filter(entry -> entry.index() > finalPhase && entry.type() == EntryType.OK)
+        .forEach(entry -> serving.add(String.valueOf(entry.node())));
+    return serving.containsAll(nodes);
+  }
+}

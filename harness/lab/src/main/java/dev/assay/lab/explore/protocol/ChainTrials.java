@@ -1,0 +1,103 @@
+package dev.assay.lab.explore.protocol;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.plan.Stretch;
+import dev.assay.core.run.Seed;
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.UnprovenFaults;
+import dev.assay.nemesis.Stretches;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+
+/**
+ * Proposes trials of the chains that were written for leader-based quorum protocols. On virtual
+ * time, it mutates some of them with a deviation at an exact event.
+ */
+public final class ChainTrials extends StretchTrials {
+  /** So many successive stretches have each chain. */
+  private static final int ROUND = 20;
+
+  /** A chain exposes its bug only sometimes, so it is new until it was tried this often. */
+  private static final int FIRST_ROUNDS = 4;
+
+  /** A deviation strikes at one of this many events of a step. */
+  private static final int EVENTS = 8;
+
+  /** On real time, a longer stretch mostly waits for election timeouts. */
+  private static final long SLOW_MILLIS = 4_000;
+
+  /** Whether the opening has shown a violation, which would end every further trial early. */
+  private boolean openingFails;
+
+  public ChainTrials(Target target, Shard shard, UnprovenFaults unproven) {
+    super(Purpose.STRETCH, target, shard, unproven);
+  }
+
+  @Override
+  boolean isPossible() {
+    return target.scope().chains();
+  }
+
+  /** Whether the chains are still new, and so worth idle processors on real time. */
+  public boolean areNew() {
+    return drawn() > 0 && drawn() < FIRST_ROUNDS * ROUND;
+  }
+
+  /** Whether these trials leave the processors mostly idle on real time. */
+  public boolean areSlow() {
+    return meanMillis() > SLOW_MILLIS;
+  }
+
+  /** On real time, each trial begins with its own variant of the chain that deposes a leader. */
+  @Override
+  Trial opening(Trial empty, Draw draw) {
+    if (target.isDeterministic()) {
+      return super.opening(empty, draw);
+    }
+    return openingFails ? empty : empty.plus(chains(draw, seed.fork(drawn())).draw(1, false));
+  }
+
+  @Override
+  Stretch stretch(long index, long number, Draw draw) {
+    Stretches chains = chains(draw, seed);
+    if (!target.isDeterministic()) {
+      return chains.draw(2 + index, false);
+    }
+    Stretch chain = chains.draw(1 + index, target.startsSlowly());
+    RandomGenerator random = draw.random();
+    if (draw.walks().server().datagrams() && index % 4 == 3) {
+      chain = withDatagrams(chains, index, chain);
+    }
+    return index < ROUND || chain.steps().isEmpty() || random.nextBoolean()
+        ? chain
+        : chain.deviating(
+            random.nextInt(chain.steps().size()),
+            1 + random.nextInt(EVENTS),
+            draw.walks().deviation(number, random));
+  }
+
+  private static Stretches chains(Draw draw, Seed from) {
+    return new Stretches(
+        Stretches.usable(draw.walks().kinds()), draw.walks().server().nodes(), from);
+  }
+
+  /** Few chains delay datagrams, so a server that uses them gets these chains more often. */
+  private static Stretch withDatagrams(Stretches chains, long index, Stretch otherwise) {
+    return LongStream.range(0, 2L * ROUND)
+        .mapToObj(at -> chains.draw(2 + 2 * ROUND * index + at, false))
+        .filter(each -> Trial.of("").plus(each).kinds().contains(FaultKind.DATAGRAMS.word()))
+        .findFirst()
+        .orElse(otherwise);
+  }
+
+  @Override
+  public void ended(Outcome outcome) {
+    super.ended(outcome);
+    openingFails |=
+        outcome.job().purpose() == Purpose.STRETCH && outcome.feedback().suspects().contains(1L);
+  }
+}

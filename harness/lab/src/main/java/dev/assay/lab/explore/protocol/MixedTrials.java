@@ -1,0 +1,192 @@
+package dev.assay.lab.explore.protocol;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.FaultKind.Track;
+import dev.assay.checker.fault.Parameters;
+import dev.assay.core.plan.PlanCodec;
+import dev.assay.engine.FaultSchedule;
+import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.UnprovenFaults;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Proposes sequences of faults that aim at no moment, under many concurrent operations. They run on
+ * real time, where the server's threads race. The first ones test a claim on partial partitions.
+ */
+public final class MixedTrials implements Generator {
+  /** The faults of a mix. Those that restart no node are cheap, so there are more of them. */
+  private static final List<Track> MIX =
+      List.of(
+          Track.NETWORK,
+          Track.NETWORK,
+          Track.NETWORK,
+          Track.CLOCK,
+          Track.PROCESS,
+          Track.PROCESS,
+          Track.DISK);
+
+  /** These need steps around them, which the crash search provides. */
+  private static final List<FaultKind> UNMIXED =
+      List.of(FaultKind.CORE, FaultKind.MEMBERSHIP, FaultKind.BIT_FLIP, FaultKind.TRUNCATE);
+
+  /** The length of a fault that need not outlast an election, and the least of one that must. */
+  private static final long BRIEF_MILLIS = 1_500;
+
+  /** Where elections are slow, a mix has only as many outages as fit into this time. */
+  private static final long MOST_OUTAGE_MILLIS = 15_000;
+
+  private static final long PAUSE_MILLIS = 400;
+
+  private final Target target;
+  private final UnprovenFaults unproven;
+  private final List<Trial> partial;
+
+  /** The mixes with each workload, and with each workload and kind of fault. */
+  private final Map<List<String>, Integer> uses = new HashMap<>();
+
+  private int mixes;
+
+  /** The shortest election of a learning trial; 0 if there was none. */
+  private long electionMillis;
+
+  public MixedTrials(Target target, UnprovenFaults unproven) {
+    this.target = target;
+    this.unproven = unproven;
+    this.partial = partialPartitions(target);
+  }
+
+  /** Each partial partition that may disturb the leader, for longer than the claimed time. */
+  private static List<Trial> partialPartitions(Target target) {
+    long millis = target.scope().partialMillis();
+    List<Trial> cuts = new ArrayList<>();
+    if (millis == 0 || target.minority() == 0) {
+      return cuts;
+    }
+    Trial start = Trial.of(target.prefer("register")).work(2 * PAUSE_MILLIS);
+    for (String node : target.roles(false).subList(0, 2)) {
+      for (boolean inbound : List.of(true, false)) {
+        cuts.add(
+            start.begin(
+                FaultKind.PARTITION_ONEWAY, List.of(node), Map.of(Parameters.INBOUND, inbound)));
+      }
+    }
+    cuts.add(2, start.begin(FaultKind.PARTITION_BRIDGE, target.roles(false).subList(1, 2)));
+    cuts.removeIf(cut -> !target.kinds().containsAll(cut.kinds()));
+    cuts.replaceAll(cut -> cut.work(millis * 3 / 2).end().work(PAUSE_MILLIS));
+    return cuts;
+  }
+
+  @Override
+  public @Nullable Job next(Turn turn) {
+    Trial trial =
+        partial.stream().filter(turn.omission()::allows).findFirst().orElseGet(() -> mix(turn));
+    return trial.faults().isEmpty() ? null : new Job(Purpose.MIX, trial);
+  }
+
+  /** A sequence of faults, of the kinds that were tried least with the workload. */
+  private Trial mix(Turn turn) {
+    RandomGenerator random = turn.random();
+    Trial trial = target.placed(Trial.of(""), true);
+    Target allowed = turn.omission().from(target.hosting(trial));
+    trial = trial.withWorkload(workload(allowed, random)).work(2 * PAUSE_MILLIS);
+    trial = random.nextBoolean() ? trial.withBusyClients() : trial;
+    long outage = Math.clamp(electionMillis * 5 / 4, BRIEF_MILLIS, PlanCodec.MOST_WAIT_MILLIS);
+    long outages = 0;
+    for (Track track : shuffled(MIX, random)) {
+      FaultKind kind = leastUsed(trial, track, allowed, random).orElse(null);
+      boolean brief = kind != null && kind.effect() == FaultKind.Effect.WEAKENS;
+      if (kind != null && (brief || outages < MOST_OUTAGE_MILLIS)) {
+        outages += brief ? 0 : outage;
+        trial =
+            trial
+                .begin(kind, victims(kind, random), FaultSchedule.figures(kind, random))
+                .work(brief ? BRIEF_MILLIS : outage)
+                .end()
+                .untilServing(target.roles(false))
+                .work(PAUSE_MILLIS);
+      }
+    }
+    return trial;
+  }
+
+  /**
+   * The register workload reveals the most anomaly types, so it gets every other mix. The ephemeral
+   * workload is next, since only sessions reveal how clock faults affect timeouts.
+   */
+  private String workload(Target allowed, RandomGenerator random) {
+    String register = allowed.prefer("register");
+    List<String> all = shuffled(allowed.workloads(), random);
+    all.addFirst(allowed.prefer("ephemeral", all.getFirst()));
+    return uses(register) <= mixes / 2
+        ? register
+        : Collections.min(all, Comparator.comparingInt(this::uses));
+  }
+
+  /** Skips kinds that the trial has. On a tie, prefers a kind that always hits the leader. */
+  private Optional<FaultKind> leastUsed(
+      Trial trial, Track track, Target allowed, RandomGenerator random) {
+    List<String> kinds = unproven.worthTrying(allowed.kinds(), false);
+    return shuffled(List.of(FaultKind.values()), random).stream()
+        .filter(kind -> kind.track() == track && kinds.contains(kind.word()) && !kind.rolls())
+        .filter(kind -> !UNMIXED.contains(kind) && !trial.kinds().contains(kind.word()))
+        .filter(kind -> target.keepsData() || !kind.has(FaultKind.Trait.RESTARTS))
+        .min(
+            Comparator.comparingInt((FaultKind kind) -> uses(trial.workload(), kind.word()))
+                .thenComparing(kind -> !kind.hitsLeader() && kind != FaultKind.CLOCK_JUMP));
+  }
+
+  /** The first leader, half of the time. A clock jump hits all nodes, including any leader. */
+  private List<String> victims(FaultKind kind, RandomGenerator random) {
+    List<String> roles = target.roles(false);
+    if (kind.hitsLeader() || kind == FaultKind.KILL_ALL) {
+      return List.of();
+    }
+    boolean mayHitAll = kind == FaultKind.POWER_LOSS || kind.track() == Track.CLOCK;
+    if (kind == FaultKind.CLOCK_JUMP || (mayHitAll && random.nextBoolean())) {
+      return roles;
+    }
+    return List.of(roles.get(random.nextBoolean() ? 0 : random.nextInt(roles.size())));
+  }
+
+  private int uses(String... names) {
+    return uses.getOrDefault(List.of(names), 0);
+  }
+
+  private static <T> List<T> shuffled(List<T> all, RandomGenerator random) {
+    List<T> copy = new ArrayList<>(all);
+    Collections.shuffle(copy, random);
+    return copy;
+  }
+
+  @Override
+  public void started(Job job) {
+    Trial trial = job.trial();
+    if (job.purpose() == Purpose.MIX && !partial.remove(trial)) {
+      mixes++;
+      uses.merge(List.of(trial.workload()), 1, Integer::sum);
+      trial.kinds().forEach(kind -> uses.merge(List.of(trial.workload(), kind), 1, Integer::sum));
+    }
+  }
+
+  @Override
+  public void ended(Outcome outcome) {
+    long election =
+        outcome.job().purpose() == Purpose.LEARN ? outcome.feedback().electionMillis() : 0;
+    if (election > 0 && (electionMillis == 0 || election < electionMillis)) {
+      electionMillis = election;
+    }
+  }
+}

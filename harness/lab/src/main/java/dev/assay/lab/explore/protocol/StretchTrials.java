@@ -1,0 +1,213 @@
+package dev.assay.lab.explore.protocol;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.plan.Stretch;
+import dev.assay.core.run.Seed;
+import dev.assay.core.run.Variety;
+import dev.assay.engine.FaultSchedule;
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Shape;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trace;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.UnprovenFaults;
+import dev.assay.nemesis.Walks;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Proposes trials that run many stretches on one cluster, which look for protocol bugs. It draws
+ * each trial's shape and length; a subclass draws the stretches.
+ */
+abstract class StretchTrials implements Generator {
+  /**
+   * A violation shows only at its trial's end. So the first trials are short, and later ones take
+   * this part of the time so far, which spreads the cost of the start and the final reads.
+   */
+  private static final int GROWTH = 3;
+
+  private static final long LONGEST_MILLIS = 30_000;
+  private static final int LEAST_STRETCHES = 3;
+
+  /** A slow start is spread over this many times as much. */
+  private static final int SLOW_START_FACTOR = 3;
+
+  /** The generator ends after this many trials in a row without an election. */
+  private static final int MOST_FAILURES = 3;
+
+  /** Some bugs need two minorities, a majority that is not a bare one, or an even split. */
+  private static final List<Integer> MORE_NODES = List.of(5, 5, 4);
+
+  /** One trial in this many has more nodes, and one has many clients at a higher rate. */
+  private static final int UNUSUAL = 4;
+
+  private static final long BUSY_RATE = 50;
+
+  final Target target;
+  final Seed seed;
+  private final Purpose purpose;
+  private final UnprovenFaults unproven;
+  private final Set<Integer> failedSizes = new HashSet<>();
+  private boolean datagrams;
+  private boolean compacts;
+  private int missedCompactions;
+  private int failures;
+  private int started;
+  private long drawn;
+  private long finished;
+  private long spentMillis;
+
+  /** What one trial draws its stretches from. */
+  record Draw(Walks walks, RandomGenerator random) {}
+
+  StretchTrials(Purpose purpose, Target target, Shard shard, UnprovenFaults unproven) {
+    this.purpose = purpose;
+    this.target = target;
+    this.seed = new Seed(target.place().seed()).fork(shard.index()).fork(purpose.name());
+    this.unproven = unproven;
+  }
+
+  /** Whether the hosting and the user's options allow these trials. */
+  abstract boolean isPossible();
+
+  /** The generator's stretch with this index, counted over all its trials. It may be empty. */
+  abstract Stretch stretch(long index, long number, Draw draw);
+
+  /** The steps that open a trial. They measure an election, which later cues refer to. */
+  Trial opening(Trial empty, Draw draw) {
+    return empty.plus(draw.walks.election(1, draw.random));
+  }
+
+  /** How many stretches the generator has started. */
+  final long drawn() {
+    return drawn;
+  }
+
+  /** The mean time of a finished stretch; 0 if there is none. */
+  final long meanMillis() {
+    return finished == 0 ? 0 : Math.max(1, spentMillis / finished);
+  }
+
+  @Override
+  public final @Nullable Job next(Turn turn) {
+    if (!isPossible() || failures >= MOST_FAILURES) {
+      return null;
+    }
+    Target allowed = turn.omission().from(target.hosting(Trial.of("")));
+    List<String> kinds = Walks.usable(kinds(allowed));
+    if (kinds.isEmpty()) {
+      return null;
+    }
+    RandomGenerator random = seed.fork(started).random();
+    Trial empty = Trial.of(allowed.stretchWorkload(started)).with(shape(random));
+    boolean mayCompact = compacts || missedCompactions < MOST_FAILURES;
+    var server = new Walks.Server(target.sized(empty).nodes(), datagrams, mayCompact);
+    Draw draw = new Draw(new Walks(kinds, server), random);
+    return filled(opening(empty, draw), draw, turn);
+  }
+
+  /** A reset needs connections. Where restarts are expensive, every second trial has none. */
+  private List<String> kinds(Target allowed) {
+    List<String> kinds = new ArrayList<>(unproven.worthTrying(allowed.walkKinds(), true));
+    if (finished == 0 || datagrams || !target.isDeterministic()) {
+      kinds.remove(FaultKind.RESET.word());
+    }
+    List<String> cheap =
+        kinds.stream().filter(it -> !FaultKind.named(it).has(FaultKind.Trait.RESTARTS)).toList();
+    return target.startsSlowly() && started % 2 == 0 && !Walks.usable(cheap).isEmpty()
+        ? cheap
+        : kinds;
+  }
+
+  /** The first trial has the cluster that the user has asked for. */
+  private Shape shape(RandomGenerator random) {
+    if (started == 0) {
+      return Shape.USUAL;
+    }
+    int size = MORE_NODES.get(random.nextInt(MORE_NODES.size()));
+    boolean larger =
+        random.nextInt(UNUSUAL) == 0
+            && target.scope().moreNodes()
+            && size > target.place().nodes()
+            && !failedSizes.contains(size);
+    Integer nodes = larger ? size : null;
+    Variety variety = random.nextBoolean() ? Variety.draw(random) : Variety.USUAL;
+    if (!target.isDeterministic()) {
+      return new Shape(nodes, null, null, variety.onRealTime(), null);
+    }
+    int perNode = Math.ceilDiv(target.place().concurrency(), target.place().nodes());
+    int clients = random.nextInt(Math.min(2, perNode), perNode + 1);
+    Long rate = random.nextInt(UNUSUAL) == 0 ? BUSY_RATE : null;
+    return new Shape(
+        nodes, clients * (larger ? size : target.place().nodes()), rate, variety, null);
+  }
+
+  /** Adds stretches until the trial has its length, or would not fit the budget or a schedule. */
+  private Job filled(Trial opening, Draw draw, Turn turn) {
+    boolean virtual = target.isDeterministic();
+    Stretch tour = virtual ? draw.walks.tour(1, draw.random) : new Stretch(1, List.of());
+    int bytes = target.schedule(opening).length() + bytes(tour);
+    Trial trial = opening;
+    Job job = null;
+    for (int more = 0; more < count(); more++) {
+      long number = 2L + more;
+      Stretch next = new Stretch(number, stretch(drawn + more, number, draw).steps());
+      trial = trial.plus(next);
+      bytes += bytes(next);
+      Job longer = new Job(purpose, trial.plus(new Stretch(number + 1, tour.steps())));
+      if (job != null && (bytes > FaultSchedule.MOST_BYTES * 9 / 10 || !turn.fits().test(longer))) {
+        break;
+      }
+      job = longer;
+    }
+    return Objects.requireNonNull(job);
+  }
+
+  private static int bytes(Stretch stretch) {
+    return Trial.of("").plus(stretch).lines().length();
+  }
+
+  private long count() {
+    long factor = target.startsSlowly() ? SLOW_START_FACTOR : 1;
+    long millis = Math.min(spentMillis / GROWTH, LONGEST_MILLIS) * factor;
+    return Math.max(LEAST_STRETCHES * factor, finished == 0 ? 0 : millis / meanMillis());
+  }
+
+  @Override
+  public final void started(Job job) {
+    if (job.purpose() == purpose) {
+      started++;
+      long inner = job.trial().stretches().stream().mapToLong(it -> it - 1).max().orElse(0);
+      drawn += job.trial().plan().needsEvents() ? inner - 1 : inner;
+    }
+  }
+
+  @Override
+  public void ended(Outcome outcome) {
+    Trial trial = outcome.job().trial();
+    Trace trace = outcome.feedback().trace();
+    if (trace != null) {
+      datagrams |= trace.datagrams();
+      compacts |= Boolean.TRUE.equals(trace.compacted());
+      missedCompactions += Boolean.FALSE.equals(trace.compacted()) ? 1 : 0;
+    }
+    Integer nodes = trial.shape().nodes();
+    if (outcome.status() == Status.ERROR && nodes != null) {
+      failedSizes.add(nodes);
+    } else if (outcome.job().purpose() == purpose && !UnprovenFaults.failedByClocks(outcome)) {
+      finished += trial.stretches().size();
+      spentMillis += outcome.costMillis(target);
+      failures = outcome.proven() || outcome.status() == Status.INVALID ? 0 : failures + 1;
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package dev.assay.lab.explore.trial;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A trial that is to be run.
+ *
+ * @param finding the number of the finding that it replays or shrinks; else 0
+ * @param alone whether no other trial may run beside it
+ * @param state the crash state on which it starts, instead of running the plan; else null
+ * @param aim null unless its purpose is a crash
+ */
+public record Job(
+    Purpose purpose,
+    @JsonProperty("script") Trial trial,
+    int finding,
+    boolean alone,
+    @Nullable StateCut state,
+    @Nullable CrashAim aim) {
+  public Job(Purpose purpose, Trial trial) {
+    this(purpose, trial, 0, false, null, null);
+  }
+
+  public static Job on(StateCut state, boolean alone) {
+    return new Job(Purpose.STATE, Trial.of(""), 0, alone, state, null);
+  }
+
+  /** Older journals have {@code features} instead of {@code alone} and {@code aim}. */
+  @JsonCreator
+  public static Job read(
+      Purpose purpose,
+      Trial script,
+      int finding,
+      @Nullable Boolean alone,
+      @Nullable StateCut state,
+      @Nullable CrashAim aim,
+      @Nullable List<String> features) {
+    if (features == null) {
+      return new Job(purpose, script, finding, Boolean.TRUE.equals(alone), state, aim);
+    }
+    CrashAim stored = purpose == Purpose.CRASH ? CrashAim.ofFeatures(features) : null;
+    return new Job(purpose, script, finding, features.contains("alone"), state, stored);
+  }
+
+  public Job with(Trial other) {
+    return new Job(purpose, other, finding, alone, state, aim);
+  }
+
+  public String title() {
+    return what() + (trial.realTime() ? ", on real time" : "");
+  }
+
+  private String what() {
+    return switch (purpose) {
+      case LEARN ->
+          "learn "
+              + (trial.phases().isEmpty()
+                  ? "sustained writes"
+                  : String.join(", ", trial.phases().values()));
+      case STATE -> Objects.requireNonNull(state).title();
+      case CRASH -> Objects.requireNonNull(aim).title();
+      case MIX, VARY -> trial.workload() + " with " + String.join(", ", trial.kinds());
+      case STRETCH, DEVIATE -> {
+        int count = trial.stretches().size();
+        Integer nodes = trial.shape().nodes();
+        yield "%s in %d %s of %s%s"
+            .formatted(
+                trial.workload(),
+                count,
+                count == 1 ? "stretch" : "stretches",
+                purpose.source(),
+                nodes == null ? "" : " on " + nodes + " nodes");
+      }
+      case REPLAY -> "replay finding " + finding;
+      case SHRINK, DIAGNOSE -> "shrink finding " + finding;
+    };
+  }
+}

@@ -1,0 +1,181 @@
+package dev.assay.lab.explore.trial;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A finished trial: one line of the journal.
+ *
+ * @param status valid, invalid, unknown, or error if it could not be run
+ * @param proven whether all its faults were proven, so that it reached its crash point
+ * @param anomaly the violation of an invalid trial, as {@code guarantee: anomaly}
+ * @param cause the template of the message with which a node exited; else empty
+ * @param folder the run's folder, relative to the search's; it is kept only for a finding
+ * @param endMillis the search's elapsed time when the trial ended
+ * @param ownMillis see {@link OwnCost}; null on virtual time, or if it did not run
+ * @param violations null if there are none, or an older version ran it
+ * @param shrunk null unless it has shrunk a finding
+ */
+public record Outcome(
+    Job job,
+    Status status,
+    boolean proven,
+    String anomaly,
+    String cause,
+    String reason,
+    @JsonProperty("seen") Feedback feedback,
+    String folder,
+    long millis,
+    long endMillis,
+    @Nullable Long ownMillis,
+    @Nullable Violations violations,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Shrunk shrunk) {
+  /**
+   * The smallest trial that shows the violation without omitting operations.
+   *
+   * @param minimal whether shrinking ended because nothing more could be removed
+   */
+  public record Shrunk(@JsonProperty("script") Trial trial, boolean minimal) {}
+
+  /** A trial without a violation. */
+  public static Outcome of(Job job, Status status, boolean proven, String reason, long millis) {
+    return new Outcome(
+        job, status, proven, "", "", reason, Feedback.NONE, "", millis, 0, null, null, null);
+  }
+
+  public Outcome violating(String newAnomaly, String newCause, @Nullable Violations all) {
+    return new Outcome(
+        job,
+        Status.INVALID,
+        proven,
+        newAnomaly,
+        newCause,
+        reason,
+        feedback,
+        folder,
+        millis,
+        endMillis,
+        ownMillis,
+        all,
+        shrunk);
+  }
+
+  /** The same violation as a trial without a verdict. */
+  public Outcome doubted(String why) {
+    return new Outcome(
+        job,
+        Status.UNKNOWN,
+        false,
+        anomaly,
+        cause,
+        why + ": " + reason,
+        feedback,
+        folder,
+        millis,
+        endMillis,
+        ownMillis,
+        violations,
+        shrunk);
+  }
+
+  public Outcome with(Feedback other) {
+    return new Outcome(
+        job,
+        status,
+        proven,
+        anomaly,
+        cause,
+        reason,
+        other,
+        folder,
+        millis,
+        endMillis,
+        ownMillis,
+        violations,
+        shrunk);
+  }
+
+  public Outcome with(Job otherJob, @Nullable Shrunk otherShrunk) {
+    return new Outcome(
+        otherJob,
+        status,
+        proven,
+        anomaly,
+        cause,
+        reason,
+        feedback,
+        folder,
+        millis,
+        endMillis,
+        ownMillis,
+        violations,
+        otherShrunk);
+  }
+
+  public Outcome in(String runFolder, long took, @Nullable Long own) {
+    return new Outcome(
+        job,
+        status,
+        proven,
+        anomaly,
+        cause,
+        reason,
+        feedback,
+        runFolder,
+        took,
+        endMillis,
+        own,
+        violations,
+        shrunk);
+  }
+
+  public Outcome endedAt(long end) {
+    return new Outcome(
+        job,
+        status,
+        proven,
+        anomaly,
+        cause,
+        reason,
+        feedback,
+        folder,
+        millis,
+        end,
+        ownMillis,
+        violations,
+        shrunk);
+  }
+
+  /** Whether its trial and seed repeat it exactly, on any machine. */
+  public boolean isExact() {
+    return feedback.trace() != null;
+  }
+
+  /** The time that it counts with. A search that a seed repeats must not depend on the real one. */
+  public long costMillis(Target target) {
+    Trace trace = feedback.trace();
+    return trace == null || target.hasTwoHostings() || job.purpose() == Purpose.SHRINK
+        ? millis
+        : trace.workMillis();
+  }
+
+  /** Whether its violation is a missed deadline, which a slow machine can cause on real time. */
+  public boolean missedDeadline() {
+    return anomaly.matches("(recovers|progress):.*");
+  }
+
+  /** One bug can appear as several anomalies of the same guarantee. */
+  public String guarantee() {
+    return anomaly.replaceFirst(":.*", "");
+  }
+
+  /** An older journal has only the violation in the title. */
+  public Violations allViolations() {
+    return violations != null
+        ? violations
+        : new Violations(job.trial().workload(), List.of(anomaly), !cause.isEmpty(), false);
+  }
+}

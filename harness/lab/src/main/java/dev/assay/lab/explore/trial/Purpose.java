@@ -1,0 +1,43 @@
+package dev.assay.lab.explore.trial;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.Locale;
+
+/** Why a trial is run. Journals store these names. */
+public enum Purpose {
+  LEARN("learning"),
+  STATE("crash states"),
+  CRASH("live crashes"),
+  MIX("mixed faults"),
+  @JsonProperty("SWARM")
+  STRETCH("chains"),
+  DEVIATE("walks"),
+  REPLAY("replays"),
+  /** All runs that shrink a finding. In older journals, one such run. */
+  SHRINK("shrinking"),
+  /** Only in older journals. */
+  VARY("mixed faults"),
+  /** Only in older journals. */
+  DIAGNOSE("shrinking");
+
+  private final String source;
+
+  Purpose(String source) {
+    this.source = source;
+  }
+
+  /** Its generator's name for the user. */
+  public String source() {
+    return source;
+  }
+
+  /** Its name among the trials in {@code explore.json}. */
+  public String word() {
+    return this == STRETCH ? "swarm" : name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Whether its trials on real time search with faults that need idle processors. */
+  public boolean dependsOnTiming() {
+    return this == STRETCH || this == CRASH || this == MIX;
+  }
+}

@@ -1,0 +1,36 @@
+package dev.assay.lab.explore.trial;
+
+import static dev.assay.core.spi.Workload.Ability.CRASH_STATES;
+
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.spi.Workload;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.engine.Sharding;
+import dev.assay.engine.backend.Backends;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Whether a search can compute crash states.
+ *
+ * @param obstacle why it cannot; else empty
+ * @param bareMajority whether the system claims to serve with only a majority of its nodes
+ */
+public record StateSupport(String obstacle, boolean bareMajority) {
+  /** The hosting in which every cluster has the same addresses, however many run at once. */
+  public static final String CLUSTER = "namespace";
+
+  public static StateSupport of(RunSpec place, SystemDefinition system, List<Workload> workloads) {
+    String obstacle = "";
+    if (!Set.of(CLUSTER, Backends.VIRTUAL.name()).contains(place.cluster())) {
+      obstacle =
+          "only --cluster namespace or virtual gives each trial the addresses of the recording";
+    } else if (Sharding.of(system).isPresent()
+        || !system.topology(place.nodes(), place.settings()).others().isEmpty()) {
+      obstacle = "the system has several groups of nodes";
+    } else if (workloads.stream().noneMatch(each -> each.abilities().contains(CRASH_STATES))) {
+      obstacle = "that needs a workload that supports them, such as set or register";
+    }
+    return new StateSupport(obstacle, system.claims().failoverMillis() != 0);
+  }
+}

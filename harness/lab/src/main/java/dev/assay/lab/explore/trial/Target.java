@@ -1,0 +1,400 @@
+package dev.assay.lab.explore.trial;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.run.PastedCommand;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Variety;
+import dev.assay.core.spi.Workload;
+import dev.assay.core.system.SystemDefinition;
+import dev.assay.engine.Backend;
+import dev.assay.engine.FaultSchedule;
+import dev.assay.engine.RepeatCommand;
+import dev.assay.engine.ScriptedRun;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.backend.Backends;
+import dev.assay.engine.backend.StretchDecision;
+import dev.assay.engine.backend.StretchDecision.Origin;
+import dev.assay.engine.define.TestSetup;
+import dev.assay.engine.system.Descriptions;
+import dev.assay.engine.workload.WorkloadCatalog;
+import dev.assay.nemesis.FaultKinds;
+import dev.assay.nemesis.Walks;
+import dev.assay.workloads.Workloads;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The system that is explored, and the workloads and faults that may be used on it.
+ *
+ * @param place its cluster, settings and clients
+ * @param workloads not empty
+ * @param kinds the kinds of fault that are allowed and possible
+ * @param namesLeader whether its nodes report which of them leads
+ * @param catalog defines the workloads
+ */
+public record Target(
+    RunSpec place,
+    List<String> workloads,
+    List<String> kinds,
+    boolean namesLeader,
+    StateSupport states,
+    WorkloadCatalog catalog,
+    Scope scope) {
+  /** Enough for some writes between any two steps. */
+  private static final long USUAL_RATE = 100;
+
+  private static final long BUSY_FACTOR = 4;
+
+  /** On virtual time, cues ask for the operations that matter, and others only cost time. */
+  private static final long WATCHING_RATE = 10;
+
+  /** The most nodes that the search chooses by itself. */
+  private static final int MORE_NODES = 5;
+
+  public Target(
+      RunSpec place,
+      List<String> workloads,
+      List<String> kinds,
+      boolean namesLeader,
+      StateSupport states,
+      WorkloadCatalog catalog) {
+    this(place, workloads, kinds, namesLeader, states, catalog, Scope.USUAL);
+  }
+
+  /**
+   * Checks that a system can be explored here.
+   *
+   * @param asked workloads; empty for all that the system serves
+   * @param faults kinds and groups
+   */
+  public static Target of(RunSpec place, List<String> asked, List<String> faults)
+      throws IOException {
+    Backend backend = Backends.named(place.cluster());
+    UsageException.refuse(
+        !backend.supports(Backend.Feature.EXPLORATION),
+        "explore must start and kill real nodes itself: use --cluster process, namespace, virtual"
+            + " or docker, or use --hosts");
+    TestSetup setup = TestSetup.of(place, backend);
+    SystemDefinition system = setup.system();
+    List<String> workloads = new ArrayList<>(Descriptions.workloads(asked, place.own()));
+    if (workloads.isEmpty()) {
+      workloads.addAll(setup.workloads().withOwn(Workloads.strict()));
+      workloads.removeAll(setup.unserved().keySet());
+    }
+    UsageException.refuse(
+        workloads.isEmpty(), "the system has no default workload: pass --workload");
+    for (String workload : workloads) {
+      setup.requireReady(place.withWorkload(workload));
+    }
+    FaultKinds.Means means = setup.means(place);
+    List<String> kinds =
+        UsageException.unlessGiven(() -> FaultKinds.expand(faults, place.nodes(), means));
+    UsageException.refuse(kinds.isEmpty(), "explore needs faults: name at least one in --faults");
+    Map<String, String> unavailable = FaultKinds.leftOut(faults, place.nodes(), means, kinds, "");
+    return new Target(
+        place,
+        List.copyOf(workloads),
+        kinds,
+        system.server().probe().reportsLeader(),
+        StateSupport.of(place, system, workloads.stream().map(setup.workloads()::named).toList()),
+        setup.workloads(),
+        Scope.of(system, unavailable));
+  }
+
+  /**
+   * Lets part of the search use more nodes, unless the description or the hosts fix their number.
+   */
+  public Target withFreeSize() {
+    boolean free =
+        place.nodes() < MORE_NODES
+            && place.own().hosts().isEmpty()
+            && Descriptions.of(place.own()).flatMap(file -> file.defaults().nodes()).isEmpty();
+    return with(kinds, scope.withMoreNodes(free));
+  }
+
+  /** Leaves out the chains of faults that were written for leader-based quorum protocols. */
+  public Target withoutChains() {
+    return with(kinds, scope.withoutChains());
+  }
+
+  public Target withStartDate(String date) {
+    return new Target(
+        place.withStartDate(date), workloads, kinds, namesLeader, states, catalog, scope);
+  }
+
+  private Target with(List<String> otherKinds, Scope other) {
+    return new Target(place, workloads, otherKinds, namesLeader, states, catalog, other);
+  }
+
+  /** This target on virtual time, with a share of its trials on the {@code real} one. */
+  public Target sharing(Target real, boolean slowStart) {
+    List<String> only = real.kinds.stream().filter(kind -> !kinds.contains(kind)).toList();
+    // Those faults are aimed at disk calls, which real time must then observe too.
+    List<String> more = real.watchesDisks() == watchesDisks() ? only : List.of();
+    return with(
+        Stream.concat(kinds.stream(), more.stream()).toList(),
+        scope.with(new Scope.RealTime(real, only, slowStart)));
+  }
+
+  /** Whether some trials run on virtual time and some on real time. */
+  public boolean hasTwoHostings() {
+    return scope.realTime() != null;
+  }
+
+  /** Whether the nodes start so slowly on virtual time that only long trials pay there. */
+  public boolean startsSlowly() {
+    return scope.realTime() != null && scope.realTime().slowStart();
+  }
+
+  /**
+   * The trial, marked for real time if it is {@code wanted} there, has a fault that needs it, or is
+   * too short for a slow start.
+   */
+  public Trial placed(Trial trial, boolean wanted) {
+    Scope.RealTime real = scope.realTime();
+    boolean brief = startsSlowly() && trial.stretches().isEmpty() && !trial.steps().isEmpty();
+    return real != null && (wanted || brief || !Collections.disjoint(trial.kinds(), real.only()))
+        ? trial.onRealTime()
+        : trial;
+  }
+
+  /** The target with the hosting of a trial, and only the faults that this has. */
+  public Target hosting(Trial trial) {
+    Scope.RealTime real = scope.realTime();
+    if (real == null || trial.realTime()) {
+      return real == null ? this : real.target();
+    }
+    return with(kinds.stream().filter(it -> !real.only().contains(it)).toList(), scope.with(null));
+  }
+
+  /** Like {@link #of}, but moves a built-in system into namespaces if that allows crash states. */
+  public static Target preferringStates(RunSpec place, List<String> asked, List<String> faults)
+      throws IOException {
+    Target usual = of(place, asked, faults);
+    if (!place.own().equals(RunSpec.Own.NONE)
+        || place.settings().containsKey("firstPort")
+        || !usual.watchesDisks()
+        || !Backends.named(StateSupport.CLUSTER).unavailable().isEmpty()) {
+      return usual;
+    }
+    try {
+      Target moved = of(place.withCluster(StateSupport.CLUSTER), asked, faults);
+      return moved.computesStates() ? moved : usual;
+    } catch (UsageException _) {
+      // A fault that was asked for does not work there.
+      return usual;
+    }
+  }
+
+  /**
+   * Whether the search crashes nodes at crash points, which needs kills and data that outlasts
+   * them.
+   */
+  public boolean triesCrashes() {
+    return keepsData() && can(FaultKind.KILL);
+  }
+
+  public boolean computesStates() {
+    return triesCrashes() && watchesDisks() && states.obstacle().isEmpty();
+  }
+
+  /** Whether a run of this trial leaves disks on which the nodes can simply be started again. */
+  public boolean records(Trial trial) {
+    return hosting(trial).computesStates()
+        && suitsStates(trial.workload())
+        && trial.stretches().isEmpty()
+        && trial.faults().stream()
+            .map(Fault::definition)
+            .noneMatch(kind ->
+                kind.track() == FaultKind.Track.CLOCK
+                    || kind == FaultKind.MEMBERSHIP
+                    || kind == FaultKind.UPGRADE);
+  }
+
+  public boolean can(FaultKind kind) {
+    return kinds.contains(kind.word());
+  }
+
+  /** Whether the nodes' disk calls are observed. */
+  public boolean watchesDisks() {
+    return can(FaultKind.DISK_SLOW);
+  }
+
+  /** The trial of a computed state names no workload. */
+  private boolean suitsStates(String workload) {
+    return !workload.isEmpty()
+        && catalog.named(workload).abilities().contains(Workload.Ability.CRASH_STATES);
+  }
+
+  /** The workload of the first trials: if possible, one that suits crash states. */
+  public String basicWorkload() {
+    Stream<String> best = Stream.of("set", "register").filter(workloads::contains);
+    return Stream.concat(best, workloads.stream())
+        .filter(this::suitsStates)
+        .findFirst()
+        .orElse(workloads.getFirst());
+  }
+
+  /** The workloads that get stretches. */
+  public List<String> stretchWorkloads() {
+    return workloads.stream().filter(name -> !stretches(name).kinds().isEmpty()).toList();
+  }
+
+  /** The kinds of fault for chains; empty if the search can have none. */
+  public List<String> stretchKinds() {
+    List<String> suited = stretchWorkloads();
+    return suited.isEmpty() ? List.of() : stretches(suited.getFirst()).kinds();
+  }
+
+  /** Those, and the kinds that only deviations use. */
+  public List<String> walkKinds() {
+    List<String> usual = stretchKinds();
+    return Walks.usable(
+        kinds.stream()
+            .filter(it -> usual.contains(it) || it.equals(FaultKind.RESET.word()))
+            .toList());
+  }
+
+  /** Three of four trials of stretches use registers, if they can. */
+  public String stretchWorkload(int trial) {
+    List<String> suited = stretchWorkloads();
+    String usual = suited.contains("register") ? "register" : suited.getFirst();
+    return trial % 4 < 3 ? usual : suited.get(trial / 4 % suited.size());
+  }
+
+  private StretchDecision stretches(String workload) {
+    Backend hosting = Backends.named(place.cluster());
+    return StretchDecision.of(Origin.RESERVED, hosting, catalog.named(workload), place, kinds);
+  }
+
+  /** Whether a trial's seed and trial repeat it exactly. */
+  public boolean isDeterministic() {
+    return Backends.named(place.cluster()).supports(Backend.Feature.EXACT_REPLAY);
+  }
+
+  public boolean keepsData() {
+    return place.faultPolicy().keepsData();
+  }
+
+  /** The command that explores this system. */
+  public PastedCommand command() {
+    String usual = scope.moreNodes() ? "" + place.nodes() : "";
+    RunSpec named = hasTwoHostings() ? place.withCluster(Backends.PROCESS.name()) : place;
+    return RepeatCommand.system("explore", named)
+        .option("--nodes", place.nodes(), usual)
+        .option("--bug", place.bug())
+        .settings(place.settings());
+  }
+
+  /** The limitations of this search, as sentences for the user. */
+  public List<String> limits() {
+    List<String> limits = new ArrayList<>(diskLimits());
+    if (stretchWorkloads().isEmpty()) {
+      limits.add("No stretches are tried: " + stretches(basicWorkload()).reason() + ".");
+    }
+    return limits;
+  }
+
+  private List<String> diskLimits() {
+    if (!keepsData()) {
+      return List.of("The system keeps no data across restarts, so no crash points are tried.");
+    }
+    if (!triesCrashes()) {
+      return List.of("No crash points are tried, because --faults excludes kill.");
+    }
+    if (!watchesDisks()) {
+      return List.of(
+          "Disk calls cannot be observed, because FUSE is unavailable or --faults excludes"
+              + " disk-slow. Nodes are crashed at log lines and role changes instead.");
+    }
+    return can(FaultKind.BIT_FLIP)
+        ? List.of()
+        : List.of(
+            "File corruption is not tested: either the system does not claim to detect corruption"
+                + " in any file, or --faults excludes bit-flip.");
+  }
+
+  /** The first of these workloads that is available, or else any. */
+  public String prefer(String... names) {
+    return Stream.of(names).filter(workloads::contains).findFirst().orElse(workloads.getFirst());
+  }
+
+  /** The nodes' names in trials, starting with the initial leader. */
+  public List<String> roles(boolean duringStart) {
+    return duringStart || !namesLeader
+        ? place.nodeNames()
+        : IntStream.range(0, place.nodes()).mapToObj(at -> at == 0 ? "leader" : "f" + at).toList();
+  }
+
+  /** All roles except {@code some}. */
+  public List<String> without(List<String> some) {
+    return roles(false).stream().filter(role -> !some.contains(role)).toList();
+  }
+
+  /** How many nodes may be down while the others serve. */
+  public int minority() {
+    return (place.nodes() - 1) / 2;
+  }
+
+  /** The schedule file of a trial. */
+  public String schedule(Trial trial) {
+    RunSpec spec = sized(trial);
+    return "workload=%s\nnodes=%d\nconcurrency=%d\nrate=%d\n%s%s%s%s"
+        .formatted(
+            trial.workload(),
+            spec.nodes(),
+            spec.concurrency(),
+            rate(trial),
+            Objects.requireNonNullElse(trial.shape().variety(), Variety.USUAL).lines(),
+            watchesDisks() && trial.stretches().isEmpty() ? PlanCodec.WATCH_DISKS + "=true\n" : "",
+            trial.plan().runsDuringStart() ? PlanCodec.DURING_START + "=true\n" : "",
+            trial.lines());
+  }
+
+  /**
+   * A larger cluster has as many clients per node. Stretches on virtual time usually have only a
+   * reader and a writer per node, since the clients' starts are much of their cost.
+   */
+  public RunSpec sized(Trial trial) {
+    int nodes = Objects.requireNonNullElse(trial.shape().nodes(), place.nodes());
+    int usual =
+        nodes == place.nodes()
+            ? place.concurrency()
+            : Math.ceilDiv(place.concurrency(), place.nodes()) * nodes;
+    int clients = trial.plan().needsEvents() && !trial.busy() ? Math.min(usual, 2 * nodes) : usual;
+    return place
+        .withNodes(nodes)
+        .withConcurrency(Objects.requireNonNullElse(trial.shape().clients(), clients));
+  }
+
+  private long rate(Trial trial) {
+    if (trial.shape().rate() != null) {
+      return trial.shape().rate();
+    }
+    if (trial.plan().needsEvents()) {
+      return WATCHING_RATE;
+    }
+    long usual = place.rate() > 0 ? (long) Math.ceil(place.rate()) : USUAL_RATE;
+    if (!trial.stretches().isEmpty()
+        && place.rate() == 0) { // Stretches leave clients idle for most of the time.
+      return 0;
+    }
+    return trial.busy() ? BUSY_FACTOR * usual : usual;
+  }
+
+  /** A trial runs the text of its schedule, so a saved schedule is exactly the one tested. */
+  public ScriptedRun run(Trial trial, long seed) {
+    RunSpec spec =
+        sized(trial).withWorkload(trial.workload()).withRate((double) rate(trial)).withSeed(seed);
+    return FaultSchedule.parse("a generated schedule", schedule(trial))
+        .on(spec, Descriptions.nodeGroups(spec));
+  }
+}

@@ -1,0 +1,160 @@
+package dev.assay.lab.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.core.plan.Plan;
+import dev.assay.core.run.RunSpec;
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.protocol.WalkTrials;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Omission;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.UnprovenFaults;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class WalkTrialsTest {
+  private static final Shard WHOLE = new Shard(1, 1);
+  private static final Target TARGET = Searches.virtual();
+
+  private static Job next(WalkTrials source) {
+    Job job = Objects.requireNonNull(source.next(Searches.turn(Omission.NONE)));
+    source.started(job);
+    return job;
+  }
+
+  private static List<Job> jobs(List<Outcome> outcomes) {
+    return outcomes.stream().map(Outcome::job).toList();
+  }
+
+  @Test
+  void realTimeHasNoDeviations() {
+    assertThat(
+            new WalkTrials(Searches.target(3, true), WHOLE, new UnprovenFaults())
+                .next(Searches.turn(Omission.NONE)))
+        .isNull();
+  }
+
+  @Test
+  void aSeedRepeatsTheSameTrialsInOrderHoweverLongTheyTake() {
+    assertThat(jobs(search(new OneLane(TARGET, WHOLE), 30, 1)))
+        .anyMatch(job -> job.purpose() == Purpose.DEVIATE)
+        .isEqualTo(jobs(search(new OneLane(TARGET, WHOLE), 30, 2)));
+  }
+
+  @Test
+  void shardsDrawDifferentTrials() {
+    assertThat(next(new WalkTrials(TARGET, new Shard(1, 2), new UnprovenFaults())))
+        .isNotEqualTo(next(new WalkTrials(TARGET, new Shard(2, 2), new UnprovenFaults())));
+  }
+
+  @Test
+  void withoutChainsNoTrialHasOne() {
+    assertThat(jobs(search(new OneLane(TARGET.withoutChains(), WHOLE), 40, 1)))
+        .anyMatch(job -> job.purpose() == Purpose.DEVIATE)
+        .noneMatch(
+            job -> job.purpose() == Purpose.STRETCH || job.trial().lines().contains("campaign"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "partition-bridge .*roles=leader",
+        "partition-bridge .*roles=other",
+        "partition-oneway .*roles=leader",
+        "power-loss .*roles=voter",
+        "kill .*roles=actor",
+        "pause .*roles=actor",
+        "reset .*roles=actor",
+        "clock-jump .*roles=leader",
+        "await=\\S*compaction"
+      })
+  void aSearchWithoutChainsDrawsThisMove(String line) {
+    assertThat(jobs(search(new OneLane(TARGET.withoutChains(), WHOLE), 60, 1)))
+        .filteredOn(job -> job.purpose() == Purpose.DEVIATE)
+        .anySatisfy(job -> assertThat(job.trial().lines()).containsPattern(line));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4, 5, 9})
+  void everyTrialUsesOnlyAllowedKindsHealsThemAndFitsAScheduleFile(int nodes) {
+    for (int seed = 0; seed < 12; seed++) {
+      List<String> kinds = new ArrayList<>(TARGET.walkKinds());
+      Collections.shuffle(kinds, new SplittableRandom(100L * nodes + seed));
+      List<String> allowed = new ArrayList<>(kinds.subList(0, seed));
+      allowed.add("kill");
+      RunSpec place = TARGET.place().withNodes(nodes).withSeed(seed);
+      Target target =
+          new Target(place, TARGET.workloads(), allowed, true, TARGET.states(), TARGET.catalog());
+      WalkTrials source = new WalkTrials(target, WHOLE, new UnprovenFaults());
+      for (int drawn = 0; drawn < 5; drawn++) {
+        Job job = next(source);
+        Trial trial = job.trial();
+        assertThat(allowed).as("seed %d", seed).containsAll(trial.kinds());
+        assertThat(trial.open()).as("seed %d", seed).isEmpty();
+        assertThat(target.schedule(trial)).hasSizeLessThan(1 << 16);
+        assertThat(Plan.of(target.run(trial, 1).plan()).needsEvents()).isTrue();
+        source.ended(valid(job, 1));
+      }
+    }
+  }
+
+  private static Outcome valid(Job job, long millis) {
+    return Searches.exact(Outcome.of(job, Status.VALID, true, "", millis));
+  }
+
+  /** Each trial takes a random time. */
+  private static List<Outcome> search(OneLane search, int trials, long noise) {
+    RandomGenerator millis = new SplittableRandom(noise);
+    List<Outcome> outcomes = new ArrayList<>();
+    while (outcomes.size() < trials) {
+      outcomes.add(valid(search.start(), millis.nextLong(100, 60_000)));
+      search.end(outcomes.getLast());
+    }
+    return outcomes;
+  }
+
+  @Test
+  void aKindOfFaultThatIsNeverProvenIsGivenUpByAllStretches() {
+    OneLane search = new OneLane(TARGET, WHOLE);
+    int withReset = 0;
+    for (int trial = 0; trial < 40; trial++) {
+      Job job = search.start();
+      withReset +=
+          !job.trial().stretches().isEmpty() && job.trial().kinds().contains("reset") ? 1 : 0;
+      search.end(Searches.missing(valid(job, 1), "reset"::equals));
+    }
+    assertThat(withReset).isEqualTo(2);
+    assertThat(search.generators.unproven.givenUp(TARGET.kinds())).containsExactly("reset");
+  }
+
+  @Test
+  void laterTrialsAreLongerAndDifferInTheirNodesClientsAndTiming() {
+    Target free = TARGET.withFreeSize();
+    WalkTrials source = new WalkTrials(free, WHOLE, new UnprovenFaults());
+    List<Trial> trials = new ArrayList<>();
+    while (trials.size() < 30) {
+      Job job = next(source);
+      source.ended(valid(job, 1));
+      trials.add(job.trial());
+    }
+    assertThat(trials.getFirst().stretches()).hasSize(5);
+    assertThat(trials.getLast().stretches()).hasSizeGreaterThan(15);
+    List<RunSpec> runs = trials.stream().map(it -> free.run(it, 1).spec()).toList();
+    assertThat(runs).extracting(RunSpec::nodes).contains(3, 5);
+    assertThat(runs.stream().map(it -> it.concurrency() / it.nodes()).distinct())
+        .hasSizeGreaterThan(1);
+    assertThat(runs.stream().map(RunSpec::variety).distinct()).hasSizeGreaterThan(5);
+  }
+}
