@@ -1,5 +1,6 @@
 package dev.assay.lab.shrink;
 
+import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -8,9 +9,12 @@ import dev.assay.checker.history.Events;
 import dev.assay.core.runner.OperationChoice;
 import dev.assay.engine.RunResult;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +82,26 @@ public record Failure(
       }
     }
     return candidate().stretches().stream().filter(begun::contains).toList();
+  }
+
+  /**
+   * If no operation shows the violation, as when a node does not recover: the stretch of the last
+   * answer of the node that has been silent for longest. Otherwise empty.
+   */
+  List<Long> silencingStretches() {
+    if (evidence.stream().anyMatch(it -> it.actor() instanceof Actor.Client)) {
+      return List.of();
+    }
+    Map<String, Entry> answers = new TreeMap<>();
+    for (Entry each : history) {
+      if (each.type() == EntryType.OK && each.node() != null) {
+        answers.put(each.node(), each);
+      }
+    }
+    return answers.values().stream()
+        .min(Comparator.comparingLong(Entry::index))
+        .map(last -> SuspectStretches.of(history, List.of(last)))
+        .orElse(List.of());
   }
 
   /** A smaller candidate that sends the same operations. */

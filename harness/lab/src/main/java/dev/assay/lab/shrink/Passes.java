@@ -57,7 +57,11 @@ public final class Passes {
     if (begun.isEmpty() || (found.isEmpty() && adoptTimed(reducer))) {
       return;
     }
-    List<Long> suspects = found.isEmpty() ? List.of(begun.getLast()) : found;
+    List<Long> suspects =
+        Stream.of(best.silencingStretches(), found.isEmpty() ? List.of(begun.getLast()) : found)
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
     List<Long> first = suspects.subList(0, 1);
     if (!reducer.isVirtual()) {
       adoptAny(reducer, List.of(first, List.of(suspects.getLast()), suspects));

@@ -140,6 +140,17 @@ class PassesTest {
   }
 
   @Test
+  void withoutACounterexampleTheSuspectIsWhereANodeFellSilent() throws Exception {
+    virtual = true;
+    List<PlannedFault> plan = stretches(50, 0);
+    history.removeLast();
+    history.replaceAll(
+        it -> it.value() instanceof Long at ? it.withNode(at == 20 ? "n3" : "n1") : it);
+    assertThat(shrink(plan, 201).ids()).containsExactly(201);
+    assertThat(tried.getFirst().stretches()).containsExactly(20L);
+  }
+
+  @Test
   void aScheduleKeepsItsOptionsAndThePausesOfRemovedFaults() throws Exception {
     List<PlannedFault> plan =
         schedule(
