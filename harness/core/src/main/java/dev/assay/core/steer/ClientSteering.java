@@ -548,10 +548,8 @@ public final class ClientSteering implements Generator {
 
   private void completed(Slot slot, Entry invoked, Entry entry) {
     boolean ok = entry.type() == EntryType.OK;
-    if (slot.checking && !ok && entry.key() != null) {
-      unread.add(slot.node, entry.key());
-    } else if (slot.checking && entry.key() != null) {
-      unread.read(slot.node, entry.key());
+    if (slot.checking && entry.key() != null) {
+      unread.answered(slot.node, entry.key(), ok);
     }
     if (ok && slot.started) {
       latency.add(entry.time() - invoked.time());

@@ -43,10 +43,12 @@ final class UnreadKeys {
     readers.put(key, new TreeSet<>());
   }
 
-  /** Notes that a node has answered a read. */
-  void read(String node, String key) {
+  /** Notes the outcome of a read. After a failure, the key is unread again. */
+  void answered(String node, String key, boolean ok) {
     Set<String> nodes = readers.get(key);
-    if (nodes != null) {
+    if (!ok) {
+      add(node, key);
+    } else if (nodes != null) {
       nodes.add(node);
     }
   }

@@ -23,7 +23,7 @@ final class UnreadKeysTest {
     List<String> keys = new ArrayList<>();
     while (unread.any(node)) {
       keys.add(unread.take(node));
-      unread.read(node, keys.getLast());
+      unread.answered(node, keys.getLast(), true);
     }
     return keys;
   }
@@ -56,7 +56,7 @@ final class UnreadKeysTest {
   void onlyTheSweepsOfAllNodesReplaceTheFinalReadOfAnOldKey() {
     sweep("n1");
     sweep("n2");
-    KEYS.forEach(key -> unread.read("n3", key));
+    KEYS.forEach(key -> unread.answered("n3", key, true));
     assertThat(swept()).isEmpty();
 
     unread.all("n3");

@@ -17,13 +17,8 @@ import java.lang.invoke.MethodHandle;
 public final class Native {
   private static final Linker LINKER = Linker.nativeLinker();
   private static final MethodHandle SYSCALL =
-      LINKER.downcallHandle(
-          LINKER.defaultLookup().findOrThrow("syscall"),
-          FunctionDescriptor.of(
-              JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG,
-              JAVA_LONG),
-          Linker.Option.firstVariadicArg(1),
-          Linker.Option.captureCallState("errno"));
+      syscall(Linker.Option.firstVariadicArg(1), Linker.Option.captureCallState("errno"));
+  private static final MethodHandle WITHOUT_ERRNO = syscall(Linker.Option.firstVariadicArg(1));
   private static final MethodHandle SPAWN =
       LINKER.downcallHandle(
           LINKER.defaultLookup().findOrThrow("posix_spawnp"),
@@ -39,6 +34,28 @@ public final class Native {
   private static final int TGKILL = Sys.number("tgkill");
 
   private Native() {}
+
+  private static MethodHandle syscall(Linker.Option... options) {
+    return LINKER.downcallHandle(
+        LINKER.defaultLookup().findOrThrow("syscall"),
+        FunctionDescriptor.of(
+            JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
+        options);
+  }
+
+  /**
+   * Like {@link #call}, for a frequent call that may be repeated if it fails. Only the repetition
+   * captures the error number, which adds a quarter to the time of a short call.
+   */
+  static long repeatable(long number, long a, long b, long c, long d, long e) {
+    long result;
+    try {
+      result = (long) WITHOUT_ERRNO.invokeExact(number, a, b, c, d, e, 0L);
+    } catch (Throwable t) {
+      throw new IllegalStateException(t);
+    }
+    return result == -1 ? call(number, a, b, c, d, e, 0) : result;
+  }
 
   /** Returns the result, or the negated error number. */
   public static long call(long number, long a, long b, long c, long d, long e, long f) {

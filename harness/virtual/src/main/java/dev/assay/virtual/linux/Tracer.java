@@ -63,7 +63,7 @@ public final class Tracer {
   }
 
   private static void request(int request, int tid, long address, long value) {
-    long result = Native.call(PTRACE, request, tid, address, value);
+    long result = Native.repeatable(PTRACE, request, tid, address, value, 0);
     if (result < 0) {
       throw new LostException("ptrace request %s failed with errno %s".formatted(request, -result));
     }
@@ -283,7 +283,7 @@ public final class Tracer {
     small.setAtIndex(JAVA_LONG, 1, length);
     small.setAtIndex(JAVA_LONG, 2, address);
     small.setAtIndex(JAVA_LONG, 3, length);
-    long result = Native.call(call, tid, small.address(), 1, small.address() + 16, 1, 0);
+    long result = Native.repeatable(call, tid, small.address(), 1, small.address() + 16, 1);
     if (result == -Errno.ESRCH) {
       throw new LostException("a process has ended");
     }

@@ -224,10 +224,8 @@ public final class ZooKeeperSystem
     List<String> words = new ArrayList<>();
     words.add(Path.of(java, "bin", "java").toString());
     words.addAll(ServerJvm.options(plan.settings()));
-    // There, a start costs as much processor time as an election.
-    if (Machine.current().isVirtual() && jars.equals(supplied)) {
-      words.addAll(jars.archiveOptions());
-    }
+    boolean archived = Machine.current().isVirtual() && jars.equals(supplied);
+    words.addAll(archived ? jars.archiveOptions() : List.of());
     if (plan.gateway() != 0) {
       words.add("-DsocksProxyHost=" + LOOPBACK);
       words.add("-DsocksProxyPort=" + plan.gateway());
