@@ -126,6 +126,12 @@ final class CommandHelp implements IModelTransformer {
             List<OptionSpec> group = names.stream().map(command::findOption).toList();
             rest.removeAll(group);
             text.append(section(heading, table(group)));
+          } else if (lines(command, "brief").contains(heading)) {
+            text.append('\n')
+                .append(heading)
+                .append(": ")
+                .append(String.join(", ", names))
+                .append('\n');
           } else {
             text.append(section(heading, commands(command, names)));
           }

@@ -69,6 +69,14 @@ final class HelpTest {
   }
 
   @Test
+  void theCommandsThatFewUsersNeedTakeOneLinePerGroup() {
+    assertThat(assay.getUsageMessage().lines())
+        .contains(
+            "Operate the reference server: server, backup, restore, ring",
+            "Develop Assay: simulate, bugs, bench");
+  }
+
+  @Test
   void groupsListEverySubcommandOrOptionOnce() {
     for (CommandSpec command : all) {
       List<String> grouped =

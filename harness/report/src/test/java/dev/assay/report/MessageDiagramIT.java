@@ -7,9 +7,9 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.TracedEvent;
 import dev.assay.core.run.TracedEvent.Kind;
 import dev.assay.report.suite.ExplorePage;
-import dev.assay.report.suite.ExploreTable;
-import dev.assay.report.suite.ExploreTable.Finding;
-import dev.assay.report.suite.ExploreTable.Reached;
+import dev.assay.report.suite.SearchSummary;
+import dev.assay.report.suite.SearchSummary.Finding;
+import dev.assay.report.suite.SearchSummary.Reached;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.suite.Symptom;
 import java.nio.file.Files;
@@ -82,7 +82,7 @@ final class MessageDiagramIT {
     List<Finding> two = List.of(finding(1), finding(2));
     Path page = folder.resolve("explore.html");
     ExplorePage.write(
-        ExploreTable.of("s", 1, "", List.of(), two, List.of(), 0, 0, List.of(), Reached.NONE),
+        SearchSummary.of("s", 1, "", List.of(), two, List.of(), 0, 0, List.of(), Reached.NONE),
         page);
     assertThat(Files.size(page)).isLessThan(300_000);
     try (Browser browser = Browser.start(Browser.installed().orElseThrow(), folder)) {

@@ -23,8 +23,8 @@ import dev.assay.lab.explore.Journal;
 import dev.assay.lab.explore.budget.Parallelism;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.suite.Waivers;
-import dev.assay.report.suite.ExploreTable;
 import dev.assay.report.suite.Part;
+import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.text.TerminalText;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -210,7 +210,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     try (Interruption _ = trials.cancelOnInterrupt()) {
       var progress = new ExploreProgress(dataLimit(), verbose);
       var limits = new Explorer.Limits(trials, startup, parallelism, mostFindings);
-      ExploreTable table = explorer.run(limits, progress, _ -> {});
+      SearchSummary table = explorer.run(limits, progress, _ -> {});
       print(table, files.page());
       int code = ExitCode.of(table.overall());
       var cases = table.cases().stream().map(each -> linked(each, part, files.page())).toList();
@@ -225,7 +225,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     return new Part.Case(one.name(), one.status(), one.reason(), one.again(), link);
   }
 
-  private static Map<String, Object> json(ExploreTable.Finding finding) {
+  private static Map<String, Object> json(SearchSummary.Finding finding) {
     Map<String, Object> fields =
         new TreeMap<>(
             Map.of(
@@ -248,7 +248,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     return fields;
   }
 
-  private void evidence(ExploreTable.Finding finding, String indent) {
+  private void evidence(SearchSummary.Finding finding, String indent) {
     List<String> lines = new ArrayList<>(List.of(finding.reason()));
     lines.addAll(finding.crash());
     if (!finding.waiver().isEmpty()) {
@@ -263,14 +263,14 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     text().println(indent + "again: " + finding.again());
   }
 
-  private void print(ExploreTable table, Path page) {
+  private void print(SearchSummary table, Path page) {
     PrintStream text = text();
     text.printf("%n%s: %s%n", table.overall(), table.reason());
-    for (ExploreTable.Finding each : table.findings()) {
+    for (SearchSummary.Finding each : table.findings()) {
       printJson(json(each));
       text.printf("%n%s%n", TerminalText.line(each.title()));
       evidence(each, "  ");
-      for (ExploreTable.Related other : each.related()) {
+      for (SearchSummary.Related other : each.related()) {
         text.printf("%n  %s%n", TerminalText.line(other.finding().title()));
         text.printf(
             "    probably the same cause as finding %d, because %s%n",

@@ -11,7 +11,7 @@ import dev.assay.lab.explore.crash.RecordedDisks;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.report.suite.ExplorePage;
-import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.TerminalText;
 import java.nio.file.Files;
@@ -161,8 +161,8 @@ public final class ExploreFiles {
   }
 
   /** Rewrites the schedules, {@code explore.json}, the page and {@code junit.xml}. */
-  void write(ExploreTable table) {
-    for (ExploreTable.Finding each : table.everyFinding()) {
+  void write(SearchSummary table) {
+    for (SearchSummary.Finding each : table.everyFinding()) {
       String comment =
           "# %s\n# %s\n".formatted(TerminalText.line(each.name()), TerminalText.line(each.again()));
       ResultFiles.write(schedule(each.number()), comment + each.schedule());

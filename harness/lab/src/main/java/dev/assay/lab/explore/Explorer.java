@@ -17,7 +17,7 @@ import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.lab.suite.Waivers;
-import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,7 +77,7 @@ public final class Explorer {
   }
 
   /** Searches, and keeps the output folder up to date. */
-  public ExploreTable run(Limits limits, SearchListener listener, TrialRunner.Watcher watcher)
+  public SearchSummary run(Limits limits, SearchListener listener, TrialRunner.Watcher watcher)
       throws IOException, InterruptedException {
     Search search = new Search(limits, listener);
     var runner =
@@ -103,7 +103,7 @@ public final class Explorer {
   }
 
   /** Like {@link #run}, with any way to execute a trial, and without the runs on real time. */
-  ExploreTable search(
+  SearchSummary search(
       Limits limits,
       SearchListener listener,
       Trials.Trial<Task, Optional<TrialRunner.Result>> runner)

@@ -10,8 +10,8 @@ import dev.assay.lab.explore.finding.Finding;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
-import dev.assay.report.suite.ExploreTable;
 import dev.assay.report.suite.FindingSteps;
+import dev.assay.report.suite.SearchSummary;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ final class FindingTexts {
     this.files = files;
   }
 
-  ExploreTable.Finding of(Finding finding, ExploreTable.@Nullable OnRealTime onRealTime) {
+  SearchSummary.Finding of(Finding finding, SearchSummary.@Nullable OnRealTime onRealTime) {
     Outcome smallest = finding.smallest();
     CrashState state =
         finding.ofState()
@@ -50,7 +50,7 @@ final class FindingTexts {
         state == null
             ? List.of()
             : crashes.computeIfAbsent(finding.number(), _ -> outline(state.history()));
-    return new ExploreTable.Finding(
+    return new SearchSummary.Finding(
         finding.number(),
         finding.name(),
         finding.status(),

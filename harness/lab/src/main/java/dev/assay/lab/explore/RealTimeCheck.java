@@ -25,7 +25,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
-import dev.assay.report.suite.ExploreTable.OnRealTime;
+import dev.assay.report.suite.SearchSummary.OnRealTime;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.assay.lab.explore;
 
 import dev.assay.engine.RunListener;
-import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.SearchSummary;
 
 /** Receives the progress of a search on its thread, and that of its runs on theirs. */
 public interface SearchListener extends RunListener {
@@ -15,5 +15,5 @@ public interface SearchListener extends RunListener {
   void progress(String line);
 
   /** Reports a finding as soon as it makes the search invalid. */
-  void found(ExploreTable.Finding finding);
+  void found(SearchSummary.Finding finding);
 }

@@ -10,7 +10,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.suite.Waivers;
 import dev.assay.report.suite.Activity;
-import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
@@ -31,9 +31,9 @@ final class SearchRecord {
   private final Target target;
   private final ExploreFiles files;
   private final FindingTexts texts;
-  private final List<ExploreTable.Trial> trials = new ArrayList<>();
-  private final Map<String, ExploreTable.Source> sources = new LinkedHashMap<>();
-  private final Map<Integer, ExploreTable.OnRealTime> onRealTime = new HashMap<>();
+  private final List<SearchSummary.Trial> trials = new ArrayList<>();
+  private final Map<String, SearchSummary.Source> sources = new LinkedHashMap<>();
+  private final Map<Integer, SearchSummary.OnRealTime> onRealTime = new HashMap<>();
   private Activity activity = Activity.NONE;
 
   /** Reads the journal in {@code files}, if there is one. */
@@ -112,15 +112,15 @@ final class SearchRecord {
     String source = outcome.job().purpose().source();
     sources.merge(
         source,
-        new ExploreTable.Source(source, 1, outcome.millis(), findings.all().size() - known),
+        new SearchSummary.Source(source, 1, outcome.millis(), findings.all().size() - known),
         (sum, own) ->
-            new ExploreTable.Source(
+            new SearchSummary.Source(
                 source,
                 sum.trials() + 1,
                 sum.millis() + own.millis(),
                 sum.findings() + own.findings()));
     trials.add(
-        new ExploreTable.Trial(
+        new SearchSummary.Trial(
             outcome.job().purpose().word(),
             status(outcome),
             outcome.proven(),
@@ -138,7 +138,7 @@ final class SearchRecord {
     return waived ? Status.WAIVED : outcome.status();
   }
 
-  void triedOnRealTime(Finding finding, ExploreTable.OnRealTime result) {
+  void triedOnRealTime(Finding finding, SearchSummary.OnRealTime result) {
     onRealTime.put(finding.number(), result);
   }
 
@@ -158,16 +158,16 @@ final class SearchRecord {
   }
 
   /** Rewrites the summaries in the search's folder. */
-  ExploreTable write() {
+  SearchSummary write() {
     var reached =
-        new ExploreTable.Reached(
+        new SearchSummary.Reached(
             activity,
             target.kinds(),
             generators.unproven.givenUp(target.kinds()),
             target.scope().unavailable(),
             List.copyOf(sources.values()));
-    ExploreTable table =
-        ExploreTable.of(
+    SearchSummary table =
+        SearchSummary.of(
             target.place().system(),
             target.place().seed(),
             files.again(),

@@ -12,8 +12,8 @@ import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.suite.Waivers;
-import dev.assay.report.suite.ExploreTable;
-import dev.assay.report.suite.ExploreTable.Finding;
+import dev.assay.report.suite.SearchSummary;
+import dev.assay.report.suite.SearchSummary.Finding;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -65,8 +65,8 @@ class ExplorerTest {
   @Test
   void oneBugInTwoWorkloadsIsListedOnceWithTheEvidenceOfBothAlsoAfterResuming() throws Exception {
     search.server = ExplorerTest::withoutSyncs;
-    ExploreTable first = search.run(ofMinutes(10));
-    for (ExploreTable table : List.of(first, search.run(ofSeconds(10)))) {
+    SearchSummary first = search.run(ofMinutes(10));
+    for (SearchSummary table : List.of(first, search.run(ofSeconds(10)))) {
       assertThat(table.reason()).startsWith("1 finding in ");
       assertThat(table.findings().getFirst().related())
           .isNotEmpty()
@@ -112,14 +112,14 @@ class ExplorerTest {
     search.server = job -> has(job, "power-loss") ? LOST : "";
     search.waivers = waiving("*", "linearizable");
     search.mostFindings = 1;
-    ExploreTable table = search.run(ofMinutes(3));
+    SearchSummary table = search.run(ofMinutes(3));
     assertThat(table.overall()).isEqualTo(Verdict.VALID);
     assertThat(table.reason()).startsWith("No finding, besides 1 waived, in ");
     assertThat(table.findings().getFirst().waiver()).isEqualTo("BUG-7 (until 2999-01-01)");
     assertThat(search.outcomes).allMatch(each -> each.job().finding() == 0);
     assertThat(folder.resolve("junit.xml")).content().contains("failures=\"0\"", "skipped=\"1\"");
     search.waivers = Waivers.NONE;
-    ExploreTable resumed = search.run(ofMinutes(1));
+    SearchSummary resumed = search.run(ofMinutes(1));
     assertThat(resumed.overall()).isEqualTo(Verdict.INVALID);
     assertThat(resumed.findings().getFirst().state()).startsWith("confirmed");
   }
@@ -128,7 +128,7 @@ class ExplorerTest {
   void aWaiverForOneWorkloadDoesNotCoverTheSameViolationInAnother() throws Exception {
     search.server = job -> has(job, "kill") ? LOST : "";
     search.waivers = waiving("register", "linearizable");
-    ExploreTable table = search.run(ofMinutes(2));
+    SearchSummary table = search.run(ofMinutes(2));
     assertThat(table.overall()).isEqualTo(Verdict.INVALID);
     assertThat(table.findings().getFirst().schedule()).doesNotContain("workload=register");
     assertThat(table.everyFinding()).anyMatch(each -> each.status() == Status.WAIVED);
@@ -198,7 +198,7 @@ class ExplorerTest {
     search.target = Searches.virtual();
     search.server = _ -> "recovers: no-recovery";
     search.millis = _ -> 90_000;
-    ExploreTable table = search.run(ofMinutes(1));
+    SearchSummary table = search.run(ofMinutes(1));
     assertThat(table.overall()).isEqualTo(Verdict.INVALID);
     assertThat(search.found).containsExactly("recovers: no-recovery after trial 1");
     assertThat(search.outcomes.getLast().job())
@@ -211,7 +211,7 @@ class ExplorerTest {
     search.target = Searches.virtual();
     search.server = _ -> LOST;
     search.mostFindings = 1;
-    ExploreTable table = search.run(ofMinutes(20));
+    SearchSummary table = search.run(ofMinutes(20));
     assertThat(search.outcomes)
         .extracting(each -> each.job().purpose())
         .containsExactly(Purpose.DEVIATE, Purpose.SHRINK);
@@ -225,7 +225,7 @@ class ExplorerTest {
     List<String> kinds = List.of("partition", "pause");
     search.target =
         new Target(all.place(), all.workloads(), kinds, true, all.states(), all.catalog());
-    ExploreTable table = search.run(ofMinutes(3));
+    SearchSummary table = search.run(ofMinutes(3));
     assertThat(table.overall()).isEqualTo(Verdict.VALID);
     assertThat(table.notes()).anyMatch(note -> note.contains("--faults excludes kill"));
     assertThat(search.outcomes).allMatch(each -> kinds.containsAll(each.job().trial().kinds()));

@@ -11,7 +11,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Violations;
 import dev.assay.lab.suite.Waivers;
-import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ final class FakeSearch {
   }
 
   /** Resumes the search, if the folder has one. */
-  ExploreTable run(Duration budget) throws IOException, InterruptedException {
+  SearchSummary run(Duration budget) throws IOException, InterruptedException {
     clockMillis.set(0);
     ExploreFiles files = new ExploreFiles(folder, 1, target.command().toString());
     Trials loop = new Trials(1, budget, () -> clockMillis.get() * 1_000_000);
@@ -75,7 +75,7 @@ final class FakeSearch {
     }
 
     @Override
-    public void found(ExploreTable.Finding finding) {
+    public void found(SearchSummary.Finding finding) {
       found.add(finding.name() + " after trial " + outcomes.size());
     }
   }

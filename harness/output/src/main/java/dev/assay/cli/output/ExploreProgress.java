@@ -3,7 +3,7 @@ package dev.assay.cli.output;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.Stopwatch;
 import dev.assay.lab.explore.SearchListener;
-import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.SearchSummary;
 import java.io.PrintStream;
 import java.nio.file.Path;
 
@@ -73,7 +73,7 @@ public final class ExploreProgress implements SearchListener {
   }
 
   @Override
-  public void found(ExploreTable.Finding finding) {
+  public void found(SearchSummary.Finding finding) {
     announce("after %d s, %s".formatted(finding.foundMillis() / 1_000, finding.title()));
     announce("  " + finding.reason());
     announce("  again: " + finding.again());

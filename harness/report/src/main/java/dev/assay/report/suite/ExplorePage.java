@@ -5,10 +5,10 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.report.page.MessageDiagram;
 import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
-import dev.assay.report.suite.ExploreTable.Finding;
-import dev.assay.report.suite.ExploreTable.Point;
-import dev.assay.report.suite.ExploreTable.Related;
-import dev.assay.report.suite.ExploreTable.Trial;
+import dev.assay.report.suite.SearchSummary.Finding;
+import dev.assay.report.suite.SearchSummary.Point;
+import dev.assay.report.suite.SearchSummary.Related;
+import dev.assay.report.suite.SearchSummary.Trial;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
@@ -34,14 +34,14 @@ public final class ExplorePage {
   private static final int WIDTH = 800;
   private static final int HEIGHT = 160;
 
-  private final ExploreTable table;
+  private final SearchSummary table;
   private final Path file;
   private final Html html = new Html();
 
   /** The data of each diagram, by its id. */
   private final Map<String, String> diagrams = new LinkedHashMap<>();
 
-  private ExplorePage(ExploreTable table, Path file) {
+  private ExplorePage(SearchSummary table, Path file) {
     this.table = table;
     this.file = file;
   }
@@ -49,7 +49,7 @@ public final class ExplorePage {
   /**
    * Of the findings' runs, which are relative to the page, it reads only the diagrams' excerpts.
    */
-  public static void write(ExploreTable table, Path file) throws IOException {
+  public static void write(SearchSummary table, Path file) throws IOException {
     String title = "Explore " + table.system() + " · " + Wording.title(table.overall());
     ExplorePage content = new ExplorePage(table, file);
     Page page = new Page(title, STYLES, content.body());
@@ -196,7 +196,7 @@ public final class ExplorePage {
       html.leaf("a", "The full report of this run", "href", Page.link(finding.report()));
     }
     html.close();
-    ExploreTable.OnRealTime real = finding.realTime();
+    SearchSummary.OnRealTime real = finding.realTime();
     if (real != null) {
       html.open("p", "class", "note").text("On real time: " + real.text() + ". ");
       if (!real.report().isEmpty()) {
@@ -228,7 +228,7 @@ public final class ExplorePage {
       return;
     }
     html.open("table", "class", "sources").headings("Source", "Trials", "Time", "Findings");
-    for (ExploreTable.Source each : table.reached().sources()) {
+    for (SearchSummary.Source each : table.reached().sources()) {
       html.open("tr").leaf("td", each.name()).number(Wording.count(each.trials()));
       html.number(each.millis() == 0 ? "" : lasting(each.millis()));
       html.number(Wording.count(each.findings())).close();

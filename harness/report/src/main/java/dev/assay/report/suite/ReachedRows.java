@@ -2,8 +2,8 @@ package dev.assay.report.suite;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.verdict.Words;
-import dev.assay.report.suite.ExploreTable.Point;
-import dev.assay.report.suite.ExploreTable.Reached;
+import dev.assay.report.suite.SearchSummary.Point;
+import dev.assay.report.suite.SearchSummary.Reached;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.Arrays;

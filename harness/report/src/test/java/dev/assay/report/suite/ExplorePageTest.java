@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.core.run.RunFiles;
 import dev.assay.report.ReportWriter;
 import dev.assay.report.Samples;
-import dev.assay.report.suite.ExploreTable.Finding;
-import dev.assay.report.suite.ExploreTable.Point;
-import dev.assay.report.suite.ExploreTable.Reached;
-import dev.assay.report.suite.ExploreTable.Trial;
+import dev.assay.report.suite.SearchSummary.Finding;
+import dev.assay.report.suite.SearchSummary.Point;
+import dev.assay.report.suite.SearchSummary.Reached;
+import dev.assay.report.suite.SearchSummary.Trial;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,9 +25,9 @@ class ExplorePageTest {
 
   @TempDir private Path folder;
 
-  private static ExploreTable table(List<Finding> findings, List<Point> points, Reached reached) {
+  private static SearchSummary table(List<Finding> findings, List<Point> points, Reached reached) {
     List<Trial> trials = List.of(new Trial("swarm", Status.VALID, true, 9_000, 1, null));
-    return ExploreTable.of("s", 1, "assay", List.of(), findings, points, 0, 0, trials, reached);
+    return SearchSummary.of("s", 1, "assay", List.of(), findings, points, 0, 0, trials, reached);
   }
 
   private static Reached allowing(Map<String, String> unavailable, String... kinds) {
@@ -58,7 +58,7 @@ class ExplorePageTest {
         List.of("A step. " + text));
   }
 
-  private String body(ExploreTable table) throws IOException {
+  private String body(SearchSummary table) throws IOException {
     ExplorePage.write(table, folder.resolve("explore.html"));
     String page = Files.readString(folder.resolve("explore.html"));
     return page.substring(page.indexOf("<body>"));

@@ -1,7 +1,6 @@
 package dev.assay.virtual.linux;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ public final class Namespaces implements AutoCloseable {
     // PR_SET_NO_NEW_PRIVS, and PR_SET_TSC with PR_TSC_SIGSEGV.
     first.call("prctl", 38, 1);
     first.call("prctl", 26, 2);
-    byte[] filter = filter(harmless);
+    byte[] filter = SeccompFilter.stoppingAtAllBut(harmless);
     // SECCOMP_SET_MODE_FILTER, without the slow mitigations that it would switch on.
     first.call("seccomp", 1, 4, Bytes.ofLongs(filter.length / 8, first.put(filter)));
   }
@@ -71,29 +70,6 @@ public final class Namespaces implements AutoCloseable {
     var _ = process.attempt("setrlimit", 3, Bytes.ofLongs(STACK_BYTES, STACK_BYTES));
     var _ = process.attempt("setrlimit", 7, Bytes.ofLongs(MOST_FILES, MOST_FILES));
     var _ = process.attempt("setrlimit", 4, Bytes.ofLongs(1, 1));
-  }
-
-  /** Also lets private mappings pass, and kills a process that uses the 32-bit calls. */
-  private static byte[] filter(List<Integer> harmless) {
-    int count = harmless.size();
-    ByteBuffer code = Bytes.buffer(8 * (count + 9));
-    instruction(code, 0x20, 0, 0, 4);
-    instruction(code, 0x15, 1, 0, 0xc000003e);
-    instruction(code, 0x06, 0, 0, 0x80000000);
-    instruction(code, 0x20, 0, 0, 0);
-    for (int i = 0; i < count; i++) {
-      instruction(code, 0x15, count - i + 3, 0, harmless.get(i));
-    }
-    instruction(code, 0x15, 0, 2, Sys.number("mmap"));
-    instruction(code, 0x20, 0, 0, 40);
-    instruction(code, 0x45, 0, 1, 1);
-    instruction(code, 0x06, 0, 0, 0x7ff00000);
-    instruction(code, 0x06, 0, 0, 0x7fff0000);
-    return Bytes.of(code);
-  }
-
-  private static void instruction(ByteBuffer code, int operation, int yes, int no, int value) {
-    code.putShort((short) operation).put((byte) yes).put((byte) no).putInt(value);
   }
 
   /** Creates the namespaces of one guest. */

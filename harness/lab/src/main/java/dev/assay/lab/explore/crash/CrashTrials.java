@@ -13,7 +13,7 @@ import dev.assay.lab.explore.trial.Phases;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
-import dev.assay.report.suite.ExploreTable;
+import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -209,8 +209,8 @@ public final class CrashTrials implements Generator {
   }
 
   /** All points, with the result of each crash there; none if the search tries no crashes. */
-  public List<ExploreTable.Point> table() {
-    List<ExploreTable.Point> rows = new ArrayList<>();
+  public List<SearchSummary.Point> table() {
+    List<SearchSummary.Point> rows = new ArrayList<>();
     for (Reachable each : target.triesCrashes() ? corpus.points() : List.<Reachable>of()) {
       CrashPoint point = each.point();
       Map<String, Status> tried = new TreeMap<>(states.results(point.key()));
@@ -219,7 +219,7 @@ public final class CrashTrials implements Generator {
             .ifPresent(status -> tried.put(crash.word(), status));
       }
       rows.add(
-          new ExploreTable.Point(
+          new SearchSummary.Point(
               point.phase(), point.role(), point.event(), point.previous(), tried));
     }
     return rows;

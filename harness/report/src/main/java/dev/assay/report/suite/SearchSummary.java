@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * renamed. {@code verdict} is valid, invalid or unknown; {@code notes} list what could not be
  * tried. {@code findings} has one entry for each probable cause.
  */
-public record ExploreTable(
+public record SearchSummary(
     String system,
     long seed,
     String command,
@@ -184,7 +184,7 @@ public record ExploreTable(
    * Groups the findings. If none remains after the waivers, the search is valid only if it hit a
    * crash point, if any, and most trials had a verdict.
    */
-  public static ExploreTable of(
+  public static SearchSummary of(
       String system,
       long seed,
       String command,
@@ -209,7 +209,7 @@ public record ExploreTable(
       verdict = leads.stream().anyMatch(Finding::sure) ? Verdict.INVALID : Verdict.UNKNOWN;
       reason = Wording.count(leads.size() - waived, "finding") + besides;
     }
-    return new ExploreTable(
+    return new SearchSummary(
         system,
         seed,
         command,

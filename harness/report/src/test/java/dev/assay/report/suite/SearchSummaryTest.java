@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class ExploreTableTest {
-  private static String verdict(List<ExploreTable.Point> points) {
-    List<ExploreTable.Trial> trials =
+class SearchSummaryTest {
+  private static String verdict(List<SearchSummary.Point> points) {
+    List<SearchSummary.Trial> trials =
         List.of(
-            new ExploreTable.Trial("learn", Status.VALID, true, 1, 1, null),
-            new ExploreTable.Trial("mix", Status.VALID, true, 2, 1, null));
-    return ExploreTable.of(
-            "s", 1, "", List.of(), List.of(), points, 0, 0, trials, ExploreTable.Reached.NONE)
+            new SearchSummary.Trial("learn", Status.VALID, true, 1, 1, null),
+            new SearchSummary.Trial("mix", Status.VALID, true, 2, 1, null));
+    return SearchSummary.of(
+            "s", 1, "", List.of(), List.of(), points, 0, 0, trials, SearchSummary.Reached.NONE)
         .verdict();
   }
 
-  private static List<ExploreTable.Point> point(Map<String, Status> tried) {
-    return List.of(new ExploreTable.Point("restart", "leader", "write:a", "", tried));
+  private static List<SearchSummary.Point> point(Map<String, Status> tried) {
+    return List.of(new SearchSummary.Point("restart", "leader", "write:a", "", tried));
   }
 
   @Test
@@ -32,10 +32,10 @@ class ExploreTableTest {
   }
 
   private static String verdictOfStretches(String... allowed) {
-    var trials = List.of(new ExploreTable.Trial("swarm", Status.VALID, true, 1, 1, null));
+    var trials = List.of(new SearchSummary.Trial("swarm", Status.VALID, true, 1, 1, null));
     var reached =
-        new ExploreTable.Reached(Activity.NONE, List.of(allowed), List.of(), Map.of(), List.of());
-    return ExploreTable.of("s", 1, "", List.of(), List.of(), List.of(), 0, 0, trials, reached)
+        new SearchSummary.Reached(Activity.NONE, List.of(allowed), List.of(), Map.of(), List.of());
+    return SearchSummary.of("s", 1, "", List.of(), List.of(), List.of(), 0, 0, trials, reached)
         .verdict();
   }
 
@@ -47,13 +47,13 @@ class ExploreTableTest {
 
   @Test
   void theMedianOwnCostSkipsTrialsWithoutOne() {
-    List<ExploreTable.Trial> trials = new ArrayList<>();
-    trials.add(new ExploreTable.Trial("mix", Status.ERROR, false, 1, 1, null));
+    List<SearchSummary.Trial> trials = new ArrayList<>();
+    trials.add(new SearchSummary.Trial("mix", Status.ERROR, false, 1, 1, null));
     for (long own : List.of(900L, 100L, 200L)) {
-      trials.add(new ExploreTable.Trial("mix", Status.VALID, true, 1, 1, own));
+      trials.add(new SearchSummary.Trial("mix", Status.VALID, true, 1, 1, own));
     }
     assertThat(
-            ExploreTable.of(
+            SearchSummary.of(
                     "s",
                     1,
                     "",
@@ -63,7 +63,7 @@ class ExploreTableTest {
                     0,
                     0,
                     trials,
-                    ExploreTable.Reached.NONE)
+                    SearchSummary.Reached.NONE)
                 .medianOwnMillis())
         .isEqualTo(200);
   }
