@@ -213,7 +213,7 @@ public final class Guest {
         new GuestProcess(
             job, kept == null ? execute(command, folder) : copy(kept.template()), null);
     process.mayDraw = kept != null && kept.mayDraw();
-    job.startup = helper ? new Startup(command, process, streams) : null;
+    job.startup = helper ? new TemplatePoint(command, process, streams) : null;
     for (int descriptor = 0; descriptor < streams.size(); descriptor++) {
       process.descriptors.put(descriptor, streams.get(descriptor));
     }

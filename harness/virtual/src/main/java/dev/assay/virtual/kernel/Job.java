@@ -13,7 +13,7 @@ public final class Job {
   final List<GuestProcess> processes = new ArrayList<>();
 
   /** Null unless it is a client program or a hook that is still starting. */
-  @Nullable Startup startup;
+  @Nullable TemplatePoint startup;
 
   /** The nodes whose exits its gaps could explain, if it is a hook. */
   List<String> actsOn = List.of();

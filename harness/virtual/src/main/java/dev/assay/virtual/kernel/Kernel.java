@@ -267,7 +267,7 @@ public final class Kernel implements AutoCloseable {
     if (call.first && call.process.mayDraw && !call.thread.trapsCpuid) {
       return Instructions.hideRandomNumbers(call);
     }
-    Startup startup = call.process.job.startup;
+    TemplatePoint startup = call.process.job.startup;
     return startup != null && call.first && startup.intercepts(call)
         ? Call.REPEAT
         : calls.handle(call);

@@ -41,7 +41,7 @@ final class ProcessCalls {
     table.on("exit_group", ProcessCalls::exitProcess);
     table.on("wait4", call -> awaitChild(call, 2, 3));
     table.on("waitid", call -> awaitChild(call, 3, 4));
-    // It is stopped only for the sake of Startup.
+    // It is stopped only for the sake of TemplatePoint.
     table.on("getpid", _ -> Call.PASS);
     table.on("prctl", ProcessCalls::control);
   }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The stopped copies of client programs and hooks that {@link Startup} has asked for. Forking one
- * replaces a start, which takes an interpreter longer than a hundred operations.
+ * The stopped copies of client programs and hooks that {@link TemplatePoint} has asked for. Forking
+ * one replaces a start, which takes an interpreter longer than a hundred operations.
  */
 final class Templates implements AutoCloseable {
   private static final int MOST_TEMPLATES = 40;
@@ -19,7 +19,7 @@ final class Templates implements AutoCloseable {
   private final Map<Command, Kept> kept = new LinkedHashMap<>();
   private final Map<List<String>, Integer> starts = new HashMap<>();
 
-  private final Map<List<String>, Startup.Point> points = new HashMap<>();
+  private final Map<List<String>, TemplatePoint.Point> points = new HashMap<>();
 
   /** {@code mayDraw} is that of the original {@link GuestProcess}. */
   record Kept(Template template, List<String> signature, boolean mayDraw) {}
@@ -27,14 +27,14 @@ final class Templates implements AutoCloseable {
   /**
    * Notes where a start could have been copied. The variables, which name a node, hardly matter.
    */
-  void learn(Command command, Startup.Point point, List<String> signature) {
+  void learn(Command command, TemplatePoint.Point point, List<String> signature) {
     if (starts.size() < MOST_SIGNATURES) {
       points.merge(command.words(), point, (old, now) -> old.program() > now.program() ? old : now);
       starts.merge(signature, 1, Integer::sum);
     }
   }
 
-  boolean wants(Command command, Startup.Point point) {
+  boolean wants(Command command, TemplatePoint.Point point) {
     return point.equals(points.get(command.words()))
         && starts.size() < MOST_SIGNATURES
         && (kept.size() < MOST_TEMPLATES || kept.containsKey(command));

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * all the time, so the moment is also no later than the opening of the last library, which a
  * command's first start reveals.
  */
-final class Startup {
+final class TemplatePoint {
   /** A copy is not worth fewer calls than these. */
   private static final int LEAST_CALLS = 20;
 
@@ -61,7 +61,7 @@ final class Startup {
   private int lastOpening;
   private boolean seededMalloc;
 
-  Startup(Command command, GuestProcess main, List<VirtualFile> streams) {
+  TemplatePoint(Command command, GuestProcess main, List<VirtualFile> streams) {
     this.command = command;
     this.main = main;
     this.streams = streams;
