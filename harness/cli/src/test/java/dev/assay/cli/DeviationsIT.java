@@ -8,6 +8,8 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
+import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.history.Operations;
 import dev.assay.cluster.linux.Program;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
@@ -121,6 +123,35 @@ final class DeviationsIT {
     assertThat(replay.exitCode()).as(replay.out() + replay.err()).isEqualTo(1);
     assertThat(hash(folder.resolve("results/latest")))
         .isEqualTo(hash(folder.resolve(again.group().split(" ", -1)[2])));
+  }
+
+  @Test
+  @Tag("slow")
+  void aStretchDoesWithoutAResetThatFindsNoConnection() throws IOException, InterruptedException {
+    String more =
+        "reset 20 10 stretch=2 roles=leader peers=f1 waitMillis=20 await=usual+writes:30\n";
+    assertThat(history(ELECTION + more))
+        .filteredOn(entry -> entry.f().equals("reset") && entry.type() == EntryType.INFO)
+        .first()
+        .asString()
+        .contains("applied=false", "there was no connection");
+  }
+
+  @Test
+  @Tag("slow")
+  void aScheduleSetsTheLatencyTheSyncTimeAndTheKeys() throws IOException, InterruptedException {
+    String variety = "latencyMicros=5000\nsyncMicros=7000\nkeys=9\n";
+    String more = "pause 20 10 stretch=2 roles=f1 await=usual+writes:30\n";
+    List<OperationRecord> writes =
+        Operations.ofClients(history(variety + ELECTION + more)).stream()
+            .filter(each -> each.ok() && each.f().equals("write"))
+            .toList();
+    assertThat(writes)
+        .allMatch(each -> each.lastEntry().time() - each.invoke().time() >= 17_000_000);
+    assertThat(writes.stream().map(each -> each.invoke().key()).distinct()).hasSizeGreaterThan(7);
+    assertThat(folder.resolve("results/latest/summary.md"))
+        .content()
+        .contains("syncMicros=7000-7000, keys=9", "run --replay");
   }
 
   private static String hash(Path run) throws IOException {
