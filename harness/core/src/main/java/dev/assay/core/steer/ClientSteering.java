@@ -569,21 +569,24 @@ public final class ClientSteering implements Generator {
     slot.started = ok || (slot.started && entry.type() == EntryType.FAIL);
     slot.connected = entry.type() != EntryType.INFO && !reach.isDead(slot.node);
     if (ok && reads.contains(entry.f())) {
-
       if (following && !answeredBy.isEmpty() && !view.claims(slot.node)) {
         redirects |= !answeredBy.equals(slot.node) && reach.runs(slot.node);
       }
     } else if (ok) {
-      writes++;
-      writeLatency.add(entry.time() - invoked.time());
-      newWrites += invoked.time() >= quotaNanos ? 1 : 0;
-      lastWritten = keyed ? entry.key() : null;
-      elections.written(invoked.time(), entry.answeredBy());
-      List<String> rivals = view.claimants().stream().filter(this::serves).toList();
-      String key = lastWritten;
-      if (key != null && rivals.size() > 1) {
-        rivals.forEach(node -> unread.add(node, key));
-      }
+      acknowledged(invoked, entry);
+    }
+  }
+
+  private void acknowledged(Entry invoked, Entry entry) {
+    writes++;
+    writeLatency.add(entry.time() - invoked.time());
+    newWrites += invoked.time() >= quotaNanos ? 1 : 0;
+    lastWritten = keyed ? entry.key() : null;
+    elections.written(invoked.time(), entry.answeredBy());
+    List<String> rivals = view.claimants().stream().filter(this::serves).toList();
+    String key = lastWritten;
+    if (key != null && rivals.size() > 1) {
+      rivals.forEach(node -> unread.add(node, key));
     }
   }
 }
