@@ -147,13 +147,16 @@ public final class Passes {
 
   /**
    * On virtual time, a removal may hide the violation only with one seed. While many faults remain,
-   * this pass therefore tries more and more seeds.
+   * this pass therefore tries more and more seeds, with all operations.
    */
   static void faultsWithSeeds(Reducer reducer) throws IOException, InterruptedException {
-    for (int seeds = 2; seeds <= MOST_SEEDS && !reducer.best().variant().omits(); seeds *= 2) {
+    for (int seeds = 2; seeds <= MOST_SEEDS; seeds *= 2) {
       reducer.minimize(
           best -> best.candidate().plan().size() > FEW_FAULTS ? removable(best) : List.of(),
-          (List<Integer> some) -> new Variant(without(reducer, some)),
+          (List<Integer> some) -> {
+            ShrinkCandidate rest = without(reducer, some);
+            return rest.equals(reducer.candidate()) ? reducer.best().variant() : new Variant(rest);
+          },
           seeds);
     }
   }

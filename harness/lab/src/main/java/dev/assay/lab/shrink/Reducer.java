@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies passes to a failing run until none of them makes it smaller. A pass proposes variants,
@@ -28,7 +29,7 @@ public final class Reducer {
   private final Failure original;
   private Trials ofPass;
   private Failure best;
-  private ShrinkCandidate withAllOperations;
+  private @Nullable ShrinkCandidate withAllOperations;
   private boolean reproduced;
   private boolean complete;
   private int runs;
@@ -44,7 +45,6 @@ public final class Reducer {
   public Reducer(Failure original, boolean reproduced, Oracle oracle, Trials trials) {
     this.original = original;
     this.best = original;
-    this.withAllOperations = original.candidate();
     this.reproduced = reproduced;
     this.oracle = oracle;
     this.trials = trials;
@@ -60,9 +60,9 @@ public final class Reducer {
     return best.candidate();
   }
 
-  /** The smallest run that has failed without omitting any operation. */
-  ShrinkCandidate withAllOperations() {
-    return withAllOperations;
+  /** The smallest run that the oracle has seen fail without omitting any operation. */
+  Optional<ShrinkCandidate> withAllOperations() {
+    return Optional.ofNullable(withAllOperations);
   }
 
   /** Whether all passes have ended before the budget did. */

@@ -5,6 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.Backend;
 import dev.assay.engine.InterruptedRunException;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns a recorded violation into a small run that can be handed over, within the threads and the
@@ -37,6 +39,9 @@ import java.util.function.Predicate;
 public record Reduction(Trials trials, Path out, RunListener listener, Consumer<String> progress) {
   /** {@code assay shrink} leaves the rest of its budget to the deciding moment. */
   private static final int SHRINKING_PERCENT = 75;
+
+  /** Keeps a result's {@link Result#plan} for a later shrinking, if that is not the run's own. */
+  private static final String ALL_OPERATIONS = "all-operations.json";
 
   /**
    * The smallest run.
@@ -61,13 +66,13 @@ public record Reduction(Trials trials, Path out, RunListener listener, Consumer<
     Wanted wanted = Wanted.of(run, same);
     if (!isVirtual(run)) {
       RealRuns oracle = new RealRuns(wanted, attempts, out, listener, progress);
-      Optional<Result> result = kept(reduced(run, oracle, Passes.USUAL, trials), _ -> folder);
+      Optional<Result> result = kept(run, reduced(run, oracle, Passes.USUAL, trials), _ -> folder);
       oracle.deleteOthers();
       result.map(Result::run).ifPresent(it -> it.result().write(it.history()));
       return result;
     }
     try (ExactRuns runs = new ExactRuns(run.description(), out, listener)) {
-      Optional<Result> result = kept(reduced(run, wanted, runs, trials), _ -> folder);
+      Optional<Result> result = kept(run, reduced(run, wanted, runs, trials), _ -> folder);
       if (result.isPresent()) {
         publish(result.get().run(), runs);
       }
@@ -100,45 +105,46 @@ public record Reduction(Trials trials, Path out, RunListener listener, Consumer<
   /** {@code assay shrink}. The smallest run becomes the latest in {@code out}. */
   Shrunk diagnose(RecordedRun run, int attempts) throws IOException, InterruptedException {
     String anomaly = Shrunk.anomaly(run);
-    ShrinkCandidate original = original(run).candidate();
     // On virtual time and in stretches, one bug appears as several anomalies of its guarantee.
-    boolean any = isVirtual(run) || !original.stretches().isEmpty();
+    boolean any = isVirtual(run) || !original(run).candidate().stretches().isEmpty();
     Wanted wanted = Wanted.of(run, other -> any || shows(other, anomaly));
-    Reducer reducer;
-    RunResult smallest = null;
-    List<Path> others = List.of();
-    if (isVirtual(run)) {
-      Trials share = trials.share(SHRINKING_PERCENT);
-      try (ExactRuns runs = new ExactRuns(run.description(), out, listener)) {
-        reducer = reduced(run, wanted, runs, share);
-        Optional<Result> result = kept(reducer, it -> ExactRuns.freeName(out, it));
-        if (result.isPresent()) {
-          smallest = result.get().run().result();
-          progress.accept(
-              "shrunk after %d s; searching for the deciding moment"
-                  .formatted(trials.elapsedNanos() / 1_000_000_000));
-          findMoment(result.get().run(), wanted, runs);
-        }
-      }
-    } else {
+    if (!isVirtual(run)) {
       RealRuns oracle = new RealRuns(wanted, attempts, out, listener, progress);
-      reducer = reduced(run, oracle, Passes.USUAL, trials);
-      others = oracle.others();
-      smallest = reducer.best().run();
+      Reducer reducer = reduced(run, oracle, Passes.USUAL, trials);
+      RunResult smallest = reducer.best().run();
       if (smallest != null) {
         smallest.write(reducer.best().history());
       }
+      return shrunk(run, wanted, reducer, smallest, oracle.others());
     }
+    try (ExactRuns runs = new ExactRuns(run.description(), out, listener)) {
+      Reducer reducer = reduced(run, wanted, runs, trials.share(SHRINKING_PERCENT));
+      Result result = kept(run, reducer, it -> ExactRuns.freeName(out, it)).orElse(null);
+      if (result != null) {
+        progress.accept(
+            "shrunk after %d s; searching for the deciding moment"
+                .formatted(trials.elapsedNanos() / 1_000_000_000));
+        findMoment(result.run(), wanted, runs);
+      }
+      return shrunk(run, wanted, reducer, result == null ? null : result.run().result(), List.of());
+    }
+  }
+
+  private Shrunk shrunk(
+      RecordedRun run,
+      Wanted wanted,
+      Reducer reducer,
+      @Nullable RunResult smallest,
+      List<Path> others)
+      throws IOException {
+    String anomaly = Shrunk.anomaly(run);
     if (smallest != null) {
       smallest.files().becomeLatest(out);
+      anomaly = RunFindings.classOf(wanted.in(smallest.judgement()).orElseThrow());
     }
-    String found =
-        smallest == null || !any
-            ? anomaly
-            : RunFindings.classOf(wanted.in(smallest.judgement()).orElseThrow());
     return new Shrunk(
-        found,
-        original,
+        anomaly,
+        original(run).candidate(),
         reducer.candidate(),
         smallest,
         others,
@@ -190,15 +196,34 @@ public record Reduction(Trials trials, Path out, RunListener listener, Consumer<
     return reducer;
   }
 
-  private static Optional<Result> kept(Reducer reducer, Function<RunResult, Path> folder)
-      throws IOException {
+  private static Optional<Result> kept(
+      RecordedRun original, Reducer reducer, Function<RunResult, Path> folder) throws IOException {
     RunResult best = reducer.best().run();
     if (best == null) {
       return Optional.empty();
     }
-    var run = new Run.Checked(ExactRuns.keep(best, folder.apply(best)), reducer.best().history());
-    return Optional.of(
-        new Result(run, reducer.withAllOperations(), reducer.isComplete(), reducer.runs()));
+    RunResult run = ExactRuns.keep(best, folder.apply(best));
+    Path earlier = original.files().folder().resolve(ALL_OPERATIONS);
+    ShrinkCandidate plan = reducer.withAllOperations().orElse(null);
+    if (plan == null) {
+      plan =
+          Variant.of(Files.exists(earlier) ? RunSpecJson.read(earlier) : original.description())
+              .candidate();
+    }
+    if (!plan.equals(reducer.candidate())) {
+      RunDescription own = run.description();
+      RunSpecJson.write(
+          run.files().folder().resolve(ALL_OPERATIONS),
+          new RunDescription(
+              plan.spec(),
+              plan.spec().faults(),
+              own.started(),
+              own.versions(),
+              plan.plan(),
+              Map.of()));
+    }
+    var checked = new Run.Checked(run, reducer.best().history());
+    return Optional.of(new Result(checked, plan, reducer.isComplete(), reducer.runs()));
   }
 
   private void findMoment(Run.Checked run, Wanted wanted, ExactRuns runs)
