@@ -4,6 +4,7 @@ import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,8 @@ public record Scope(
   }
 
   public Scope with(@Nullable RealTime share) {
-    return new Scope(syncsFolders, partialMillis, moreNodes, chains, unavailable, share);
+    Map<String, String> inNeither = new TreeMap<>(unavailable);
+    inNeither.keySet().removeAll(share == null ? List.of() : share.only);
+    return new Scope(syncsFolders, partialMillis, moreNodes, chains, inNeither, share);
   }
 }
