@@ -49,8 +49,8 @@ record ControlRuns(Target target) {
   /** The processor time that a run may take after its start. */
   private static final long MOST_RUNNING_MILLIS = 12_000;
 
-  /** A start that takes more processor time is slow. */
-  private static final long SLOW_START_MILLIS = 4_000;
+  /** A start is slow if the hosted programs themselves need more processor time for it. */
+  private static final long SLOW_START_MILLIS = 2_000;
 
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Duration SAMPLE = Duration.ofMillis(200);
@@ -95,11 +95,13 @@ record ControlRuns(Target target) {
     boolean ended;
     long millis;
     long startMillis = 0;
+    boolean slowStart = false;
     do {
       boolean started = starting.getCount() == 0;
       ended = threads.awaitTermination(SAMPLE.toMillis(), TimeUnit.MILLISECONDS);
       millis = used.millis() / RUNS;
       startMillis = started ? startMillis : millis;
+      slowStart |= !started && used.ofDescendantsMillis() / RUNS > SLOW_START_MILLIS;
     } while (!ended && !isTooSlow(startMillis, millis) && wall.millis() < LIMIT.toMillis());
     if (!ended && !isTooSlow(startMillis, millis)) {
       return Result.failed(
@@ -116,7 +118,7 @@ record ControlRuns(Target target) {
       }
       controls.add(run.resultNow());
     }
-    return result(controls, startMillis, millis);
+    return result(controls, startMillis, millis, slowStart);
   }
 
   /** One node starts a second time, which may take as long as the first start of all. */
@@ -125,10 +127,10 @@ record ControlRuns(Target target) {
   }
 
   /** {@code controls} is empty if they were cut short. The times are processor time per run. */
-  static Result result(List<Control> controls, long startMillis, long millis) {
+  static Result result(List<Control> controls, long startMillis, long millis, boolean slowStart) {
     if (controls.isEmpty() || isTooSlow(startMillis, millis)) {
       return Result.failed(
-          "virtual time is slower: after its start, a control run of a few seconds took over %d s of processor time"
+          "virtual time is slower: a short control run took over %d s after its start"
               .formatted(MOST_RUNNING_MILLIS / 1_000));
     }
     for (Control each : controls) {
@@ -141,7 +143,7 @@ record ControlRuns(Target target) {
     }
     return new Result(
         true,
-        startMillis > SLOW_START_MILLIS,
+        slowStart,
         String.format(
             Locale.ROOT,
             "two control runs agreed, and each took %.1f s of processor time",

@@ -17,6 +17,14 @@ final class ProcessorTime {
     return total() - before;
   }
 
+  /** The part of the last {@link #millis} that the descendants have used. */
+  long ofDescendantsMillis() {
+    return millis.entrySet().stream()
+        .filter(each -> !each.getKey().equals(ProcessHandle.current()))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
+  }
+
   private long total() {
     ProcessHandle self = ProcessHandle.current();
     Stream.concat(Stream.of(self), ProcessTree.descendants(self).stream())

@@ -40,7 +40,7 @@ record ShrinkTrial(Outcome from, Predicate<Outcome> same, Trials trials, boolean
     Path earlier = files.runs().resolve("earlier-" + folder.getFileName());
     Reduction reduction = new Reduction(trials, files.runs(), runner.listenerOfTrial(), _ -> {});
     // The result replaces that of an earlier shrinking, or of a search that was killed.
-    RunFiles.delete(earlier);
+    deleteIfPresent(earlier);
     if (Files.exists(folder)) {
       Files.createDirectories(files.runs());
       Files.move(folder, earlier);
@@ -63,7 +63,13 @@ record ShrinkTrial(Outcome from, Predicate<Outcome> same, Trials trials, boolean
       if (Files.exists(earlier) && !Files.exists(folder)) {
         Files.move(earlier, folder);
       }
-      RunFiles.delete(earlier);
+      deleteIfPresent(earlier);
+    }
+  }
+
+  private static void deleteIfPresent(Path folder) throws IOException {
+    if (Files.exists(folder)) {
+      RunFiles.delete(folder);
     }
   }
 

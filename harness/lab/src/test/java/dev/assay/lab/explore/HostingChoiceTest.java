@@ -30,14 +30,16 @@ final class HostingChoiceTest {
 
   @Test
   void controlRunsPassOnlyIfTheyAgreeHaveAVerdictAndAreFaster() {
-    assertThat(ControlRuns.result(List.of(GOOD, GOOD), 1_000, 2_000).passed()).isTrue();
+    assertThat(ControlRuns.result(List.of(GOOD, GOOD), 1_000, 2_000, false).passed()).isTrue();
     Map<String, ControlRuns.Result> failed =
         Map.of(
-            "differed", ControlRuns.result(List.of(GOOD, new Control("b2", "")), 1_000, 2_000),
+            "differed",
+                ControlRuns.result(List.of(GOOD, new Control("b2", "")), 1_000, 2_000, false),
             "inotify_init",
-                ControlRuns.result(List.of(GOOD, new Control("a1", "inotify_init")), 1_000, 2_000),
-            "slower", ControlRuns.result(List.of(GOOD, GOOD), 1_000, 40_000),
-            "is slower", ControlRuns.result(List.of(), 1_000, 9_000));
+                ControlRuns.result(
+                    List.of(GOOD, new Control("a1", "inotify_init")), 1_000, 2_000, false),
+            "slower", ControlRuns.result(List.of(GOOD, GOOD), 1_000, 40_000, false),
+            "is slower", ControlRuns.result(List.of(), 1_000, 9_000, false));
     failed.forEach((words, result) -> {
       assertThat(result.passed()).isFalse();
       assertThat(result.text()).contains(words);
@@ -86,7 +88,7 @@ final class HostingChoiceTest {
 
   @Test
   void aSlowStartMovesOnlyTheShortTrialsToRealTime() {
-    ControlRuns.Result controls = ControlRuns.result(List.of(GOOD, GOOD), 15_000, 24_000);
+    ControlRuns.Result controls = ControlRuns.result(List.of(GOOD, GOOD), 15_000, 24_000, true);
     assertThat(controls.passed()).isTrue();
     Target target = Searches.virtual().sharing(REAL, controls.slowStart());
     OneLane search = new OneLane(target, new Shard(1, 1));
