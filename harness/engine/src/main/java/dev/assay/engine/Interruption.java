@@ -23,6 +23,13 @@ public final class Interruption implements AutoCloseable {
     return interruption;
   }
 
+  /** Like {@link #watch()}, for a run that its listener may interrupt too. */
+  public static Interruption watch(RunListener listener) {
+    Interruption interruption = watch();
+    listener.offerInterruption(() -> interruption.asked.complete(true));
+    return interruption;
+  }
+
   /** Runs an action on interruption, or at once if that has already happened. */
   public void then(Runnable action) {
     var _ = asked.thenRun(action);

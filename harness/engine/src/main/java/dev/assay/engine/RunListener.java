@@ -46,10 +46,8 @@ public interface RunListener {
   /** Called when the cluster has started and the clients begin their work. Must not block. */
   default void mainPhaseBegan() {}
 
-  /** Whether a run on virtual time should end at once, as after Ctrl-C. Polled very often. */
-  default boolean cancelled() {
-    return false;
-  }
+  /** Is given an action that ends the run as Ctrl-C does. Any thread may call that. */
+  default void offerInterruption(Runnable interrupt) {}
 
   /** Whether the cluster stays up after a run, until the program is interrupted. */
   default boolean keep() {

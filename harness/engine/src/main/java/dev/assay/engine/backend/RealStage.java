@@ -85,7 +85,7 @@ final class RealStage implements Stage {
   private final OpenClients openClients = new OpenClients(LOG::warn);
   private final CompletableFuture<RunCompletion> crashed = new CompletableFuture<>();
   private final CompletableFuture<Guarantee> violated = new CompletableFuture<>();
-  private final Interruption interruption = Interruption.watch();
+  private final Interruption interruption;
   private final RealTimeDriver driver;
   private final RealCluster cluster;
   private final SystemDefinition system;
@@ -93,6 +93,7 @@ final class RealStage implements Stage {
   private final String scope;
 
   RealStage(RealBackend backend, Recording recording) throws IOException, InterruptedException {
+    this.interruption = Interruption.watch(recording.listener());
     this.backend = backend;
     this.test = recording.test();
     this.spec = test.spec();

@@ -106,7 +106,7 @@ final class SandboxedRecorder {
   static void record(Recording recording) throws IOException, InterruptedException {
     Optional<RunSeries> series = RunSeries.current();
     RunSpec spec = recording.run().spec();
-    try (Interruption interruption = Interruption.watch();
+    try (Interruption interruption = Interruption.watch(recording.listener());
         RunRecord run = RunRecord.open(recording.files().folder())) {
       SandboxedRecorder warm =
           series.flatMap(RunSeries::take).filter(idle -> idle.readyOrStopped(spec)).orElse(null);

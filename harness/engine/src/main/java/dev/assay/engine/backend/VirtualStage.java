@@ -88,15 +88,15 @@ final class VirtualStage implements Stage {
       throws IOException, InterruptedException {
     AtomicBoolean abandoned = new AtomicBoolean();
     CompletableFuture<VirtualStage> done = new CompletableFuture<>();
-    try (Interruption interruption = Interruption.watch()) {
+    try (Interruption interruption = Interruption.watch(recording.listener())) {
       interruption.then(() -> abandoned.set(true));
-      BooleanSupplier cancelled = () -> abandoned.get() || recording.listener().cancelled();
+
       Thread driver =
           Thread.ofPlatform()
               .name("virtual-driver")
               .daemon()
               .uncaughtExceptionHandler((_, failure) -> done.completeExceptionally(failure))
-              .start(() -> drive(recording, setting, variation, cancelled, done));
+              .start(() -> drive(recording, setting, variation, abandoned::get, done));
       try {
         // The kernel's watchdog and the runner's deadlines bound this.
         driver.join();

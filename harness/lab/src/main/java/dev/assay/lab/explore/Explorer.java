@@ -79,16 +79,10 @@ public final class Explorer {
   /** Searches, and keeps the output folder up to date. */
   public SearchSummary run(Limits limits, SearchListener listener, TrialRunner.Watcher watcher)
       throws IOException, InterruptedException {
-    Search search = new Search(limits, listener);
+
     var runner =
-        new TrialRunner(
-            target,
-            files,
-            record.generators.states,
-            record.waivers,
-            listener,
-            watcher,
-            () -> search.abandoning);
+        new TrialRunner(target, files, record.generators.states, record.waivers, listener, watcher);
+    Search search = new Search(limits, listener, runner::abandon);
     try {
       search.run(task ->
           task.shrinking == null
@@ -108,7 +102,7 @@ public final class Explorer {
       SearchListener listener,
       Trials.Trial<Task, Optional<TrialRunner.Result>> runner)
       throws IOException, InterruptedException {
-    new Search(limits, listener).run(runner);
+    new Search(limits, listener, () -> {}).run(runner);
     return record.write();
   }
 
@@ -124,10 +118,9 @@ public final class Explorer {
     /** The findings that were shrunk after the search. */
     private final Set<Integer> finished = new HashSet<>();
 
-    /** Once there are enough findings, the trials on virtual time end without a result. */
-    private volatile boolean abandoning;
+    /** Ends the running trials, once there are enough findings. */
+    private final Runnable abandon;
 
-    private boolean searching = true;
     private long started = record.size();
     private int errors;
     private String activity = "";
@@ -136,7 +129,8 @@ public final class Explorer {
     /** Runs since the last trial ended. */
     private Stopwatch between = new Stopwatch();
 
-    Search(Limits limits, SearchListener listener) {
+    Search(Limits limits, SearchListener listener, Runnable abandon) {
+      this.abandon = abandon;
       this.limits = limits;
       this.loop = limits.loop;
       this.listener = listener;
@@ -149,8 +143,7 @@ public final class Explorer {
       try {
         loop.run(this::next, runner, this::ended, this::tick);
         budget.finished();
-        searching = false;
-        abandoning = false;
+
         loop.nested(1, Trials.UNLIMITED)
             .run(this::nextAfterSearch, runner, this::ended, this::tick);
       } catch (InterruptedRunException _) {
@@ -251,7 +244,9 @@ public final class Explorer {
       int known = findings.all().size();
       long counted = findings.count();
       Outcome outcome = record.add(result.outcome().endedAt(beforeMillis + budget.elapsedMillis()));
-      abandoning = searching && hasEnough();
+      if (hasEnough()) {
+        abandon.run();
+      }
       boolean valid = outcome.status() == Status.VALID;
       listener.ended(
           "%4d %4d s  %-7s %s"
@@ -260,20 +255,26 @@ public final class Explorer {
                   outcome.endMillis() / 1_000,
                   record.status(outcome).name().toLowerCase(Locale.ROOT),
                   outcome.job().title() + (valid ? "" : ": " + outcome.reason())));
-      Run.Checked run = result.run();
-      if (run != null && !valid && Files.exists(files.resolve(outcome.folder()))) {
-        run.result().write(run.history());
-      }
       boolean news =
           findings.all().size() > known
               || findings.count() > counted
               || outcome.job().finding() > 0;
       if (news || record.size() == 1 || written.millis() > REWRITE_MILLIS) {
-        written = new Stopwatch();
-        record.write().findings().stream()
-            .filter(each -> each.status() == Status.INVALID && announced.add(each.number()))
-            .forEach(listener::found);
+        publish();
       }
+      // The report of a long run takes seconds, for which the finding does not wait.
+      Run.Checked run = result.run();
+      if (run != null && !valid && Files.exists(files.resolve(outcome.folder()))) {
+        run.result().write(run.history());
+        publish();
+      }
+    }
+
+    private void publish() {
+      written = new Stopwatch();
+      record.write().findings().stream()
+          .filter(each -> each.status() == Status.INVALID && announced.add(each.number()))
+          .forEach(listener::found);
     }
 
     /** Ends the search if its first cluster does not start, or several in a row. */

@@ -21,7 +21,10 @@ import java.util.Optional;
 
 /** The generators of a search, with their shares of its time, and the feedback that they share. */
 final class Generators {
-  /** A generator's shares in percent: in a search on virtual time, and on real time alone. */
+  /**
+   * A generator's shares in percent: if the crash search uses virtual time, and if it uses real
+   * time.
+   */
   record Share(Purpose purpose, Generator generator, int virtual, int real) {}
 
   final UnprovenFaults unproven = new UnprovenFaults();
@@ -45,12 +48,12 @@ final class Generators {
     crashes = new CrashTrials(target, shard, corpus, states);
     shares =
         List.of(
-            new Share(Purpose.STRETCH, chains, 30, 25),
-            new Share(Purpose.DEVIATE, new WalkTrials(target, shard, unproven), 35, 0),
-            new Share(Purpose.LEARN, learning, 10, 20),
+            new Share(Purpose.STRETCH, chains, 25, 20),
+            new Share(Purpose.DEVIATE, new WalkTrials(target, shard, unproven), 40, 20),
+            new Share(Purpose.LEARN, learning, 10, 15),
             new Share(Purpose.STATE, states, 10, 20),
-            new Share(Purpose.CRASH, crashes, 5, 20),
-            new Share(Purpose.MIX, new MixedTrials(target, unproven), 5, 10),
+            new Share(Purpose.CRASH, crashes, 5, 15),
+            new Share(Purpose.MIX, new MixedTrials(target, unproven, learning::isDone), 5, 5),
             new Share(Purpose.SHRINK, findings, 5, 5));
   }
 

@@ -94,8 +94,7 @@ record RealTimeCheck(TrialRunner virtual) {
               virtual.states(),
               virtual.waivers(),
               virtual.listener(),
-              _ -> {},
-              () -> false);
+              _ -> {});
       Job job =
           new Job(
               Purpose.REPLAY,

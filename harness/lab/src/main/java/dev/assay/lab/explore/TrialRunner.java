@@ -32,14 +32,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Executes single trials, on any thread.
  *
- * @param abandoned whether the trials on virtual time should end at once, without a result
+ * @param running for each running trial, a future whose completion ends it without a result
  */
 public record TrialRunner(
     Target target,
@@ -48,7 +50,17 @@ public record TrialRunner(
     WaiverCheck waivers,
     RunListener listener,
     Watcher watcher,
-    BooleanSupplier abandoned) {
+    Set<CompletableFuture<Boolean>> running) {
+  TrialRunner(
+      Target target,
+      ExploreFiles files,
+      StateTrials states,
+      WaiverCheck waivers,
+      RunListener listener,
+      Watcher watcher) {
+    this(target, files, states, waivers, listener, watcher, ConcurrentHashMap.newKeySet());
+  }
+
   /** Sees each finished run before its folder may be deleted; called on the trial's thread. */
   public interface Watcher {
     void checked(RunResult run) throws IOException;
@@ -57,6 +69,11 @@ public record TrialRunner(
   /** {@code run} is null if the cluster did not start, or its reports are written. */
   record Result(Outcome outcome, Run.@Nullable Checked run) {}
 
+  /** Ends the running trials without their results. */
+  void abandon() {
+    running.forEach(each -> each.complete(true));
+  }
+
   /**
    * Empty if it was abandoned. {@code wall} has run since the search began to choose this trial.
    */
@@ -64,7 +81,8 @@ public record TrialRunner(
       throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
     StateCut state = job.state();
-    OfTrial own = new OfTrial(this, state != null, new AtomicReference<>());
+    OfTrial own = new OfTrial(this, state != null);
+    running.add(own.abandoned);
     try {
       boolean records = job.finding() == 0 && states.isOn() && target.records(job.trial());
       Run.Checked checked =
@@ -83,11 +101,13 @@ public record TrialRunner(
       return Optional.of(new Result(error, null));
     } catch (InterruptedRunException interrupted) {
       Path log = own.log.get();
-      if (!abandoned.getAsBoolean() || log == null) {
+      if (!own.abandoned.isDone() || log == null) {
         throw interrupted;
       }
       RunFiles.delete(log.resolveSibling(""));
       return Optional.empty();
+    } finally {
+      running.remove(own.abandoned);
     }
   }
 
@@ -109,8 +129,7 @@ public record TrialRunner(
 
   /** For the runs that shrink a finding, which are never abandoned. */
   RunListener listenerOfTrial() {
-    var lasting = new TrialRunner(target, files, states, waivers, listener, watcher, () -> false);
-    return new OfTrial(lasting, false, new AtomicReference<>());
+    return new OfTrial(this, false);
   }
 
   private Run.Checked recover(StateCut cut, RunListener own)
@@ -137,8 +156,16 @@ public record TrialRunner(
   }
 
   /** A {@code quiet} one does not report dropped data, since a crash state is always kept. */
-  private record OfTrial(TrialRunner runner, boolean quiet, AtomicReference<@Nullable Path> log)
+  private record OfTrial(
+      TrialRunner runner,
+      boolean quiet,
+      AtomicReference<@Nullable Path> log,
+      CompletableFuture<Boolean> abandoned)
       implements RunListener {
+    OfTrial(TrialRunner runner, boolean quiet) {
+      this(runner, quiet, new AtomicReference<>(), new CompletableFuture<>());
+    }
+
     @Override
     public void notice(String line) {
       if (!quiet) {
@@ -173,8 +200,10 @@ public record TrialRunner(
     }
 
     @Override
-    public boolean cancelled() {
-      return runner.abandoned.getAsBoolean();
+    public void offerInterruption(Runnable interrupt) {
+      if (runner.running.contains(abandoned)) {
+        var _ = abandoned.thenRun(interrupt);
+      }
     }
   }
 }

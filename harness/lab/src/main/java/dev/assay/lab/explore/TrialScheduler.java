@@ -27,9 +27,6 @@ final class TrialScheduler {
   /** Each generator starts with this much time, so that the larger shares have the first trials. */
   private static final long FIRST_MILLIS = 3_000;
 
-  /** Beside virtual time, a trial on real time counts this much less, because it mostly waits. */
-  private static final int WAITING_DIVISOR = 2;
-
   final TrialDurations durations;
   private final Target target;
   private final Generators generators;
@@ -77,7 +74,8 @@ final class TrialScheduler {
 
   private double usage(Generators.Share share) {
     long spent = FIRST_MILLIS + spentMillis.getOrDefault(share.purpose(), 0L);
-    return (double) spent / (target.isDeterministic() ? share.virtual() : share.real());
+    boolean usual = target.isDeterministic() && !target.startsSlowly();
+    return (double) spent / (usual ? share.virtual() : share.real());
   }
 
   private int open(Parallelism limits, TimeBudget budget, int count) {
@@ -104,12 +102,8 @@ final class TrialScheduler {
     return target.isDeterministic() && !job.trial().realTime();
   }
 
-  private long charged(Job job, long millis) {
-    return job.trial().realTime() ? millis / WAITING_DIVISOR : millis;
-  }
-
   void started(Job job) {
-    long expected = charged(job, Math.max(FIRST_MILLIS, durations.expectedMillis(job)));
+    long expected = Math.max(FIRST_MILLIS, durations.expectedMillis(job));
     running.add(new Running(job, expected));
     spentMillis.merge(job.purpose(), expected, Long::sum);
     generators.started(job);
@@ -120,7 +114,7 @@ final class TrialScheduler {
     Job job = outcome.job();
     Running trial = running.stream().filter(each -> each.job.equals(job)).findFirst().orElseThrow();
     running.remove(trial);
-    long cost = charged(job, outcome.costMillis(target));
+    long cost = outcome.costMillis(target);
     spentMillis.merge(job.purpose(), cost - trial.chargedMillis, Long::sum);
     Feedback news = generators.ended(outcome);
     avoidance.ended(outcome);

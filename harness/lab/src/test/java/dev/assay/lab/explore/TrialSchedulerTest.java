@@ -36,9 +36,9 @@ class TrialSchedulerTest {
   void theGeneratorsThatHaveTrialsDivideTheTimeByTheirShares() {
     FakeMachine machine = new FakeMachine(Searches.target(3, true), 2_000);
     machine.search(ofMinutes(30));
-    assertThat(machine.seconds(Purpose.STRETCH, 900, 1_800)).isCloseTo(900 * 25 / 55, within(40L));
-    assertThat(machine.seconds(Purpose.CRASH, 900, 1_800)).isCloseTo(900 * 20 / 55, within(40L));
-    assertThat(machine.seconds(Purpose.MIX, 900, 1_800)).isCloseTo(900 * 10 / 55, within(40L));
+    assertThat(machine.seconds(Purpose.STRETCH, 900, 1_800)).isCloseTo(900 * 20 / 40, within(40L));
+    assertThat(machine.seconds(Purpose.CRASH, 900, 1_800)).isCloseTo(900 * 15 / 40, within(40L));
+    assertThat(machine.seconds(Purpose.MIX, 900, 1_800)).isCloseTo(900 * 5 / 40, within(40L));
   }
 
   @ParameterizedTest

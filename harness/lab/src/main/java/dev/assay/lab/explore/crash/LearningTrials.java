@@ -37,18 +37,12 @@ public final class LearningTrials implements Generator {
   public LearningTrials(Target target, StateTrials states) {
     this.target = target;
     this.states = states;
-    this.unlearned = new ArrayList<>(Scenarios.basic(target).stream().map(this::placed).toList());
-  }
-
-  /**
-   * Sustained writes wait for nothing, so virtual time would only make them several times slower.
-   */
-  private Trial placed(Trial trial) {
-    return target.placed(trial, Scenarios.isSustained(trial) && target.records(trial.onRealTime()));
+    this.unlearned = new ArrayList<>(Scenarios.basic(target));
+    unlearned.replaceAll(each -> target.placed(each, false));
   }
 
   /** Whether every scenario has been started. */
-  boolean isDone() {
+  public boolean isDone() {
     return unlearned.isEmpty();
   }
 
@@ -88,7 +82,9 @@ public final class LearningTrials implements Generator {
     }
     boolean first = extensions == 1;
     long length = first ? Math.min(millis, FIRST_EXTENSION_MILLIS) : millis;
-    unlearned.add(first ? 0 : unlearned.size(), placed(Scenarios.sustained(target, trial, length)));
+    unlearned.add(
+        first ? 0 : unlearned.size(),
+        target.placed(Scenarios.sustained(target, trial, length), false));
   }
 
   /** How far the writes have reached, for the user. */

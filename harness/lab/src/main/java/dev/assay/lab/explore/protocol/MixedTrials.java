@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,7 @@ public final class MixedTrials implements Generator {
 
   private final Target target;
   private final UnprovenFaults unproven;
+  private final BooleanSupplier learned;
   private final List<Trial> partial;
 
   /** The mixes with each workload, and with each workload and kind of fault. */
@@ -62,7 +64,11 @@ public final class MixedTrials implements Generator {
   /** The shortest election of a learning trial; 0 if there was none. */
   private long electionMillis;
 
-  public MixedTrials(Target target, UnprovenFaults unproven) {
+  /**
+   * The mixes are costly, and begin once the search has {@code learned} how long an election takes.
+   */
+  public MixedTrials(Target target, UnprovenFaults unproven, BooleanSupplier learned) {
+    this.learned = learned;
     this.target = target;
     this.unproven = unproven;
     this.partial = partialPartitions(target);
@@ -92,7 +98,10 @@ public final class MixedTrials implements Generator {
   @Override
   public @Nullable Job next(Turn turn) {
     Trial trial =
-        partial.stream().filter(turn.omission()::allows).findFirst().orElseGet(() -> mix(turn));
+        partial.stream()
+            .filter(turn.omission()::allows)
+            .findFirst()
+            .orElseGet(() -> learned.getAsBoolean() ? mix(turn) : Trial.of(""));
     return trial.faults().isEmpty() ? null : new Job(Purpose.MIX, trial);
   }
 

@@ -34,7 +34,7 @@ abstract class StretchTrials implements Generator {
    * A violation shows only at its trial's end. So the first trials are short, and later ones take
    * this part of the time so far, which spreads the cost of the start and the final reads.
    */
-  private static final int GROWTH = 3;
+  private static final int GROWTH = 2;
 
   private static final long LONGEST_MILLIS = 30_000;
   private static final int LEAST_STRETCHES = 3;
@@ -48,7 +48,7 @@ abstract class StretchTrials implements Generator {
   /** Some bugs need two minorities, a majority that is not a bare one, or an even split. */
   private static final List<Integer> MORE_NODES = List.of(5, 5, 4);
 
-  /** One trial in this many has more nodes, and one has many clients at a higher rate. */
+  /** One trial in this many has more nodes, and one has more clients at a higher rate. */
   private static final int UNUSUAL = 4;
 
   private static final long BUSY_RATE = 50;
@@ -146,8 +146,9 @@ abstract class StretchTrials implements Generator {
       return new Shape(nodes, null, null, variety.onRealTime(), null);
     }
     int perNode = Math.ceilDiv(target.place().concurrency(), target.place().nodes());
-    int clients = random.nextInt(Math.min(2, perNode), perNode + 1);
-    Long rate = random.nextInt(UNUSUAL) == 0 ? BUSY_RATE : null;
+    boolean busy = random.nextInt(UNUSUAL) == 0;
+    int clients = busy ? random.nextInt(Math.min(2, perNode), perNode + 1) : Math.min(2, perNode);
+    Long rate = busy ? BUSY_RATE : null;
     return new Shape(
         nodes, clients * (larger ? size : target.place().nodes()), rate, variety, null);
   }

@@ -58,9 +58,13 @@ public final class UnprovenFaults {
 
   /** Those of the kinds that have not been given up. */
   public List<String> worthTrying(List<String> kinds, boolean inStretch) {
-    return kinds.stream()
-        .filter(kind -> misses.getOrDefault(new Use(kind, inStretch), 0) < MOST_MISSES)
-        .toList();
+    return kinds.stream().filter(kind -> misses(kind, inStretch) < MOST_MISSES).toList();
+  }
+
+  /** A kind that the stretches have given up gets only one more trial. */
+  private int misses(String kind, boolean inStretch) {
+    boolean doubted = !inStretch && !proven.contains(kind) && misses(kind, true) >= MOST_MISSES;
+    return misses.getOrDefault(new Use(kind, inStretch), 0) + (doubted ? 1 : 0);
   }
 
   /** Those of the kinds that were given up without any proof. */
