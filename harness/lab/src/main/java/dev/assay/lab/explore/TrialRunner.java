@@ -3,7 +3,6 @@ package dev.assay.lab.explore;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunFiles;
 import dev.assay.engine.CrashState;
-import dev.assay.engine.DataLimit;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.NotStartedException;
@@ -33,15 +32,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Executes single trials, on any thread.
  *
- * @param running for each running trial, a future whose completion ends it without a result
+ * @param running the listeners of the trials that are running
  */
 public record TrialRunner(
     Target target,
@@ -50,7 +47,7 @@ public record TrialRunner(
     WaiverCheck waivers,
     RunListener listener,
     Watcher watcher,
-    Set<CompletableFuture<Boolean>> running) {
+    Set<TrialListener> running) {
   TrialRunner(
       Target target,
       ExploreFiles files,
@@ -71,7 +68,7 @@ public record TrialRunner(
 
   /** Ends the running trials without their results. */
   void abandon() {
-    running.forEach(each -> each.complete(true));
+    running.forEach(TrialListener::abandon);
   }
 
   /**
@@ -81,8 +78,8 @@ public record TrialRunner(
       throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
     StateCut state = job.state();
-    OfTrial own = new OfTrial(this, state != null);
-    running.add(own.abandoned);
+    var own = new TrialListener(listener, target.hasTwoHostings(), state != null);
+    running.add(own);
     try {
       boolean records = job.finding() == 0 && states.isOn() && target.records(job.trial());
       Run.Checked checked =
@@ -100,14 +97,10 @@ public record TrialRunner(
           Outcome.of(job, Status.ERROR, false, ErrorText.message(failed), watch.millis());
       return Optional.of(new Result(error, null));
     } catch (InterruptedRunException interrupted) {
-      Path log = own.log.get();
-      if (!own.abandoned.isDone() || log == null) {
-        throw interrupted;
-      }
-      RunFiles.delete(log.resolveSibling(""));
+      RunFiles.delete(own.abandonedFolder().orElseThrow(() -> interrupted));
       return Optional.empty();
     } finally {
-      running.remove(own.abandoned);
+      running.remove(own);
     }
   }
 
@@ -129,7 +122,7 @@ public record TrialRunner(
 
   /** For the runs that shrink a finding, which are never abandoned. */
   RunListener listenerOfTrial() {
-    return new OfTrial(this, false);
+    return new TrialListener(listener, target.hasTwoHostings(), false);
   }
 
   private Run.Checked recover(StateCut cut, RunListener own)
@@ -152,58 +145,6 @@ public record TrialRunner(
   private static CrashState compute(StateCut cut, Path recording, Path folder) throws IOException {
     try (RecordedDisks disks = new RecordedDisks(recording)) {
       return disks.write(cut, folder);
-    }
-  }
-
-  /** A {@code quiet} one does not report dropped data, since a crash state is always kept. */
-  private record OfTrial(
-      TrialRunner runner,
-      boolean quiet,
-      AtomicReference<@Nullable Path> log,
-      CompletableFuture<Boolean> abandoned)
-      implements RunListener {
-    OfTrial(TrialRunner runner, boolean quiet) {
-      this(runner, quiet, new AtomicReference<>(), new CompletableFuture<>());
-    }
-
-    @Override
-    public void notice(String line) {
-      if (!quiet) {
-        runner.listener.notice(line);
-      }
-    }
-
-    @Override
-    public void status(String line) {}
-
-    @Override
-    public void dataDropped(String line) {
-      if (!quiet) {
-        runner.listener.dataDropped(line);
-      }
-    }
-
-    @Override
-    public DataLimit dataLimit() {
-      return runner.listener.dataLimit();
-    }
-
-    @Override
-    public void logTo(Path file) {
-      log.set(file);
-      runner.listener.logTo(file);
-    }
-
-    @Override
-    public boolean yields() {
-      return runner.target.hasTwoHostings();
-    }
-
-    @Override
-    public void offerInterruption(Runnable interrupt) {
-      if (runner.running.contains(abandoned)) {
-        var _ = abandoned.thenRun(interrupt);
-      }
     }
   }
 }
