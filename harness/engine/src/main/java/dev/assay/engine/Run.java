@@ -37,8 +37,9 @@ public final class Run {
   public record Checked(RunResult result, List<Entry> history) {}
 
   /**
-   * Like {@link TestDefinition#run}, but writes no reports, since the caller deletes most runs. If
-   * it {@code records}, each node's folder gets a journal of its disk.
+   * Like {@link TestDefinition#run}, but writes no reports, since the caller deletes most runs. An
+   * interrupted trial leaves no files. If it {@code records}, each node's folder gets a journal of
+   * its disk.
    */
   public static Checked trial(TestDefinition test, Path out, RunListener listener, boolean records)
       throws IOException, InterruptedException {
@@ -84,6 +85,8 @@ public final class Run {
     } catch (IOException | RuntimeException failed) {
       if (!(failed instanceof InterruptedRunException)) {
         files.requireWritable();
+      } else if (!reports) {
+        RunFiles.delete(files.folder());
       }
       throw failed;
     }

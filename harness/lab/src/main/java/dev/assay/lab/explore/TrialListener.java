@@ -3,16 +3,14 @@ package dev.assay.lab.explore;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.RunListener;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Passes a trial's messages on to the search's listener, and can end the trial. Thread-safe. */
 final class TrialListener implements RunListener {
   private final RunListener search;
   private final boolean yields;
   private final boolean quiet;
-  private volatile @Nullable Path log;
+
   private volatile CompletableFuture<Boolean> abandoned = new CompletableFuture<>();
 
   /** A {@code quiet} one does not report dropped data, since a crash state is always kept. */
@@ -27,9 +25,8 @@ final class TrialListener implements RunListener {
     abandoned.complete(true);
   }
 
-  /** The folder of a run that was abandoned; empty if it was not. */
-  Optional<Path> abandonedFolder() {
-    return Optional.ofNullable(log).filter(_ -> abandoned.isDone()).map(Path::getParent);
+  boolean isAbandoned() {
+    return abandoned.isDone();
   }
 
   @Override
@@ -63,7 +60,7 @@ final class TrialListener implements RunListener {
 
   @Override
   public void logTo(Path file) {
-    log = file;
+
     search.logTo(file);
   }
 

@@ -97,7 +97,9 @@ public record TrialRunner(
           Outcome.of(job, Status.ERROR, false, ErrorText.message(failed), watch.millis());
       return Optional.of(new Result(error, null));
     } catch (InterruptedRunException interrupted) {
-      RunFiles.delete(own.abandonedFolder().orElseThrow(() -> interrupted));
+      if (!own.isAbandoned()) {
+        throw interrupted;
+      }
       return Optional.empty();
     } finally {
       running.remove(own);
