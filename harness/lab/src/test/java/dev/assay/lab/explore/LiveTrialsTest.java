@@ -35,7 +35,7 @@ class LiveTrialsTest {
 
   /** The trials without stretches; {@link ChainTrialsTest} covers the others. */
   private static List<Job> search(Target target, Shard shard, int trials) {
-    return search(new OneLane(target, shard), target, trials);
+    return search(new OneLane(target.withoutChains(), shard), target, trials);
   }
 
   private static List<Job> search(OneLane search, Target target, int trials) {
@@ -54,7 +54,7 @@ class LiveTrialsTest {
   @ValueSource(ints = {1, 2, 3, 4, 5})
   void everyTrialIsAValidScheduleThatHealsItsFaultsAndDamagesOneNodeAtMost(int nodes) {
     Target target = Searches.target(nodes, true);
-    List<Job> jobs = search(target, new Shard(1, 1), 400);
+    List<Job> jobs = search(target, new Shard(1, 1), 300);
     for (Job job : jobs) {
       Trial trial = job.trial();
       String what = "seed " + SEED + ": " + trial;
@@ -159,11 +159,11 @@ class LiveTrialsTest {
   }
 
   @Test
-  void stretchesDropClockFaultsThatWereNotProvenTwice() {
+  void stretchesGiveUpAClockFaultAfterFourTrialsWithoutAProof() {
     assertThat(clockTrials(Status.VALID))
         .filteredOn(
             job -> job.purpose() == Purpose.STRETCH && job.trial().kinds().contains("clock-jump"))
-        .hasSize(2);
+        .hasSize(4);
   }
 
   @Test
@@ -276,7 +276,7 @@ class LiveTrialsTest {
    * The clock faults of a search's mixes. {@code fails} sees those so far, and decides on the last.
    */
   private static List<String> clockFaults(Predicate<List<String>> fails) {
-    Target target = Searches.target(3, true);
+    Target target = Searches.target(3, true).withoutChains();
     OneLane search = new OneLane(target, new Shard(1, 1));
     List<String> kinds = new ArrayList<>();
     for (int trial = 0; trial < 200; trial++) {

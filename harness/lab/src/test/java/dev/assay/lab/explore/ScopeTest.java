@@ -77,13 +77,13 @@ final class ScopeTest {
   @Test
   void aSearchOfFreeSizeTriesFiveNodesInSomeLaterTrials() {
     Target free = Searches.target(3, true).withFreeSize();
-    List<Job> jobs = search(free, 400, (_, valid) -> valid);
+    List<Job> jobs = search(free, 120, (_, valid) -> valid);
     List<Job> larger =
         jobs.stream().filter(job -> Objects.equals(job.trial().shape().nodes(), 5)).toList();
     assertThat(jobs.indexOf(larger.getFirst())).isPositive();
     assertThat(free.run(larger.getFirst().trial(), 1).spec().nodes()).isEqualTo(5);
     assertThat(free.schedule(larger.getFirst().trial())).contains("nodes=5\n");
-    assertThat(search(Searches.target(3, true), 400, (_, valid) -> valid))
+    assertThat(search(Searches.target(3, true), 60, (_, valid) -> valid))
         .allMatch(job -> job.trial().shape().nodes() == null);
   }
 

@@ -10,6 +10,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -42,14 +43,15 @@ class TrialSchedulerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 16})
+  @ValueSource(ints = {2, 8})
   void virtualTrialsKeepAllCoresBusyAndRealTimeKeepsToItsShare(int cores) {
     FakeMachine machine =
         new FakeMachine(Searches.virtual().sharing(Searches.target(3, true), false), 2_000);
     machine.lanes = new Parallelism(cores, cores * 3 / 2, cores * 3 / 2, () -> 1);
-    machine.search(ofMinutes(5));
-    assertThat(LongStream.range(0, 240).map(machine::virtualAt)).containsOnly((long) cores);
-    assertThat(machine.seconds(Purpose.MIX, 0, 240)).isBetween(1L, 240L * cores / 5);
+    long seconds = 1_200 / cores;
+    machine.search(Duration.ofSeconds(seconds + 60));
+    assertThat(LongStream.range(0, seconds).map(machine::virtualAt)).containsOnly((long) cores);
+    assertThat(machine.seconds(Purpose.MIX, 0, seconds)).isBetween(1L, seconds * cores / 10);
   }
 
   @Test

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,23 +68,27 @@ final class WalkTrialsTest {
             job -> job.purpose() == Purpose.STRETCH || job.trial().lines().contains("campaign"));
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "partition-bridge .*roles=leader",
-        "partition-bridge .*roles=other",
-        "partition-oneway .*roles=leader",
-        "power-loss .*roles=voter",
-        "kill .*roles=actor",
-        "pause .*roles=actor",
-        "reset .*roles=actor",
-        "clock-jump .*roles=leader",
-        "await=\\S*compaction"
-      })
-  void aSearchWithoutChainsDrawsThisMove(String line) {
-    assertThat(jobs(search(new OneLane(TARGET.withoutChains(), WHOLE), 60, 1)))
-        .filteredOn(job -> job.purpose() == Purpose.DEVIATE)
-        .anySatisfy(job -> assertThat(job.trial().lines()).containsPattern(line));
+  @Test
+  void walksDrawEachKindOfMove() {
+    WalkTrials source = new WalkTrials(TARGET, WHOLE, new UnprovenFaults());
+    StringBuilder schedules = new StringBuilder();
+    for (int trial = 0; trial < 12; trial++) {
+      Job job = next(source);
+      source.ended(valid(job, 1));
+      schedules.append(job.trial().lines());
+    }
+    assertThat(
+            List.of(
+                "partition-bridge .*roles=leader",
+                "partition-bridge .*roles=other",
+                "partition-oneway .*roles=leader",
+                "power-loss .*roles=voter",
+                "kill .*roles=actor",
+                "pause .*roles=actor",
+                "reset .*roles=actor",
+                "clock-jump .*roles=leader",
+                "await=\\S*compaction"))
+        .allMatch(move -> Pattern.compile(move).matcher(schedules).find());
   }
 
   @ParameterizedTest
@@ -135,7 +140,7 @@ final class WalkTrialsTest {
           !job.trial().stretches().isEmpty() && job.trial().kinds().contains("reset") ? 1 : 0;
       search.end(Searches.missing(valid(job, 1), "reset"::equals));
     }
-    assertThat(withReset).isEqualTo(2);
+    assertThat(withReset).isEqualTo(4);
     assertThat(search.generators.unproven.givenUp(TARGET.kinds())).containsExactly("reset");
   }
 

@@ -3,7 +3,6 @@ package dev.assay.lab.explore.trial;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SuiteTable.Status;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,37 +10,33 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The kinds of fault that a search gives up, because they do not take effect on this server. A
+ * The kinds of fault that a search gives up, because they never take effect on this server. A
  * stretch waits only briefly for a proof, so stretches and other trials are counted apart.
  */
 public final class UnprovenFaults {
-  /** A kind is given up after this many trials in a row that had it, but never proved it. */
-  private static final int MOST_MISSES = 2;
+  /** A kind that has no proof yet is given up after this many trials of stretches, or others. */
+  private static final int MOST_STRETCH_MISSES = 4;
+
+  private static final int MOST_OTHER_MISSES = 2;
 
   private final Map<Use, Integer> misses = new HashMap<>();
-  private final Set<String> proven = new HashSet<>();
+  private final Set<Use> proven = new HashSet<>();
+  private boolean clocksPreventStart;
 
   private record Use(String kind, boolean inStretch) {}
 
   public void ended(Outcome outcome) {
-    Trial trial = outcome.job().trial();
-    if (outcome.job().finding() > 0 || outcome.job().aim() != null) {
+    Job job = outcome.job();
+    if (job.finding() > 0 || job.aim() != null) {
       return;
     }
-    boolean inStretch = !trial.stretches().isEmpty();
+    boolean inStretch = !job.trial().stretches().isEmpty();
     Activity activity = outcome.feedback().activity();
-    activity
-        .unproven()
-        .keySet()
-        .forEach(it -> misses.merge(new Use(it, inStretch), 1, Integer::sum));
-    activity.proven().keySet().forEach(it -> misses.remove(new Use(it, inStretch)));
-    proven.addAll(activity.proven().keySet());
-    if (failedByClocks(outcome)) {
-      for (String kind : FaultKind.words().stream().filter(UnprovenFaults::isOfClock).toList()) {
-        misses.put(new Use(kind, true), MOST_MISSES);
-        misses.put(new Use(kind, false), MOST_MISSES);
-      }
+    for (String kind : activity.unproven().keySet()) {
+      misses.merge(new Use(kind, inStretch), 1, Integer::sum);
     }
+    activity.proven().keySet().forEach(kind -> proven.add(new Use(kind, inStretch)));
+    clocksPreventStart |= failedByClocks(outcome);
   }
 
   /** Some servers do not start with the library that fakes their clock. */
@@ -58,19 +53,24 @@ public final class UnprovenFaults {
 
   /** Those of the kinds that have not been given up. */
   public List<String> worthTrying(List<String> kinds, boolean inStretch) {
-    return kinds.stream().filter(kind -> misses(kind, inStretch) < MOST_MISSES).toList();
+    return kinds.stream().filter(kind -> !isGivenUp(kind, inStretch)).toList();
   }
 
-  /** A kind that the stretches have given up gets only one more trial. */
-  private int misses(String kind, boolean inStretch) {
-    boolean doubted = !inStretch && !proven.contains(kind) && misses(kind, true) >= MOST_MISSES;
-    return misses.getOrDefault(new Use(kind, inStretch), 0) + (doubted ? 1 : 0);
+  /** A kind that the stretches have given up gets only one other trial. */
+  private boolean isGivenUp(String kind, boolean inStretch) {
+    if (clocksPreventStart && isOfClock(kind)) {
+      return true;
+    }
+    int most = inStretch ? MOST_STRETCH_MISSES : isGivenUp(kind, true) ? 1 : MOST_OTHER_MISSES;
+    Use use = new Use(kind, inStretch);
+    return !proven.contains(use) && misses.getOrDefault(use, 0) >= most;
   }
 
   /** Those of the kinds that were given up without any proof. */
   public List<String> givenUp(List<String> kinds) {
-    List<String> some = new ArrayList<>(worthTrying(kinds, true));
-    some.retainAll(worthTrying(kinds, false));
-    return kinds.stream().filter(it -> !some.contains(it) && !proven.contains(it)).toList();
+    return kinds.stream()
+        .filter(kind -> isGivenUp(kind, true) || isGivenUp(kind, false))
+        .filter(kind -> proven.stream().noneMatch(use -> use.kind.equals(kind)))
+        .toList();
   }
 }
