@@ -45,7 +45,7 @@ final class Generators {
     states = new StateTrials(target, shard);
     corpus = new Corpus(target, states);
     learning = new LearningTrials(target, states);
-    crashes = new CrashTrials(target, shard, corpus, states);
+    crashes = new CrashTrials(target, shard, corpus, states, learning);
     shares =
         List.of(
             new Share(Purpose.STRETCH, chains, 25, 20),

@@ -45,10 +45,12 @@ public final class CrashTrials implements Generator {
   private final Shard shard;
   private final Corpus corpus;
   private final StateTrials states;
+  private final LearningTrials learning;
 
   private final Map<Feature, Integer> uses = new HashMap<>();
   private final Map<String, Integer> misses = new HashMap<>();
   private final Map<String, Status> results = new HashMap<>();
+  private boolean hadStretches;
 
   /** What two crashes of one kind may have in common. */
   private enum Likeness {
@@ -85,7 +87,9 @@ public final class CrashTrials implements Generator {
 
   private record Feature(Crash crash, Likeness likeness, List<String> values) {}
 
-  public CrashTrials(Target target, Shard shard, Corpus corpus, StateTrials states) {
+  public CrashTrials(
+      Target target, Shard shard, Corpus corpus, StateTrials states, LearningTrials learning) {
+    this.learning = learning;
     this.target = target;
     this.shard = shard;
     this.corpus = corpus;
@@ -96,6 +100,10 @@ public final class CrashTrials implements Generator {
   @Override
   public @Nullable Job next(Turn turn) {
 
+    // Stretches leave a short search no time to finish learning, and its verdict needs a crash.
+    if (!learning.isDone() && !hadStretches) {
+      return null;
+    }
     Reachable best = null;
     Crash how = Crash.KILL;
     double least = Double.MAX_VALUE;
@@ -178,6 +186,7 @@ public final class CrashTrials implements Generator {
 
   @Override
   public void started(Job job) {
+    hadStretches |= !job.trial().stretches().isEmpty();
 
     if (job.aim() != null) {
 

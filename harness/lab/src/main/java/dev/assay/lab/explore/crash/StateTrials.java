@@ -375,10 +375,12 @@ public final class StateTrials implements Generator {
     }
     List<String> notes = new ArrayList<>();
     notes.add(
-        "Computed crash states: %s tested %s. All other trials were live."
-            .formatted(
-                Wording.count(starts, "cluster start"),
-                Wording.count(results.size(), "crash point")));
+        starts == 0
+            ? "No crash state has been tried yet."
+            : "Computed crash states: %s tested %s. All other trials were live."
+                .formatted(
+                    Wording.count(starts, "cluster start"),
+                    Wording.count(results.size(), "crash point")));
     if (unclaimed != null) {
       notes.add(
           ("A power loss that keeps only the names in synced folders, as POSIX allows but neither"
