@@ -27,7 +27,7 @@ final class UnreadKeys {
   /** For each of the {@link #written} keys, the nodes that have read it since its last write. */
   private final Map<String, Set<String>> readers = new TreeMap<>();
 
-  /** The nodes that were told to read all keys. */
+  /** The nodes that were asked to read all keys. */
   private final Set<String> swept = new TreeSet<>();
 
   UnreadKeys(List<String> nodes) {
