@@ -22,6 +22,7 @@ import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Nil;
+import dev.assay.checker.invariant.InvariantChecker;
 import dev.assay.checker.kafka.KafkaChecker;
 import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.lock.ElectionCheckers;
@@ -160,6 +161,7 @@ public final class CheckRegistry {
   public static List<Checker> withRunChecks(List<Checker> ofData) {
     List<Checker> ofRun =
         List.of(
+            new InvariantChecker(),
             new NodeDeathChecker(),
             new RecoveryChecker(),
             new ProgressChecker(),

@@ -4,7 +4,9 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.invariant.InvariantChecker;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +27,14 @@ public final class CrashHistory {
   public static List<Entry> cut(List<Entry> history, long nanos, Map<String, Object> crash) {
     List<Entry> kept = new ArrayList<>();
     Map<Long, Entry> open = new TreeMap<>();
-    for (Entry entry : history.stream().takeWhile(each -> each.time() < nanos).toList()) {
+    List<Entry> before = history.stream().takeWhile(each -> each.time() < nanos).toList();
+    Collection<Entry> states = lastStates(before);
+    for (Entry entry : before) {
       if (Events.isOfOperation(entry) && open.remove(entry.op()) == null) {
         open.put(entry.op(), entry);
       }
       if (entry.actor() instanceof Actor.Client
+          || states.contains(entry)
           || (entry.type() == EntryType.EVENT && KEPT.contains(entry.f()))) {
         kept.add(entry);
       } else if (entry.f().equals(Events.RUN)) {
@@ -45,5 +50,15 @@ public final class CrashHistory {
     kept.add(
         Entry.line(0, EntryType.EVENT, new Actor.Nemesis(), Events.CRASH, crash).withTime(nanos));
     return IntStream.range(0, kept.size()).mapToObj(at -> kept.get(at).withIndex(at)).toList();
+  }
+
+  /**
+   * The cut history has no restarts and no faults, so only each node's last state can be compared
+   * with those after the crash, and none if a fault may have erased a node's data.
+   */
+  private static Collection<Entry> lastStates(List<Entry> history) {
+    Map<String, Entry> last = new TreeMap<>();
+    Events.of(history, Events.STATE).forEach(state -> last.put(state.actor().toString(), state));
+    return history.stream().anyMatch(InvariantChecker::erases) ? List.of() : last.values();
   }
 }

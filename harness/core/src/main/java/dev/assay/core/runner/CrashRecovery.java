@@ -4,6 +4,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.Runner.RunCompletion;
@@ -58,7 +59,9 @@ public final class CrashRecovery implements Execution {
     this.nodes = parts.cluster().nodes();
     this.turns = new RunnerTasks(parts.driver(), this::failed);
     this.journal = new Journal(parts.driver(), parts.sink());
-    this.watch = new StatusWatch(new ClusterView(turns, parts.cluster()), journal);
+    ClusterView view = new ClusterView(turns, parts.cluster());
+    this.watch = new StatusWatch(view, journal);
+    StateRecorder.attach(view, journal, ClaimedInvariants.in(before));
     this.steps =
         new RecoverySteps(
             parts.workload(),

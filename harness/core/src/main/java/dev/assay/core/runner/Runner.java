@@ -7,6 +7,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.plan.FailoverFaults;
@@ -112,6 +113,7 @@ public final class Runner implements Execution {
     this.journal = new Journal(parts.driver(), this::record);
     this.view = new ClusterView(turns, parts.cluster());
     this.watch = new StatusWatch(view, journal);
+    StateRecorder.attach(view, journal, settings.invariants());
     this.recovery = new RecoveryClock(settings, parts.spec().concurrency());
     this.tracker =
         parts.workload() instanceof WorkloadTracker.Source source
@@ -238,6 +240,9 @@ public final class Runner implements Execution {
     }
     if (settings.partialPartitions()) {
       value.put(Events.PARTIAL_PARTITIONS, true);
+    }
+    if (!settings.invariants().isEmpty()) {
+      value.put(ClaimedInvariants.NAME, settings.invariants().toValue());
     }
     main.describe(value);
     return value;

@@ -1,5 +1,7 @@
 package dev.assay.core.runner;
 
+import dev.assay.checker.invariant.ClaimedInvariants;
+
 /**
  * The runner's time limits.
  *
@@ -15,6 +17,7 @@ package dev.assay.core.runner;
  * @param finalNanos how long the final reads may take
  * @param interruptNanos how long healing may take after an interrupt
  * @param partialPartitions whether the system claims its failover time under these too
+ * @param invariants what the system claims about the values in its status
  */
 public record RunnerSettings(
     long timeLimitNanos,
@@ -26,7 +29,8 @@ public record RunnerSettings(
     long failoverMillis,
     long finalNanos,
     long interruptNanos,
-    boolean partialPartitions) {
+    boolean partialPartitions,
+    ClaimedInvariants invariants) {
   private static final long SECOND = 1_000_000_000;
 
   public RunnerSettings {
@@ -42,7 +46,7 @@ public record RunnerSettings(
     }
   }
 
-  /** For a system that makes no claim on partial partitions. */
+  /** For a system that makes no claim on partial partitions or invariants. */
   public RunnerSettings(
       long timeLimitNanos,
       long graceNanos,
@@ -63,25 +67,34 @@ public record RunnerSettings(
         failoverMillis,
         finalNanos,
         interruptNanos,
-        false);
+        false,
+        ClaimedInvariants.NONE);
   }
 
   public RunnerSettings withPartialPartitions(boolean claimed) {
-    return with(nemesisNanos, startNanos, claimed);
+    return with(nemesisNanos, startNanos, claimed, invariants);
+  }
+
+  public RunnerSettings withInvariants(ClaimedInvariants claimed) {
+    return with(nemesisNanos, startNanos, partialPartitions, claimed);
   }
 
   /** A copy with more time for beginning and ending a fault. */
   public RunnerSettings withSlowerNemesis(long extraNanos) {
-    return with(nemesisNanos + extraNanos, startNanos, partialPartitions);
+    return with(nemesisNanos + extraNanos, startNanos, partialPartitions, invariants);
   }
 
   /** A copy with enough time for a bootstrap, and for nodes to serve after it. */
   public RunnerSettings withInit(long initNanos) {
     return with(
-        nemesisNanos, Math.max(startNanos, initNanos + 2 * recoveryNanos), partialPartitions);
+        nemesisNanos,
+        Math.max(startNanos, initNanos + 2 * recoveryNanos),
+        partialPartitions,
+        invariants);
   }
 
-  private RunnerSettings with(long nemesis, long start, boolean partial) {
+  private RunnerSettings with(
+      long nemesis, long start, boolean partial, ClaimedInvariants claimed) {
     return new RunnerSettings(
         timeLimitNanos,
         graceNanos,
@@ -92,7 +105,8 @@ public record RunnerSettings(
         failoverMillis,
         finalNanos,
         interruptNanos,
-        partial);
+        partial,
+        claimed);
   }
 
   /** The defaults for the given time limit and guaranteed recovery time. */

@@ -1,5 +1,6 @@
 package dev.assay.core.spi;
 
+import dev.assay.checker.invariant.NodeState;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.Traffic;
@@ -116,7 +117,7 @@ public interface Cluster extends AutoCloseable {
   record NodeStatus(
       boolean reachable, String mode, long epoch, String detail, Map<String, String> state) {
     private static final int MOST_VALUES = 8;
-    private static final int LONGEST_WORD = 24;
+    private static final int LONGEST_WORD = NodeState.LONGEST_VALUE;
 
     /** Keeps the first few of the named values in {@code state}, each as a short word. */
     public NodeStatus {

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the nodes of one group are started and observed.
  *
- * @param abilities the optional parts by type: those in {@link Abilities}, and {@link Membership}
+ * @param abilities the optional parts by type: those in {@link Abilities}, {@link Membership} and
+ *     {@link ClaimedInvariants}
  * @param excluded the actions that do not work on this server whatever its abilities, with reasons
  */
 public record ServerDefinition(

@@ -269,6 +269,11 @@ public final class ClusterView {
     succession.addFirst(name);
   }
 
+  /** When the node was last seen to exit; {@link Long#MIN_VALUE} if never. */
+  public long diedNanos(String name) {
+    return node(name).diedNanos;
+  }
+
   /** Ends the node's term, if it leads. */
   public void died(String name) {
     Node node = nodes.get(name);

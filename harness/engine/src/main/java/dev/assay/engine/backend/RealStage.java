@@ -2,6 +2,7 @@ package dev.assay.engine.backend;
 
 import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.NodeGroups;
@@ -153,6 +154,8 @@ final class RealStage implements Stage {
     return RunnerSettings.of(limit, grace, system.claims().recoveryMillis(), failover)
         .withPartialPartitions(
             system.server().ability(Abilities.PartialPartitions.class).isPresent())
+        .withInvariants(
+            system.server().ability(ClaimedInvariants.class).orElse(ClaimedInvariants.NONE))
         .withInit(test.topology().initMillis() * 1_000_000)
         .withSlowerNemesis(faultTime.plusMillis(slowStart + SLOW_PROOF_MILLIS).toNanos());
   }

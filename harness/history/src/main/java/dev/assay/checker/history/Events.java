@@ -137,6 +137,12 @@ public final class Events {
   /** The name of the unknown result of a run with that event. */
   public static final String REPEATS = "repeats";
 
+  /**
+   * A node has reported the values that the run's invariants refer to; value: {@code leads}, and
+   * {@code values} by name.
+   */
+  public static final String STATE = "state";
+
   /** A leader was seen; value: {@code node}, {@code epoch}. */
   public static final String LEADER = "leader";
 

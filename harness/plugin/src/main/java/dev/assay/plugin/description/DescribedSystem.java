@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.system.Abilities;
@@ -59,7 +60,8 @@ public record DescribedSystem(
     DescribedClients clients = new DescribedClients(description, builtIn, settings, hooks);
     ClientProgram program = clients.program(_ -> "");
     StatusProbe status = builtIn == null ? null : builtIn.server().probe();
-    NodeProbes probes = new NodeProbes(description.port, hooks, status, program);
+    NodeProbes probes =
+        new NodeProbes(description.port, hooks, status, program, description.claims.invariants());
     Abilities.CheckedFiles checked = new OwnSystem(program)::durableFiles;
     return new SystemDefinition(
         withClaims(new ServerDefinition(name(), launcher, probes, claims(builtIn)))
@@ -93,6 +95,7 @@ public record DescribedSystem(
         .with(
             Abilities.IsolatedLogWrites.class,
             own.isolatedLogWrites() ? new Abilities.IsolatedLogWrites() : null)
+        .with(ClaimedInvariants.class, own.invariants())
         .with(Abilities.ClockDrift.class, own.clockDrift().orElse(null))
         .with(
             Abilities.SyncsFolders.class, own.syncsFolders() ? new Abilities.SyncsFolders() : null)

@@ -3,6 +3,7 @@ package dev.assay.plugin.description;
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultNames;
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.system.Abilities;
@@ -84,7 +85,8 @@ public final class Description {
       boolean isolatedLogWrites,
       Optional<Abilities.ClockDrift> clockDrift,
       boolean syncsFolders,
-      boolean partialPartitions) {}
+      boolean partialPartitions,
+      ClaimedInvariants invariants) {}
 
   /** Defaults for a run's options; empty where the file gives none. */
   public record Defaults(
@@ -212,7 +214,7 @@ public final class Description {
     var _ =
         claims.withKeys(
             "registers transactions failover recovery keeps-data power-loss checked-files"
-                + " isolated-log-writes clock-drift file-system partial-partitions");
+                + " isolated-log-writes clock-drift file-system partial-partitions invariants");
     boolean keepsData = claims.get("keeps-data").optional(YamlValue::bool).orElse(true);
     return new Claims(
         word(claims.get("registers"), "model", List.of("linearizable", "sequential", "none"))
@@ -230,7 +232,8 @@ public final class Description {
         claims.get("clock-drift").optional(Description::drift),
         word(claims.get("file-system"), "model", List.of("journaling", "posix"))
             .equals(Optional.of("posix")),
-        partialPartitions(claims));
+        partialPartitions(claims),
+        DescribedInvariants.of(claims.get(ClaimedInvariants.NAME), keepsData));
   }
 
   private static boolean partialPartitions(YamlValue claims) {

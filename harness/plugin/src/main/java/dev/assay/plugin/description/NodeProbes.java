@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
@@ -34,6 +35,7 @@ final class NodeProbes implements StatusProbe {
   private final @Nullable StatusProbe protocol;
   private final ClientProgram program;
   private final StateHook state;
+  private final ClaimedInvariants claims;
   private final StatusCache cache = new StatusCache(MonotonicClock::nanos, WAIT);
 
   /** The programs that answer {@code leads}, by node. */
@@ -46,12 +48,18 @@ final class NodeProbes implements StatusProbe {
 
   private record Idle(ProgramClient client, long since) {}
 
-  NodeProbes(int port, NodeHooks hooks, @Nullable StatusProbe protocol, ClientProgram program) {
+  NodeProbes(
+      int port,
+      NodeHooks hooks,
+      @Nullable StatusProbe protocol,
+      ClientProgram program,
+      ClaimedInvariants claims) {
     this.port = port;
     this.hooks = hooks;
     this.protocol = protocol;
     this.program = program;
-    this.state = new StateHook(hooks);
+    this.claims = claims;
+    this.state = new StateHook(hooks, claims);
   }
 
   /** An unknown server may open its port only when it has found a majority. */
@@ -79,23 +87,30 @@ final class NodeProbes implements StatusProbe {
 
   @Override
   public NodeStatus status(NodePlan node) {
-    return state.addedTo(roleStatus(node), node);
+    StatusCache.Result role = roleStatus(node);
+    if (role.fresh() || claims.isEmpty()) {
+      return state.addedTo(role.status(), node);
+    }
+    // Remembered values may be those of an earlier process, and a remembered role of an earlier
+    // term.
+    NodeStatus bare = role.status().with(Map.of());
+    return claims.oneLeaderPer().isEmpty() ? state.addedTo(bare, node) : bare;
   }
 
-  private NodeStatus roleStatus(NodePlan node) {
+  private StatusCache.Result roleStatus(NodePlan node) {
     if (protocol != null && !hooks.has("ready") && !hooks.has("leader")) {
-      return ask(protocol, node);
+      return new StatusCache.Result(ask(protocol, node), true);
     }
     // A virtual cluster asks only a node that listens, so a connection would show nothing more.
     String closed = Machine.current().isVirtual() ? "" : portFailure(node);
     if (!closed.isEmpty()) {
-      return cache.down(node.name(), closed);
+      return new StatusCache.Result(cache.down(node.name(), closed), true);
     }
     try {
       return cache.status(node.name(), () -> probe(node));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return new NodeStatus(false, "", -1, "interrupted");
+      return new StatusCache.Result(new NodeStatus(false, "", -1, "interrupted"), true);
     }
   }
 
@@ -168,7 +183,8 @@ final class NodeProbes implements StatusProbe {
       }
       failures.remove(node.name());
       NodeStatus status =
-          open(leads ? "leader" : "follower", "leads: " + leads).with(client.state());
+          open(leads ? "leader" : "follower", "leads: " + leads)
+              .with(DescribedInvariants.first(claims, client.state()));
       keep(node, client);
       return status;
     } catch (IOException | InterruptedException e) {

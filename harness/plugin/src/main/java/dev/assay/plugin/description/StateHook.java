@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
@@ -21,12 +22,18 @@ final class StateHook {
   private static final Pattern VALUE =
       Pattern.compile("([\\w.-]{1,40})\"?\\s?[=:]\\s?\"?([\\w.+-]{1,40})");
 
+  /** The same, but not the start of a value such as {@code 3/17}, which would equal other ones. */
+  private static final Pattern WHOLE_VALUE =
+      Pattern.compile(VALUE.pattern() + "+(?![^\\s\",;)}\\]])");
+
   private final NodeHooks hooks;
+  private final ClaimedInvariants claims;
   private final Map<String, String> roles = new ConcurrentHashMap<>();
   private final Map<String, Long> due = new ConcurrentHashMap<>();
 
-  StateHook(NodeHooks hooks) {
+  StateHook(NodeHooks hooks, ClaimedInvariants claims) {
     this.hooks = hooks;
+    this.claims = claims;
   }
 
   NodeStatus addedTo(NodeStatus status, NodePlan node) {
@@ -43,9 +50,12 @@ final class StateHook {
       Hook.Result result = hooks.call(NAME, node);
       long now = MonotonicClock.nanos();
       due.put(node.name(), now + Math.max(LEAST_PAUSE_NANOS, PAUSE_FACTOR * (now - began)));
-      return result.status() == 0 ? status.with(values(result.shownOutput())) : status;
+      return result.status() == 0
+          ? status.with(
+              DescribedInvariants.first(claims, values(result.shownOutput(), !claims.isEmpty())))
+          : status;
     } catch (IOException _) {
-      // The values only illustrate a run.
+      // A claimed value that is never reported makes the verdict unknown.
       return status;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -53,9 +63,12 @@ final class StateHook {
     }
   }
 
-  static Map<String, String> values(String output) {
+  static Map<String, String> values(String output, boolean whole) {
     Map<String, String> values = new LinkedHashMap<>();
-    VALUE.matcher(output).results().forEach(found -> values.put(found.group(1), found.group(2)));
+    (whole ? WHOLE_VALUE : VALUE)
+        .matcher(output)
+        .results()
+        .forEach(found -> values.put(found.group(1), found.group(2)));
     return values;
   }
 }

@@ -27,6 +27,11 @@ final class StatusCache {
     NodeStatus last = new NodeStatus(false, "", -1, "its first status check has not finished");
     Machine.@Nullable Task running;
     long began;
+
+    /** How many probes have begun, and the number of the one that gave {@link #last}. */
+    long started;
+
+    long answered;
     long due;
     long seenChanges = -1;
     long fastest = LONGEST_PAUSE;
@@ -35,6 +40,9 @@ final class StatusCache {
     int life;
   }
 
+  /** A status, and whether its probe began and ended during the query that returns it. */
+  record Result(NodeStatus status, boolean fresh) {}
+
   /** A caller waits at most {@code wait} for a probe. */
   StatusCache(LongSupplier clock, Duration wait) {
     this.clock = clock;
@@ -42,15 +50,18 @@ final class StatusCache {
   }
 
   /** Starts the probe if one is due, and returns the newest result that can be trusted. */
-  NodeStatus status(String node, Supplier<NodeStatus> probe) throws InterruptedException {
+  Result status(String node, Supplier<NodeStatus> probe) throws InterruptedException {
     Probes probes;
     Machine.Task running;
+    long earlier;
     synchronized (this) {
       probes = nodes.computeIfAbsent(node, _ -> new Probes());
+      earlier = probes.started;
       long now = clock.getAsLong();
       if (probes.running == null && (probes.seenChanges != changes || now - probes.due >= 0)) {
         int life = probes.life;
         probes.began = now;
+        probes.started++;
         probes.seenChanges = changes;
         probes.running = Machine.current().start(() -> run(probes, life, probe));
       }
@@ -63,9 +74,11 @@ final class StatusCache {
       // A paused node keeps its port open, and its probe hangs.
       long millis = (clock.getAsLong() - probes.began) / 1_000_000;
       boolean overdue = millis * 1_000_000 > SECOND / 2 + 3 * probes.fastest;
-      return probes.running != null && overdue && probes.last.serves()
-          ? new NodeStatus(false, "", -1, "its status check has been running for " + millis + " ms")
-          : probes.last;
+      if (probes.running != null && overdue && probes.last.serves()) {
+        String why = "its status check has been running for " + millis + " ms";
+        return new Result(new NodeStatus(false, "", -1, why), false);
+      }
+      return new Result(probes.last, probes.answered > earlier);
     }
   }
 
@@ -89,6 +102,7 @@ final class StatusCache {
         probes.due = now + Math.min(LONGEST_PAUSE, (nodes.size() + 1) * probes.fastest);
         probes.running = null;
         if (life == probes.life) {
+          probes.answered = probes.started;
           record(probes, answer);
         }
       }

@@ -28,24 +28,34 @@ final class StatusCacheTest {
   }
 
   @Test
+  void onlyTheQueryThatRanTheProbeGetsAFreshResult() throws InterruptedException {
+    StatusCache cache = new StatusCache(now::get, Duration.ofMinutes(1));
+    assertThat(cache.status("n1", probe("leader", SECOND)).fresh()).isTrue();
+    assertThat(cache.status("n1", probe("leader", SECOND)).fresh()).isFalse();
+    now.addAndGet(5 * SECOND);
+    assertThat(cache.status("n1", probe("leader", SECOND)).fresh()).isTrue();
+  }
+
+  @Test
   void aSlowProbeRunsRarelyUnlessAnotherNodeHasChanged() throws InterruptedException {
     StatusCache cache = new StatusCache(now::get, Duration.ofMinutes(1));
     for (int i = 0; i < 8; i++) {
-      assertThat(cache.status("n1", probe("follower", SECOND)).mode()).isEqualTo("follower");
+      assertThat(cache.status("n1", probe("follower", SECOND)).status().mode())
+          .isEqualTo("follower");
       now.addAndGet(SECOND / 4);
     }
     assertThat(calls).hasValue(1);
-    var _ = cache.status("n1", probe("follower", SECOND));
+    var _ = cache.status("n1", probe("follower", SECOND)).status();
     assertThat(calls).hasValue(2);
-    var _ = cache.status("n2", probe("leader", 0));
+    var _ = cache.status("n2", probe("leader", 0)).status();
     var _ = cache.down("n2", "killed");
-    assertThat(cache.status("n1", probe("leader", SECOND)).mode()).isEqualTo("leader");
+    assertThat(cache.status("n1", probe("leader", SECOND)).status().mode()).isEqualTo("leader");
   }
 
   @Test
   void aHangingProbeIsNotRepeatedAndTheOldAnswerExpires() throws InterruptedException {
     StatusCache cache = new StatusCache(now::get, Duration.ofMillis(20));
-    while (!cache.status("n1", probe("leader", 1)).leads()) {
+    while (!cache.status("n1", probe("leader", 1)).status().leads()) {
       assertThat(calls).hasValueLessThan(2);
     }
     Semaphore entered = new Semaphore(0);
@@ -57,18 +67,18 @@ final class StatusCacheTest {
           return new NodeStatus(true, "leader", -1, "");
         };
     now.addAndGet(SECOND);
-    assertThat(cache.status("n1", hanging).leads()).isTrue();
+    assertThat(cache.status("n1", hanging).status().leads()).isTrue();
     entered.acquire();
     for (int i = 0; i < 5; i++) {
       now.addAndGet(SECOND);
-      assertThat(cache.status("n1", hanging).reachable()).isFalse();
+      assertThat(cache.status("n1", hanging).status().reachable()).isFalse();
     }
     assertThat(entered.availablePermits()).isZero();
     var _ = cache.down("n1", "killed");
     released.release();
-    NodeStatus next = cache.status("n1", probe("follower", 1));
+    NodeStatus next = cache.status("n1", probe("follower", 1)).status();
     while (!next.reachable()) {
-      next = cache.status("n1", probe("follower", 1));
+      next = cache.status("n1", probe("follower", 1)).status();
     }
     assertThat(next.mode()).as("an answer from before the kill is dropped").isEqualTo("follower");
   }

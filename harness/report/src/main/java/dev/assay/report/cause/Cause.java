@@ -107,11 +107,17 @@ public record Cause(
         .orElse(List.of());
   }
 
-  /** The acknowledgement of the write, or else the counterexample's last response or event. */
+  /**
+   * The acknowledgement of the write, the state that broke an invariant, or the counterexample's
+   * start.
+   */
   private static long usualFocus(
       List<Entry> evidence, Optional<Operation> write, RunHistory history) {
     if (write.isPresent()) {
       return write.get().end(write.get().start());
+    }
+    if (!evidence.isEmpty() && evidence.getLast().f().equals(Events.STATE)) {
+      return evidence.getLast().time();
     }
     return evidence.isEmpty() ? history.end() : evidence.getFirst().time();
   }

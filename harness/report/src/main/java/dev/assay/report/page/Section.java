@@ -7,6 +7,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
+import dev.assay.checker.invariant.NodeState;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
@@ -218,6 +219,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       List<Entry> events =
           Stream.concat(model.history().events().stream(), ofEvidence.stream())
               .filter(event -> !event.f().equals("run") && !event.f().equals(Events.GAP))
+              .filter(event -> !event.f().equals(Events.STATE) || model.marks().contains(event))
               .sorted(Comparator.comparingLong(Entry::index))
               .toList();
       NearestInTime nearest = model.nearest();
@@ -271,6 +273,7 @@ public record Section(String id, String title, Consumer<Html> content) {
       return switch (event.f()) {
         case "leader" -> "observed as leader" + epoch(event);
         case "died" -> (unprovoked(event) ? "died unexpectedly" : "died") + after;
+        case Events.STATE -> NodeState.of(event).words();
         case "started" -> "started" + after;
         case Overrun.EVENT, Events.REPLAY_DIFFERS -> detail;
         case Events.NOT_STARTED -> "the cluster did not start" + after;

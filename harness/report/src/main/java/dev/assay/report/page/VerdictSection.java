@@ -198,6 +198,7 @@ record VerdictSection(PageModel model) {
 
   private static String meaningInEveryRun(String guarantee) {
     return switch (guarantee) {
+      case "invariants" -> "the values that the nodes report obey the rules that the server claims";
       case "survives" -> "no node exits unless a fault causes it";
       case "recovers" -> "the system serves again soon after all faults are healed";
       case "progress" -> "a healthy majority keeps serving";

@@ -1,5 +1,6 @@
 package dev.assay.systems.etcd;
 
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
@@ -105,6 +106,7 @@ public final class EtcdSystem
         new ServerDefinition(name(), this, this, claims)
             .with(Abilities.Containers.class, this)
             .with(Abilities.KnownIssues.class, this)
+            .with(ClaimedInvariants.class, MemberStatus.INVARIANTS)
             .withActions(new EtcdActions(() -> secured).all())
             .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(true))
             .with(Abilities.Tunable.class, new EtcdTuning(() -> localVersion(settings)))
@@ -345,6 +347,14 @@ public final class EtcdSystem
   /** Reads a member's status from the JSON gateway of its maintenance service. */
   static final class MemberStatus {
     private static final Duration LIMIT = Duration.ofSeconds(1);
+
+    /**
+     * The term in a status is that of the last applied entry. A new leader reports its
+     * predecessor's term until it has applied an entry of its own, and a restarted member counts up
+     * from its snapshot, so nothing holds for leaders or across restarts.
+     */
+    static final ClaimedInvariants INVARIANTS =
+        new ClaimedInvariants("", "", List.of("term", "commit", "applied"), List.of(), Map.of());
 
     private MemberStatus() {}
 

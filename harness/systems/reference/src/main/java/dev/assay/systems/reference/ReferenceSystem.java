@@ -1,5 +1,6 @@
 package dev.assay.systems.reference;
 
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.JvmFlags;
@@ -42,6 +43,11 @@ import org.jspecify.annotations.Nullable;
 /** The reference server, one JVM for each node, as a local process or in a container. */
 public final class ReferenceSystem
     implements SystemProvider, Launcher, StatusProbe, Clients.Sessions, Abilities.Containers {
+  /** The number of znodes stands in for a digest, which would cost a pass over all data. */
+  private static final ClaimedInvariants INVARIANTS =
+      new ClaimedInvariants(
+          "epoch", "", List.of("zxid"), List.of("epoch"), Map.of("zxid", "znodes"));
+
   /** The system property with the server's class path; set by the launcher. */
   public static final String CLASS_PATH_PROPERTY = "assay.server.classpath";
 
@@ -123,6 +129,7 @@ public final class ReferenceSystem
     ServerDefinition server =
         new ServerDefinition(name(), system, system, claims)
             .with(Abilities.Containers.class, system)
+            .with(ClaimedInvariants.class, system.ring == null ? INVARIANTS : null)
             .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(false))
             .with(Abilities.Tunable.class, () -> Map.of("snapCount", List.of("10", "50", "1000")))
             .with(Abilities.CheckedFiles.class, ReferenceSystem::durableFiles)

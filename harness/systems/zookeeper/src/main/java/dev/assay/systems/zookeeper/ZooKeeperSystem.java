@@ -1,5 +1,6 @@
 package dev.assay.systems.zookeeper;
 
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.verdict.Earliest;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.Cluster.NodeStatus;
@@ -46,6 +47,13 @@ public final class ZooKeeperSystem
         Clients.Sessions,
         Abilities.Containers,
         Abilities.KnownIssues {
+  /**
+   * A server reports only its last zxid, whose upper half is the epoch. A new leader sets it a
+   * moment after it begins to serve, and a snapshot or a reload may lower it.
+   */
+  private static final ClaimedInvariants INVARIANTS =
+      new ClaimedInvariants("epoch", "zxid", List.of(), List.of(), Map.of());
+
   private static final String EPOCH_FILE = "data/version-2/currentEpoch";
   private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
   private static final String VERSION_LINE = "Zookeeper version: ";
@@ -117,6 +125,7 @@ public final class ZooKeeperSystem
         new ServerDefinition(name(), this, this, new Claims(RECOVERY_MILLIS, failover))
             .with(Abilities.Containers.class, this)
             .with(Abilities.KnownIssues.class, this)
+            .with(ClaimedInvariants.class, INVARIANTS)
             .with(Abilities.Tunable.class, new ZooKeeperTuning())
             .withActions(ZooKeeperActions.all())
             .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(false))

@@ -9,6 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -59,12 +60,11 @@ public final class ServerWord {
     }
     // A server without a quorum prints no mode.
     String otherwise = answer.contains("not currently serving") ? "looking" : "";
+    Map<String, String> state = new LinkedHashMap<>();
+    value(answer, "Zxid").ifPresent(zxid -> state.put("zxid", zxid));
+    value(answer, "Node count").ifPresent(count -> state.put("znodes", count));
     return new NodeStatus(
-        true,
-        value(answer, "Mode").orElse(otherwise),
-        epoch(answer),
-        answer.strip(),
-        value(answer, "Zxid").map(zxid -> Map.of("zxid", zxid)).orElse(Map.of()));
+        true, value(answer, "Mode").orElse(otherwise), epoch(answer), answer.strip(), state);
   }
 
   /** From the {@code Epoch} line, which ZooKeeper lacks, or else the zxid's upper half. */

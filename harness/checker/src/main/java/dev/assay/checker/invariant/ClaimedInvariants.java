@@ -1,0 +1,90 @@
+package dev.assay.checker.invariant;
+
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.Events;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The rules that a server claims over the named values of its status.
+ *
+ * @param oneLeaderPer at most one node leads per value of this term; empty for no such claim
+ * @param whileChanging if not empty, a node counts as a term's leader only if this value changes
+ *     while it leads, because a new leader may at first report its predecessor's term
+ * @param monotonic integers that never fall within one process
+ * @param acrossRestarts integers that never fall while the node keeps its data
+ * @param sameAt from each position to a digest that is equal wherever the position is
+ */
+public record ClaimedInvariants(
+    String oneLeaderPer,
+    String whileChanging,
+    List<String> monotonic,
+    List<String> acrossRestarts,
+    Map<String, String> sameAt) {
+  public static final ClaimedInvariants NONE =
+      new ClaimedInvariants("", "", List.of(), List.of(), Map.of());
+
+  /** The name of the guarantee, and of the field of the {@code run} event that has the claims. */
+  public static final String NAME = "invariants";
+
+  public static final String ONE_LEADER_PER = "one-leader-per";
+  public static final String MONOTONIC = "monotonic";
+  public static final String ACROSS_RESTARTS = "monotonic-across-restarts";
+  public static final String SAME_AT = "same-at";
+  private static final String WHILE_CHANGING = "while-changing";
+
+  public ClaimedInvariants {
+    monotonic = List.copyOf(monotonic);
+    acrossRestarts = List.copyOf(acrossRestarts);
+    sameAt = Collections.unmodifiableMap(new TreeMap<>(sameAt));
+  }
+
+  /** The claims that a run has recorded in its history. */
+  public static ClaimedInvariants in(List<Entry> history) {
+    if (!(Events.run(history).get(NAME) instanceof Map<?, ?> claims)) {
+      return NONE;
+    }
+    return new ClaimedInvariants(
+        Objects.toString(claims.get(ONE_LEADER_PER), ""),
+        Objects.toString(claims.get(WHILE_CHANGING), ""),
+        Events.texts(claims, MONOTONIC),
+        Events.texts(claims, ACROSS_RESTARTS),
+        NodeState.texts(claims.get(SAME_AT)));
+  }
+
+  /** The form that {@link #in} reads. */
+  public Map<String, Object> toValue() {
+    Map<String, Object> value = new LinkedHashMap<>();
+    value.put(ONE_LEADER_PER, oneLeaderPer);
+    value.put(WHILE_CHANGING, whileChanging);
+    value.put(MONOTONIC, monotonic);
+    value.put(ACROSS_RESTARTS, acrossRestarts);
+    value.put(SAME_AT, sameAt);
+    value.values().removeAll(List.of("", List.of(), Map.of()));
+    return value;
+  }
+
+  /** The values that the rules refer to, each once. */
+  public List<String> names() {
+    return Stream.of(
+            List.of(oneLeaderPer, whileChanging),
+            acrossRestarts,
+            monotonic,
+            sameAt.keySet(),
+            sameAt.values())
+        .flatMap(Collection::stream)
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .toList();
+  }
+
+  public boolean isEmpty() {
+    return equals(NONE);
+  }
+}

@@ -1,0 +1,121 @@
+package dev.assay.checker.invariant;
+
+import dev.assay.checker.Checker;
+import dev.assay.checker.Limits;
+import dev.assay.checker.fault.FaultFields;
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.verdict.Guarantee;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Checks the guarantee {@code invariants}, and shows its earliest violation. Returns no result if
+ * the run claims none.
+ */
+public final class InvariantChecker implements Checker {
+  /** After these, a node may rightly start with older data, or with none. */
+  private static final List<String> ERASING =
+      FaultKind.words(List.of(FaultKind.MEMBERSHIP, FaultKind.BIT_FLIP, FaultKind.TRUNCATE));
+
+  /** Whether the entry belongs to a fault that deletes or damages a node's data. */
+  public static boolean erases(Entry entry) {
+    return entry.actor() instanceof Actor.Nemesis
+        && entry.type() != EntryType.EVENT
+        && ERASING.contains(entry.f());
+  }
+
+  @Override
+  public List<Guarantee> check(List<Entry> history, Limits limits) {
+    List<Rule> rules = rules(ClaimedInvariants.in(history), Events.ours(history));
+    if (rules.isEmpty()) {
+      return List.of();
+    }
+    Set<String> nodes = new TreeSet<>();
+    Set<Object> erasing = new HashSet<>();
+    long states = 0;
+    for (Entry entry : Events.besideOperations(history).toList()) {
+      if (entry.type() == EntryType.EVENT && entry.f().equals(Events.STATE)) {
+        NodeState state = NodeState.of(entry);
+        nodes.add(state.node());
+        states++;
+        for (Rule rule : rules) {
+          Optional<Guarantee> violation = rule.accept(state);
+          if (violation.isPresent()) {
+            return List.of(violation.get());
+          }
+        }
+      } else {
+        follow(entry, nodes, erasing, rules);
+      }
+    }
+    return List.of(summary(rules, states, Events.of(history, Events.END).findAny().isPresent()));
+  }
+
+  /** The restarts of a cluster that Assay did not start are invisible, and so is a loss of data. */
+  private static List<Rule> rules(ClaimedInvariants claims, boolean ours) {
+    List<Rule> rules = new ArrayList<>();
+    if (!claims.oneLeaderPer().isEmpty()) {
+      rules.add(new OneLeader(claims.oneLeaderPer(), claims.whileChanging()));
+    }
+    claims.sameAt().forEach((position, digest) -> rules.add(new SameAt(position, digest)));
+    if (ours) {
+      claims.acrossRestarts().forEach(name -> rules.add(new Monotonic(name, true)));
+      claims.monotonic().forEach(name -> rules.add(new Monotonic(name, false)));
+    }
+    return rules;
+  }
+
+  /** Passes restarts on. {@code erasing} has the numbers of the erasing faults that are active. */
+  private static void follow(
+      Entry entry, Set<String> nodes, Set<Object> erasing, List<Rule> rules) {
+    Map<?, ?> fields = Events.fields(entry);
+    if (erases(entry)) {
+      Object fault = String.valueOf(fields.get(FaultFields.FAULT));
+      if (FaultFields.BEGIN.equals(fields.get(FaultFields.PHASE))) {
+        erasing.add(fault);
+      } else if (Boolean.TRUE.equals(fields.get(FaultFields.PROVEN))
+          || Boolean.FALSE.equals(fields.get(FaultFields.APPLIED))) {
+        erasing.remove(fault);
+      }
+    } else if (entry.f().equals(Events.DIED) || entry.f().equals(Events.STARTED)) {
+      rules.forEach(rule -> rule.restarted(entry.actor().toString(), !erasing.isEmpty()));
+    } else if (entry.f().equals(Events.CRASH)) {
+      boolean damaged = ERASING.contains(String.valueOf(fields.get("kind")));
+      nodes.forEach(node -> rules.forEach(rule -> rule.restarted(node, damaged)));
+    }
+  }
+
+  private static Guarantee summary(List<Rule> rules, long states, boolean complete) {
+    List<String> missing =
+        rules.stream().filter(rule -> rule.readable == 0).map(Rule::needs).distinct().toList();
+    if (!missing.isEmpty()) {
+      return Guarantee.unknown(
+          ClaimedInvariants.NAME,
+          "No serving node reported %s%s."
+              .formatted(
+                  String.join(", or ", missing),
+                  complete ? "; see docs/invariants.md for where the values come from" : ""));
+    }
+    List<String> untested =
+        rules.stream().filter(rule -> rule.compared == 0).map(Rule::claim).toList();
+    String reason =
+        String.format(Locale.ROOT, "The claimed invariants hold in %,d reported states.", states)
+            + (untested.isEmpty() ? "" : " Not tested: " + String.join("; ", untested) + ".")
+            + (states < NodeState.MOST_EVENTS ? "" : " Later states were not recorded.");
+    Map<String, Object> compared = new TreeMap<>();
+    rules.forEach(rule -> compared.put(rule.claim(), rule.compared));
+    return Guarantee.valid(
+        ClaimedInvariants.NAME, reason, Map.of("states", states, "compared", compared));
+  }
+}

@@ -1,0 +1,75 @@
+package dev.assay.core.runner;
+
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.invariant.ClaimedInvariants;
+import dev.assay.checker.invariant.NodeState;
+import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.view.ClusterView;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Records the values that a server's invariants refer to, as {@link Events#STATE} events. It drops
+ * an answer whose query began before the node's previous event or its last exit, because the order
+ * of the two is not certain.
+ */
+final class StateRecorder implements ClusterView.Listener {
+  private final ClusterView view;
+  private final Journal journal;
+  private final List<String> names;
+  private final Map<String, Recorded> latest = new TreeMap<>();
+  private int events;
+
+  /** {@code repeated} is true if the event before it had the same value. */
+  private record Recorded(Map<String, Object> value, long nanos, boolean repeated) {}
+
+  private StateRecorder(ClusterView view, Journal journal, List<String> names) {
+    this.view = view;
+    this.journal = journal;
+    this.names = names;
+  }
+
+  static void attach(ClusterView view, Journal journal, ClaimedInvariants claims) {
+    if (!claims.isEmpty()) {
+      view.listen(new StateRecorder(view, journal, claims.names()));
+    }
+  }
+
+  @Override
+  public void answered(String node) {
+    Recorded before = latest.get(node);
+    long died = view.diedNanos(node);
+    long since = Math.max(died, before == null ? Long.MIN_VALUE : before.nanos) + 1;
+    NodeStatus status = view.answer(node, since).map(ClusterView.Answer::status).orElse(null);
+    if (status == null
+        || !status.serves()
+        || events >= NodeState.MOST_EVENTS
+        || !view.cluster().nodes().contains(node)) {
+      return;
+    }
+    Map<String, String> values = claimed(status);
+    Map<String, Object> value = NodeState.toValue(status.leads(), values);
+    boolean same = before != null && before.nanos > died && before.value.equals(value);
+    // A node counts as a leader only after its second answer.
+    if (!values.isEmpty() && (!same || (status.leads() && !before.repeated))) {
+      events++;
+      latest.put(node, new Recorded(value, view.driver().now(), same));
+      journal.event(new Actor.Node(node), Events.STATE, value);
+    }
+  }
+
+  private Map<String, String> claimed(NodeStatus status) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (String name : names) {
+      if (status.state().containsKey(name)) {
+        values.put(name, status.state().get(name));
+      } else if (name.equals("epoch") && status.epoch() >= 0) {
+        values.put(name, Long.toString(status.epoch()));
+      }
+    }
+    return values;
+  }
+}
