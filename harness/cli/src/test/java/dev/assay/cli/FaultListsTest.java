@@ -51,7 +51,7 @@ final class FaultListsTest {
   @Test
   void theManualDescribesEveryCue() throws IOException {
     assertTable(
-        "docs/stretches.md",
+        "docs/internals/stretches.md",
         "| cue | meaning |",
         Stream.of(Cue.Kind.values()).map(kind -> row(kind.text("N"), kind.help() + ".")));
   }
