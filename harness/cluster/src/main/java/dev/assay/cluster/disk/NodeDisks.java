@@ -249,6 +249,8 @@ public final class NodeDisks implements AutoCloseable {
         return works;
       }
       Map<String, Long> counts = Objects.requireNonNullElse(before.remove(action.id()), Map.of());
+      // Allow starts first: another fault may kill the process and must start the next.
+      action.nodes().forEach(name -> processes.allow(name, action.id()));
       boolean restarts = !Boolean.FALSE.equals(action.parameters().get("restart"));
       List<String> told =
           action.nodes().stream()
@@ -256,8 +258,7 @@ public final class NodeDisks implements AutoCloseable {
                   (restarts && disk(node).troubles().refusals() > counts.getOrDefault(node, 0L))
                       || processes.node(node).running().isEmpty())
               .toList();
-      // Allow starts first: another fault may kill the new process and must start the next.
-      action.nodes().forEach(name -> processes.allow(name, action.id()));
+
       Evidence again = processes.replace(action.on(told));
       action.nodes().forEach(name -> processes.node(name).endExcuse(action.id()));
       return new Evidence(

@@ -371,14 +371,15 @@ public final class NodeFaults implements FaultFamily {
       Set<Integer> others = holders(node.name(), action.id());
       if (!faults(killed, node.name()).remove(action.id())) {
         seen.add(node.name() + " needs no restart: this fault did not kill it");
-      } else if (!others.isEmpty()) {
-        seen.add(node.name() + " stays down due to other faults, with ids " + others);
       } else {
         try {
+          // Also if another fault holds it: that one's heal replaces only a process that is gone.
           if (!ended(node)) {
             throw new IOException("its previous process has not exited");
           }
-          if (node.running().isEmpty()) {
+          if (!others.isEmpty()) {
+            seen.add(node.name() + " stays down due to other faults, with ids " + others);
+          } else if (node.running().isEmpty()) {
             faults(paused, node.name()).clear();
             started.put(node, begin(node));
           }

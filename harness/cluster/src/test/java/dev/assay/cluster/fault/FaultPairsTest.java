@@ -99,6 +99,14 @@ class FaultPairsTest {
   }
 
   @Test
+  void aProcessThatExitsLateAfterAStopDuringADiskFaultIsReplaced()
+      throws IOException, InterruptedException {
+    try (Meeting meeting = new Meeting(folder, new SplittableRandom(1))) {
+      assertThat(meeting.exitsLateAfterAStop()).isEmpty();
+    }
+  }
+
+  @Test
   @Tag("runs")
   @Tag("slow")
   void anyTwoFaultsOnOneNodeHealCompletely() throws InterruptedException, ExecutionException {

@@ -190,8 +190,17 @@ final class Meeting implements AutoCloseable {
     Pause.millis(dice.nextInt(300));
     CompletableFuture<Evidence> ended = end(sameOrder ? a : b);
     List<String> wrong = new ArrayList<>();
+    List<Integer> joining = List.of();
     if (dice.nextBoolean()) {
-      ended.join();
+      FaultAction healed = sameOrder ? a : b;
+      boolean proven = ended.join().proven();
+      // A member that the other fault keeps down cannot join yet, and may still exit for that
+      // reason.
+      if (!proven
+          && healed.kind() == ActionKind.MEMBERSHIP
+          && !processes.holders(NODE, healed.id()).isEmpty()) {
+        joining = List.of(healed.id());
+      }
       FaultAction left = sameOrder ? b : a;
       if ((sameOrder ? second : begun).join().proven() && !lasts(left.kind())) {
         wrong.add(left.kind() + " was ended by the healing of " + (sameOrder ? one : other));
@@ -200,7 +209,7 @@ final class Meeting implements AutoCloseable {
       Pause.millis(dice.nextInt(150));
     }
     CompletableFuture.allOf(ended, end(sameOrder ? b : a)).join();
-    wrong.addAll(wrong());
+    wrong.addAll(wrong(joining));
     return wrong;
   }
 
@@ -237,7 +246,21 @@ final class Meeting implements AutoCloseable {
     var _ = Objects.requireNonNull(groups.get(NODE)).press(true);
     end(limit).join();
     doomed.signal(ThreadGrip.KILL);
-    return wrong();
+    return wrong(List.of());
+  }
+
+  /** A node gets SIGTERM under a disk fault, and exits only after both faults are healed. */
+  List<String> exitsLateAfterAStop() throws IOException, InterruptedException {
+    FaultAction disk = action(1, ActionKind.DISK_READONLY);
+    FaultAction stop = action(2, ActionKind.STOP);
+    FaultAction pause = action(3, ActionKind.PAUSE);
+    begin(pause).join();
+    begin(disk).join();
+    begin(stop).join();
+    end(stop).join();
+    end(disk).join();
+    end(pause).join();
+    return wrong(List.of());
   }
 
   /** Ends of servers that no fault is to blame for. */
@@ -257,12 +280,13 @@ final class Meeting implements AutoCloseable {
     };
   }
 
-  private List<String> wrong() throws IOException, InterruptedException {
+  private List<String> wrong(List<Integer> excusing) throws IOException, InterruptedException {
     List<String> wrong = new ArrayList<>();
     if (!answers()) {
       wrong.add("it does not answer");
     }
-    if (!node().excuses().isEmpty() || !processes.holders(NODE, -1).isEmpty()) {
+    if (!node().excuses().toString().equals(excusing.toString())
+        || !processes.holders(NODE, -1).isEmpty()) {
       wrong.add("held by " + processes.holders(NODE, -1) + ", excused by " + node().excuses());
     }
     for (String name : nodes.keySet()) {
