@@ -241,7 +241,7 @@ public final class NodeDisk implements AutoCloseable {
       } else {
         putBack(mount);
       }
-    } catch (IOException | TimeoutException e) {
+    } catch (IOException e) {
       LOG.warn(
           "cannot move the node's data from {} back to {}: {}",
           mount.resolveSibling(BACKING),
@@ -275,8 +275,15 @@ public final class NodeDisk implements AutoCloseable {
     }
 
     @Override
-    public void close() throws TimeoutException {
-      fuse.close();
+    public void close() {
+      try {
+        fuse.close();
+      } catch (TimeoutException _) {
+        // A mount namespace that was created meanwhile has a copy of the mount, which keeps the
+        // file system alive. Deleting the mount point ends that copy, or fails if the disk is still
+        // mounted here.
+        LOG.debug("{} is still mounted in another namespace", mount);
+      }
     }
   }
 
@@ -341,6 +348,6 @@ public final class NodeDisk implements AutoCloseable {
     /** The file size as the node sees it. */
     long size(String name) throws IOException;
 
-    void close() throws TimeoutException;
+    void close();
   }
 }
