@@ -54,7 +54,8 @@ final class StateRecorder implements ClusterView.Listener {
     Map<String, Object> value = NodeState.toValue(status.leads(), values);
     boolean same = before != null && before.nanos > died && before.value.equals(value);
     // A node counts as a leader only after its second answer.
-    if (!values.isEmpty() && (!same || (status.leads() && !before.repeated))) {
+    boolean confirms = status.leads() && before != null && !before.repeated;
+    if (!values.isEmpty() && (!same || confirms)) {
       events++;
       latest.put(node, new Recorded(value, view.driver().now(), same));
       journal.event(new Actor.Node(node), Events.STATE, value);
