@@ -5,6 +5,9 @@
  *
  * <p>The engine executes and checks runs as for {@code assay run}. This package only maps
  * attributes to requests, and verdicts to test outcomes.
+ *
+ * <p>A run is replayed by rerunning its test, because the command line cannot refer to the test's
+ * server class.
  */
 @NullMarked
 package dev.assay.junit;

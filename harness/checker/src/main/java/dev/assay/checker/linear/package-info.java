@@ -51,6 +51,17 @@
  * <p><b>Views.</b> A model's {@linkplain dev.assay.checker.model.Model#views views}, such as one
  * znode seen as a register, are checked before the search. An impossible view is a violation and
  * supplies the counterexample; if all views have a legal order, nothing follows.
+ *
+ * <p><b>Histories that need no search.</b> {@code UniqueSet} sorts a set's reads by their size, and
+ * checks that order against real time. {@code UniqueQueue} looks for an element that was never
+ * enqueued, is dequeued twice or is overtaken, and for a dequeue that wrongly finds the queue
+ * empty. {@code UniqueCounter} derives from each read how many equal adds precede it. {@code
+ * UniqueWrites} computes a time interval for each value of a register that is written once, and
+ * looks for intervals that conflict. {@code Hinted} comes after {@code UniqueSet} and before the
+ * others.
+ *
+ * <p><b>Rounds.</b> Keys are searched in rounds, each with eight times the previous round's limit
+ * on states, so that a hard key does not delay the others.
  */
 @NullMarked
 package dev.assay.checker.linear;

@@ -10,6 +10,11 @@
  * fault is unproven if the node has created no file on the disk, since the server may keep its data
  * elsewhere. If a harness is killed, the reaper unmounts the disk and moves the data to the mount
  * point.
+ *
+ * <p>{@code DiskPlayback} feeds a journal to the model, which yields a {@code DiskImage}. A run on
+ * a crash state starts its disks from such images. A schedule can block or fail one call, such as
+ * {@code rename:epoch.tmp} ({@code NamedCalls}). On virtual time, {@code DirectDisk} feeds the
+ * intercepted file calls to the same {@code FaultyDisk} that FUSE calls.
  */
 @NullMarked
 package dev.assay.cluster.disk;

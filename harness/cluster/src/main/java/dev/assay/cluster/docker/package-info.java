@@ -20,6 +20,9 @@
  *
  * <p>The image also holds an AOT cache from a training run (JEP 514): three nodes that start
  * together on two cores serve after 0.7 s.
+ *
+ * <p>Assay's own containers use Testcontainers only to find the engine, because its helpers pull
+ * images and cache ports that change on restart.
  */
 @NullMarked
 package dev.assay.cluster.docker;
