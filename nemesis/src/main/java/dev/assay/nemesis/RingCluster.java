@@ -176,6 +176,11 @@ public final class RingCluster implements Cluster {
   }
 
   @Override
+  public void finishAssertions() {
+    cluster.finishAssertions();
+  }
+
+  @Override
   public boolean runs(String node) {
     return cluster.runs(node);
   }

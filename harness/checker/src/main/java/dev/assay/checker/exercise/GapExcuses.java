@@ -60,8 +60,8 @@ public final class GapExcuses {
         .toList();
   }
 
-  /** The violation, or an unknown result if a gap could explain this exit. */
-  Guarantee exit(Guarantee violated, Entry death) {
+  /** The violation, or an unknown result if a gap could explain this exit or failed assertion. */
+  public Guarantee exit(Guarantee violated, Entry death) {
     return excused(violated, ofExit(death));
   }
 

@@ -5,6 +5,7 @@ import static dev.assay.checker.linear.OrderChecker.linearizable;
 import dev.assay.checker.Checker;
 import dev.assay.checker.access.AccessChecker;
 import dev.assay.checker.append.AppendChecker;
+import dev.assay.checker.assertion.AssertionChecker;
 import dev.assay.checker.bank.BankChecker;
 import dev.assay.checker.barrier.BarrierChecker;
 import dev.assay.checker.config.ConfigChecker;
@@ -162,6 +163,7 @@ public final class CheckRegistry {
     List<Checker> ofRun =
         List.of(
             new InvariantChecker(),
+            new AssertionChecker(),
             new NodeDeathChecker(),
             new RecoveryChecker(),
             new ProgressChecker(),

@@ -29,7 +29,7 @@ public final class Judge {
    */
   public static boolean isSpecific(String guarantee) {
     return guarantee.matches(
-        "failed-writes|watch-(range|ordered|gapless|atomic|resumable|progress)");
+        "assertions|failed-writes|watch-(range|ordered|gapless|atomic|resumable|progress)");
   }
 
   private Judge() {}

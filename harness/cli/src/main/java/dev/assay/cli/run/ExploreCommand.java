@@ -261,6 +261,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         .ifPresent(real -> lines.add("on real time: " + real.text()));
     lines.forEach(line -> text().println(indent + TerminalText.line(line)));
     text().println(indent + "again: " + finding.again());
+    if (finding.waiver().isEmpty()) {
+      Waivers.lineFor(finding.name()).ifPresent(line -> text().println(indent + "waive: " + line));
+    }
   }
 
   private void print(SearchSummary table, Path page) {
@@ -280,6 +283,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     }
     if (table.findings().isEmpty()) {
       table.reachedLines().forEach(line -> text.println(TerminalText.line(line)));
+    } else if (!table.assertionLines().isEmpty()) {
+      text.println();
+      table.assertionLines().forEach(line -> text.println(TerminalText.line(line)));
     }
     table.notes().forEach(text::println);
     text.printf("%nreport: %s%nagain:  %s%n", page, table.command());

@@ -1,6 +1,7 @@
 package dev.assay.cli.run;
 
 import dev.assay.checker.history.Events;
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
@@ -13,7 +14,10 @@ import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.shrink.ArchivedFinding;
+import dev.assay.lab.suite.Waivers;
+import dev.assay.report.text.TerminalText;
 import dev.assay.testbed.RingRuns;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -74,7 +78,11 @@ public final class RunCommand extends Subcommand.WithNodeData {
   @Option(names = "--stop-early")
   private boolean stopEarly;
 
+  @Option(names = "--waivers")
+  private @Nullable Path waiverFile;
+
   private boolean differs;
+  private boolean wasWaived;
 
   @Override
   public Integer call() throws Exception {
@@ -86,7 +94,7 @@ public final class RunCommand extends Subcommand.WithNodeData {
     archive.announce();
     replay = finding.files().folder();
     int code = run();
-    return code == ExitCode.INVALID || stopAt != null
+    return code == ExitCode.INVALID || stopAt != null || wasWaived
         ? code
         : archive.searchNearby(differs, out, json, text());
   }
@@ -106,12 +114,19 @@ public final class RunCommand extends Subcommand.WithNodeData {
     List<Integer> codes = new ArrayList<>();
     List<TestDefinition> all = tests().stream().map(this::stopping).toList();
     all.forEach(this::requireStoppable);
+    Waivers waivers =
+        waiverFile == null
+            ? Waivers.NONE
+            : Waivers.read(
+                waiverFile, WorkloadCatalog.of(all.getFirst().spec().own().plugin()).names());
+    waivers.expiredNotes(waiverFile).forEach(System.err::println);
     for (TestDefinition test : all) {
       RunResult checked = test.run(out, new TerminalListener(dataLimit(), keep, stopEarly));
       refreshIndex(out);
       VerdictText.print(checked, json);
       new GitHubActions(System.getenv()).summarize(Files.readString(checked.files().summary()));
-      codes.add(ExitCode.of(checked.judgement().verdict()));
+      codes.add(
+          ExitCode.of(waived(checked, waivers) ? Verdict.VALID : checked.judgement().verdict()));
       differs |=
           checked.judgement().guarantees().stream()
               .anyMatch(it -> it.name().equals(Events.REPEATS));
@@ -120,6 +135,21 @@ public final class RunCommand extends Subcommand.WithNodeData {
       }
     }
     return ExitCode.gravest(codes);
+  }
+
+  /** Prints the waivers that cover a run, or else those that its failed assertions would need. */
+  private boolean waived(RunResult checked, Waivers waivers) {
+    List<Waivers.Waiver> covering = waivers.covering(checked.spec(), checked.judgement());
+    covering.forEach(each ->
+        text()
+            .println(
+                TerminalText.line(
+                    "  waived: %s (until %s)".formatted(each.reason(), each.until()))));
+    waivers
+        .linesFor(checked.spec(), checked.judgement())
+        .forEach(line -> text().println("  waive:  " + line));
+    wasWaived |= !covering.isEmpty();
+    return !covering.isEmpty() && !checked.healFailed();
   }
 
   private void requireStoppable(TestDefinition test) {

@@ -226,7 +226,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     text.println();
     summary.runs().stream()
         .filter(run -> run.status() != Status.NOT_RUN)
-        .forEach(run -> print(run, text));
+        .forEach(run -> print(run, summary.waivers(), text));
     summary.notRunLines().forEach(text::println);
     gitHub.annotations(table).forEach(text::println);
     String reason = TerminalText.line(summary.reason());
@@ -242,7 +242,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
         .formatted(SuiteRun.word(run.status(), " "), run.planned().spec().workload(), faults);
   }
 
-  private static void print(SuiteRun run, PrintStream text) {
+  private static void print(SuiteRun run, Waivers waivers, PrintStream text) {
     text.println(title(run));
     if (run.status() != Status.VALID) {
       text.println("         why:   " + TerminalText.line(run.why()));
@@ -250,6 +250,9 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
       if (checked != null) {
         text.printf(
             "         run:   %s%n         again: %s%n", checked.files().folder(), run.again());
+        waivers
+            .linesFor(checked.spec(), checked.judgement())
+            .forEach(line -> text.println("         waive: " + line));
       }
     }
   }

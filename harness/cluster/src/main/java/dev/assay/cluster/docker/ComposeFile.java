@@ -1,6 +1,7 @@
 package dev.assay.cluster.docker;
 
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.assertion.AssertionFile;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.Arguments;
@@ -9,6 +10,7 @@ import dev.assay.core.system.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A Compose file, as Docker Compose resolves it from {@code files}. Each run starts a {@link
@@ -28,6 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 public record ComposeFile(List<String> compose, List<Path> files, JsonNode project) {
   private static final String NODE_LABEL = "assay.node";
   private static final String PORT_LABEL = "assay.port";
+  private static final String ASSERTIONS = "/assay-assertions";
   private static final JsonMapper JSON = new JsonMapper();
   private static final Duration BUILD_LIMIT = Duration.ofHours(1);
 
@@ -121,10 +125,11 @@ public record ComposeFile(List<String> compose, List<Path> files, JsonNode proje
 
   /** The number of containers that are nodes. */
   public int nodes() {
-    return nodeServices().stream()
-        .map(this::service)
-        .mapToInt(each -> each.path("deploy").path("replicas").asInt(each.path("scale").asInt(1)))
-        .sum();
+    return nodeServices().stream().map(this::service).mapToInt(ComposeFile::replicas).sum();
+  }
+
+  private static int replicas(JsonNode service) {
+    return service.path("deploy").path("replicas").asInt(service.path("scale").asInt(1));
   }
 
   /**
@@ -189,6 +194,7 @@ public record ComposeFile(List<String> compose, List<Path> files, JsonNode proje
         new PrivateMounts(
                 copy.json(), new VolumeCopies(engine, name, labels, runFolder, notes), notes)
             .redirect();
+        shareAssertions(copy.json(), runFolder);
         notes.accept(
             "starting a private copy of %s, with clients on port %d"
                 .formatted(
@@ -200,6 +206,30 @@ public record ComposeFile(List<String> compose, List<Path> files, JsonNode proje
       }
     }
     return DockerCluster.borrow(topology, new UsersContainers(ids, port), runFolder, down);
+  }
+
+  /** Mounts a folder for each node's assertions. The replicas of a service would share one. */
+  void shareAssertions(ObjectNode copy, Path runFolder) throws IOException {
+    int nodes = 0;
+    for (String name : nodeServices()) {
+      int replicas = replicas(service(name));
+      nodes += replicas;
+      ObjectNode service = copy.withObjectProperty("services").withObjectProperty(name);
+      if (replicas != 1 || service.path("environment").has(AssertionFile.VARIABLE)) {
+        continue;
+      }
+      Path folder =
+          runFolder.toAbsolutePath().resolve("nodes", "n" + nodes, ContainerNode.SHARED_FOLDER);
+      Files.setPosixFilePermissions(
+          Files.createDirectories(folder), PosixFilePermissions.fromString("rwxr-xr-x"));
+      service
+          .withObjectProperty("environment")
+          .put(AssertionFile.VARIABLE, ASSERTIONS + "/" + AssertionFile.NAME);
+      ObjectNode mount = service.withArrayProperty("volumes").addObject().put("type", "bind");
+      mount.put("source", folder.toString().replace("$", "$$")).put("target", ASSERTIONS);
+      // An engine on another machine lacks the folder.
+      mount.putObject("bind").put("create_host_path", true);
+    }
   }
 
   /**

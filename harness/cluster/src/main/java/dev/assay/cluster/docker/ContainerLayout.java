@@ -12,6 +12,7 @@ import com.github.dockerjava.api.model.Ports.Binding;
 import com.github.dockerjava.api.model.Volume;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.Ports;
+import dev.assay.cluster.assertion.AssertionFile;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.node.NodeDevices;
 import dev.assay.cluster.node.NodeUser;
@@ -111,7 +112,8 @@ record ContainerLayout(
         Files.getAttribute(plan.folder(), "unix:uid")
             + ":"
             + Files.getAttribute(plan.folder(), "unix:gid");
-    Map<String, String> environment = new TreeMap<>(command.environment());
+    Map<String, String> environment =
+        AssertionFile.environment(plan.folder(), command.environment());
     environment.putAll(devices.clocks().environment(plan.name(), command.words()));
     ExposedPort inside = ExposedPort.tcp(plan.clientPort());
     HostConfig host =

@@ -5,6 +5,7 @@ import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.WaitResponse;
 import dev.assay.cluster.Ports;
+import dev.assay.cluster.assertion.AssertionFile;
 import dev.assay.cluster.fault.Excuses;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.KernelText;
@@ -37,6 +38,9 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   private static final Logger LOG = LoggerFactory.getLogger(ContainerNode.class);
   private static final long ATTACH_SECONDS = 30;
 
+  /** The only part of a node's folder that a container of a Compose project sees. */
+  static final String SHARED_FOLDER = "assertions";
+
   private final ContainerEngine engine;
   private final ServerDefinition server;
   private final NodePlan plan;
@@ -49,6 +53,8 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   private final Recipe recipe;
   private final Consumer<NodeEvent> events;
   private final Excuses excuses = new Excuses();
+  private final AssertionFile assertions;
+  private final boolean sharesFolder;
   private volatile @Nullable String container;
 
   /** Volatile because it is read under other locks and must not wait for a start. */
@@ -97,6 +103,9 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     this.ports = ports;
     this.recipe = recipe;
     this.events = events;
+    Path shared = plan.folder().resolve(SHARED_FOLDER);
+    this.sharesFolder = Files.isDirectory(shared);
+    this.assertions = new AssertionFile(plan.name(), sharesFolder ? shared : plan.folder(), events);
   }
 
   @Override
@@ -127,6 +136,11 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
   @Override
   public NodePlan statusPlan() {
     return plan.withClientPort(published);
+  }
+
+  @Override
+  public Optional<AssertionFile> assertions() {
+    return Optional.of(assertions);
   }
 
   @Override
@@ -192,6 +206,10 @@ final class ContainerNode implements FaultyNode, NetworkedNode {
     }
     if (running().isPresent()) {
       throw new IllegalStateException(name() + " is already running");
+    }
+    assertions.starting();
+    if (sharesFolder) {
+      assertions.createForAnyUser();
     }
     String id = container == null ? recipe.make(version, published) : container;
     container = id;

@@ -1,5 +1,6 @@
 package dev.assay.cluster.fault;
 
+import dev.assay.cluster.assertion.AssertionFile;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.core.run.RunFiles;
@@ -55,6 +56,11 @@ public interface FaultyNode {
   /** The file that holds its output. */
   default Path log() {
     return statusPlan().folder().resolve("server.log");
+  }
+
+  /** The file of its assertions, if that is on this machine. */
+  default Optional<AssertionFile> assertions() {
+    return Optional.empty();
   }
 
   /** Whether it has a process. The driver asks, so this must not wait for a start to finish. */

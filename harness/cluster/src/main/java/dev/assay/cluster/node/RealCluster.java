@@ -1,6 +1,8 @@
 package dev.assay.cluster.node;
 
 import dev.assay.checker.history.Events;
+import dev.assay.cluster.assertion.AssertionFile;
+import dev.assay.cluster.assertion.AssertionPoller;
 import dev.assay.cluster.bounds.BoundsWatch;
 import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.fault.FaultDispatcher;
@@ -35,6 +37,7 @@ public abstract class RealCluster implements Cluster {
   private final @Nullable LinkProxy proxy;
   private volatile Consumer<NodeEvent> listener = _ -> {};
   private volatile @Nullable BoundsWatch bounds;
+  private volatile @Nullable AssertionPoller poller;
   private @Nullable MaintenanceActions maintenance;
 
   /** Without a proxy, a subclass must override {@link #address}. */
@@ -68,6 +71,19 @@ public abstract class RealCluster implements Cluster {
     stopWatching();
     List<WatchedNode> watched = watched();
     bounds = watched.isEmpty() ? null : BoundsWatch.start(watched, events);
+    List<AssertionFile> files = assertionFiles();
+    // Virtual time watches no node, and reads at each write.
+    poller = watched.isEmpty() || files.isEmpty() ? null : new AssertionPoller(files);
+  }
+
+  /** The nodes' files of assertions that are on this machine. */
+  protected List<AssertionFile> assertionFiles() {
+    return List.of();
+  }
+
+  @Override
+  public void finishAssertions() {
+    assertionFiles().forEach(AssertionFile::finish);
   }
 
   /** Passes a node event to the listener. An exit that a bound has caused follows the overrun. */
@@ -89,6 +105,7 @@ public abstract class RealCluster implements Cluster {
   }
 
   protected final void stopWatching() {
+    Optional.ofNullable(poller).ifPresent(AssertionPoller::close);
     Optional.ofNullable(bounds).ifPresent(BoundsWatch::close);
   }
 

@@ -1,7 +1,9 @@
 package dev.assay.cluster.node;
 
+import dev.assay.checker.history.Events;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.Parallel;
+import dev.assay.cluster.assertion.AssertionFile;
 import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisks;
@@ -135,6 +137,20 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
         .map(node ->
             new WatchedNode(node.name(), Bounds.of(node.server()), addresses(node), local(node)))
         .toList();
+  }
+
+  @Override
+  protected final List<AssertionFile> assertionFiles() {
+    return nodes.values().stream().flatMap(node -> node.assertions().stream()).toList();
+  }
+
+  /** A node's last assertions precede its exit. */
+  @Override
+  protected void tell(NodeEvent event) {
+    if (event.kind().equals(Events.DIED)) {
+      node(event.node()).assertions().ifPresent(AssertionFile::read);
+    }
+    super.tell(event);
   }
 
   private Set<String> addresses(N node) {

@@ -2,6 +2,7 @@ package dev.assay.cluster.process;
 
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.assertion.AssertionFile;
 import dev.assay.cluster.fault.Excuses;
 import dev.assay.cluster.fault.FaultyNode;
 import dev.assay.cluster.linux.ProcessState;
@@ -62,6 +63,7 @@ final class NodeProcess implements FaultyNode {
   private final RunRecord run;
   private final Consumer<NodeEvent> events;
   private final Excuses excuses = new Excuses();
+  private final AssertionFile assertions;
   private final MarkedProcesses processes;
   private volatile @Nullable ServerLifetime life;
   private boolean retired;
@@ -88,6 +90,7 @@ final class NodeProcess implements FaultyNode {
     this.placement = placement;
     this.run = run;
     this.events = events;
+    this.assertions = new AssertionFile(plan.name(), plan.folder(), events);
     this.processes = MarkedProcesses.ofThisHarness(marks());
   }
 
@@ -121,6 +124,11 @@ final class NodeProcess implements FaultyNode {
     List<ProcessState> own = processes();
     return own.stream().allMatch(each -> Files.isReadable(Path.of("/proc/" + each.pid() + "/fd")))
         && SocketTable.listeners(OptionalLong.of(namespace), port, own).isEmpty();
+  }
+
+  @Override
+  public Optional<AssertionFile> assertions() {
+    return Optional.of(assertions);
   }
 
   @Override
@@ -185,6 +193,7 @@ final class NodeProcess implements FaultyNode {
       // Its watcher may not have looked yet, and the history must have the exit first.
       died(previous);
     }
+    assertions.starting();
     SystemUnderTest.Command command =
         devices.configure(name(), () -> server().launcher().command(version));
     Process process = launch(command);
@@ -221,7 +230,7 @@ final class NodeProcess implements FaultyNode {
     if (!server().launcher().inheritsEnvironment()) {
       CleanEnvironment.clean(builder.environment());
     }
-    builder.environment().putAll(command.environment());
+    builder.environment().putAll(AssertionFile.environment(plan.folder(), command.environment()));
     builder.environment().putAll(late ? Map.of() : environment);
     builder.environment().put(RunRecord.MARK_VARIABLE, run.mark());
     builder.environment().put(NODE_VARIABLE, name());

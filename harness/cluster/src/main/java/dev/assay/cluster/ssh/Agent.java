@@ -226,6 +226,12 @@ final class Agent implements AgentCalls {
   }
 
   @Override
+  public void finishAssertions() throws IOException, InterruptedException {
+    hosted().cluster().finishAssertions();
+    hosted().reporter().flush();
+  }
+
+  @Override
   public Evidence inject(FaultAction action) throws IOException, InterruptedException {
     return await(done -> hosted().cluster().inject(action, done));
   }

@@ -71,6 +71,9 @@ interface AgentCalls {
   /** See {@code Life#served}. */
   void served() throws IOException, InterruptedException;
 
+  /** See {@code Cluster#finishAssertions}. */
+  void finishAssertions() throws IOException, InterruptedException;
+
   Evidence inject(FaultAction action) throws IOException, InterruptedException;
 
   Evidence heal(FaultAction action) throws IOException, InterruptedException;

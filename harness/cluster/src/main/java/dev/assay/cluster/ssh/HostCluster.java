@@ -32,6 +32,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +47,7 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   private static final Logger LOG = LoggerFactory.getLogger(HostCluster.class);
 
   private static final int USUAL_SSH_PORT = 22;
+  private static final long ASSERTIONS_SECONDS = 4;
 
   private final Map<String, Tunnel> tunnels;
   private final NodeNetworks network;
@@ -259,6 +264,24 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   @Override
   public void skipShutdown() {
     kill = true;
+  }
+
+  /** A host that has failed must not hold up the driver. */
+  @Override
+  public void finishAssertions() {
+    FutureTask<Boolean> all =
+        new FutureTask<>(() -> {
+          Parallel.each(nodes.values(), node -> node.host.agent.finishAssertions());
+          return true;
+        });
+    Thread.ofPlatform().name("assertions").daemon().start(all);
+    try {
+      var _ = all.get(ASSERTIONS_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.warn("cannot read the last assertions of the hosts: {}", e.toString());
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   @Override

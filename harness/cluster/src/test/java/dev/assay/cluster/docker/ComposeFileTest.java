@@ -3,6 +3,8 @@ package dev.assay.cluster.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.cluster.assertion.AssertionFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,6 +39,15 @@ final class ComposeFileTest {
 
   private static ComposeFile of(String json) {
     return new ComposeFile(List.of(), List.of(), new JsonMapper().readTree(json));
+  }
+
+  @Test
+  void onlyANodeWithItsOwnServiceGetsAFolderForAssertions(@TempDir Path run) throws IOException {
+    PrivateProject copy = copy(of(PROJECT));
+    of(PROJECT).shareAssertions(copy.json(), run);
+    assertThat(copy.json().at("/services/a/volumes/0/source").asString())
+        .isEqualTo(run + "/nodes/n1/assertions");
+    assertThat(copy.json().findValues(AssertionFile.VARIABLE)).hasSize(1);
   }
 
   @Test

@@ -43,6 +43,7 @@ public final class CrashRecovery implements Execution {
   private final List<String> nodes;
   private final RunnerTasks turns;
   private final Journal journal;
+  private final ClusterEvents events;
   private final StatusWatch watch;
   private final RecoverySteps steps;
   private final CompletableFuture<RunCompletion> ended = new CompletableFuture<>();
@@ -62,6 +63,7 @@ public final class CrashRecovery implements Execution {
     ClusterView view = new ClusterView(turns, parts.cluster());
     this.watch = new StatusWatch(view, journal);
     StateRecorder.attach(view, journal, ClaimedInvariants.in(before));
+    this.events = new ClusterEvents(parts.cluster(), turns, journal);
     this.steps =
         new RecoverySteps(
             parts.workload(),
@@ -100,7 +102,7 @@ public final class CrashRecovery implements Execution {
 
   private void begin() {
     before.forEach(journal::copy);
-    parts.cluster().listen(event -> turns.post(() -> nodeEvent(event)));
+    events.listen(this::nodeEvent);
     watch.limitTo(List.of());
     watch.spareQueries();
     watch.start();
@@ -239,6 +241,7 @@ public final class CrashRecovery implements Execution {
 
   private void end(String event, RunCompletion how) {
     clients.abandon("the run has ended");
+    events.finish();
     journal.event(event, Map.of("entries", journal.entries()));
     turns.end();
     ended.complete(how);

@@ -64,6 +64,7 @@ public final class Runner implements Execution {
   private final MainPhase main;
   private final RunnerTasks turns;
   private final Journal journal;
+  private final ClusterEvents events;
   private final StatusWatch watch;
 
   private final WorkloadTracker tracker;
@@ -111,6 +112,7 @@ public final class Runner implements Execution {
 
     this.turns = new RunnerTasks(parts.driver(), this::crashed);
     this.journal = new Journal(parts.driver(), this::record);
+    this.events = new ClusterEvents(parts.cluster(), turns, journal);
     this.view = new ClusterView(turns, parts.cluster());
     this.watch = new StatusWatch(view, journal);
     StateRecorder.attach(view, journal, settings.invariants());
@@ -203,7 +205,7 @@ public final class Runner implements Execution {
   private void begin() {
     stage = Stage.STARTING;
     journal.event("run", description());
-    parts.cluster().listen(event -> turns.post(() -> nodeEvent(event)));
+    events.listen(this::nodeEvent);
     main.beforeStart(() -> parts.cluster().start(problem -> turns.post(() -> started(problem))));
     turns.after(settings.startNanos(), () -> tooLate(Stage.STARTING, "launch did not finish"));
   }
@@ -488,6 +490,7 @@ public final class Runner implements Execution {
 
   private void end(RunCompletion end) {
     stage = Stage.OVER;
+    events.finish();
     if (end instanceof RunCompletion.Completed) {
       // A history without this event is truncated, and must not pass for a complete run.
       journal.event("end", Map.of("entries", journal.entries()));

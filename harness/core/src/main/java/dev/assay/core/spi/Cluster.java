@@ -84,6 +84,12 @@ public interface Cluster extends AutoCloseable {
   void listen(Consumer<NodeEvent> listener);
 
   /**
+   * Passes the assertions that the nodes have written so far to the listener, before it returns.
+   * Called once as the run ends, and may block for a few seconds.
+   */
+  default void finishAssertions() {}
+
+  /**
    * Whether the harness started the nodes. It cannot see the processes of an external cluster, so
    * there only client results show whether the nodes serve.
    */

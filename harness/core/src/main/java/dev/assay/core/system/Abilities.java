@@ -107,6 +107,12 @@ public final class Abilities {
     String knownCause(Violation violation);
   }
 
+  /** Has assertions that fail whenever it meets certain faults, as one on I/O errors does. */
+  public interface FaultReports {
+    /** The kinds of fault after which this assertion's failure on that node is no violation. */
+    List<String> kindsReportedBy(String message);
+  }
+
   /** Detects damage to some of its files when it starts. */
   public interface CheckedFiles {
     /** Selects them from all files in a stopped node's {@code data} folder. */

@@ -169,8 +169,9 @@ final class RealStage implements Stage {
         (listener.stopEarly() || repeats) && EarlyStop.workloads().contains(spec.workload());
     HistorySink checked = early ? new EarlyStop(spec.workload(), this::stopEarly) : _ -> {};
     Set<String> reported = new HashSet<>();
+    HistorySink noted = new AssertionNotes(test, sink);
     return entry -> {
-      sink.append(entry);
+      noted.append(entry);
       progress.append(entry);
       checked.append(entry);
       MissedTraffic.in(entry).filter(reported::add).ifPresent(progress::notice);

@@ -181,8 +181,9 @@ final class VirtualStage implements Stage {
 
   @Override
   public HistorySink observing(HistorySink sink) {
+    HistorySink noted = new AssertionNotes(recording.test(), sink);
     return entry -> {
-      sink.append(entry);
+      noted.append(entry);
       progress.append(entry);
       now = entry.time();
     };

@@ -5,6 +5,7 @@ import dev.assay.lab.Shard;
 import dev.assay.lab.explore.finding.Finding;
 import dev.assay.lab.explore.finding.Findings;
 import dev.assay.lab.explore.finding.WaiverCheck;
+import dev.assay.lab.explore.trial.Feedback;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
@@ -104,7 +105,9 @@ final class SearchRecord {
   /** Returns the outcome with only its new feedback. */
   private Outcome remember(Outcome outcome) {
     int known = findings.all().size();
-    Outcome news = outcome.with(scheduler.ended(outcome));
+    Feedback seen = scheduler.ended(outcome);
+    Outcome news =
+        outcome.with(seen.with(seen.trace(), seen.activity().withNewAssertions(activity)));
     if (!news.feedback().states().isEmpty()) {
       files.keepRecording(outcome.folder(), target.place().nodeNames());
     }

@@ -77,7 +77,7 @@ public record Reduction(
   public Optional<Result> shrink(
       RecordedRun run, int attempts, Predicate<Run.Checked> same, Path folder)
       throws IOException, InterruptedException {
-    Wanted wanted = new Wanted(violation(run).name(), same);
+    Wanted wanted = new Wanted(RunFindings.classOf(violation(run)), same);
     if (!isVirtual(run)) {
       RealRuns oracle = new RealRuns(wanted, attempts, out, listener, progress);
       Optional<Result> result = kept(run, reduced(run, oracle, Passes.USUAL, trials), _ -> folder);
@@ -113,7 +113,9 @@ public record Reduction(
             StretchPace.of(history));
     try (ExactRuns runs = new ExactRuns(run.description(), out, listener)) {
       findMoment(
-          new Run.Checked(result, history), new Wanted(violation(run).name(), _ -> true), runs);
+          new Run.Checked(result, history),
+          new Wanted(RunFindings.classOf(violation(run)), _ -> true),
+          runs);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.assay.lab.shrink;
 
+import dev.assay.checker.assertion.AssertionChecker;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.engine.Run;
@@ -11,12 +12,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The violation that a smaller run must have: one of this guarantee, in a run that passes a test.
+ * The violation that a smaller run must have: one of the same guarantee as this class, in a run
+ * that passes a test. Of the server's assertions, it must be the same one.
  */
-record Wanted(String guarantee, Predicate<Run.Checked> same) {
+record Wanted(String violation, Predicate<Run.Checked> same) {
   /** The first violated guarantee of a recorded run. */
   static Wanted of(RecordedRun recorded, Predicate<Run.Checked> same) {
-    return new Wanted(Shrunk.anomaly(recorded).split(": ", 2)[0], same);
+    return new Wanted(Shrunk.anomaly(recorded), same);
   }
 
   /** A generic class such as {@code linearizable: non-linearizable} matches any specific one. */
@@ -26,9 +28,15 @@ record Wanted(String guarantee, Predicate<Run.Checked> same) {
         || (wanted.equals(guarantee + ": non-" + guarantee) && found.startsWith(guarantee + ": "));
   }
 
+  String guarantee() {
+    return violation.split(": ", 2)[0];
+  }
+
   Optional<Guarantee> in(Judgement judgement) {
     return RunFindings.violations(judgement).stream()
-        .filter(it -> it.name().equals(guarantee))
+        .filter(it -> it.name().equals(guarantee()))
+        .filter(it ->
+            !it.name().equals(AssertionChecker.NAME) || RunFindings.classOf(it).equals(violation))
         .findFirst();
   }
 

@@ -1,5 +1,6 @@
 package dev.assay.lab.suite;
 
+import dev.assay.checker.assertion.AssertionChecker;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
@@ -40,9 +41,9 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
 
   /** Reads a file; throws {@link NoInputException} if it is unreadable or malformed. */
   public static Waivers read(Path file, List<String> workloads) {
-    LocalDate today = LocalDate.ofInstant(new Stopwatch().began(), ZoneOffset.UTC);
+
     return NoInputException.unlessRead(
-        file, () -> parse(TextFile.read(file, MOST_BYTES), workloads, today));
+        file, () -> parse(TextFile.read(file, MOST_BYTES), workloads, today()));
   }
 
   /**
@@ -109,6 +110,30 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
     return new IllegalArgumentException("line " + line + ": " + what);
   }
 
+  /**
+   * For the class of a failed assertion, the line that waives it for three months. Empty for other
+   * violations, whose anomalies are short words.
+   */
+  public static Optional<String> lineFor(String violation) {
+    String[] parts = violation.split(": ", 2);
+    return parts.length < 2 || !parts[0].equals(AssertionChecker.NAME)
+        ? Optional.empty()
+        : Optional.of(
+            "* | * | %s | %s | %s | REASON".formatted(parts[0], parts[1], today().plusMonths(3)));
+  }
+
+  /** The lines that would waive a run's failed assertions, as far as no waiver covers them. */
+  public List<String> linesFor(RunSpec spec, Judgement judgement) {
+    return RunFindings.violations(judgement).stream()
+        .filter(each -> find(spec.workload(), spec.system(), each.name(), each.anomaly()).isEmpty())
+        .flatMap(each -> lineFor(RunFindings.classOf(each)).stream())
+        .toList();
+  }
+
+  private static LocalDate today() {
+    return LocalDate.ofInstant(new Stopwatch().began(), ZoneOffset.UTC);
+  }
+
   /** The first live waiver for a violation. */
   public Optional<Waiver> find(String workload, String system, String guarantee, String anomaly) {
     return live.stream()
@@ -126,7 +151,7 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
   }
 
   /** The waivers for a run's violations; empty if any violation is not covered. */
-  List<Waiver> covering(RunSpec spec, Judgement judgement) {
+  public List<Waiver> covering(RunSpec spec, Judgement judgement) {
     List<Waiver> covering = new ArrayList<>();
     for (Guarantee violation : RunFindings.violations(judgement)) {
       String worst = Earliest.worstAnomaly(violation);

@@ -1,5 +1,6 @@
 package dev.assay.report.cause;
 
+import dev.assay.checker.assertion.Assertion;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -120,6 +121,11 @@ final class Rows {
       case Events.NOT_SERVING -> "still not serving: " + Wording.value(event.value());
       case Events.CRASH -> "crash: " + Wording.value(Events.fields(event).get("text"));
       case Overrun.EVENT -> detail;
+      case Assertion.EVENT ->
+          Assertion.of(event)
+              .filter(Assertion::failed)
+              .map(it -> Wording.cut((it.failure() + " " + it.details()).strip(), LONGEST_LINE))
+              .orElse("");
       default -> "";
     };
   }

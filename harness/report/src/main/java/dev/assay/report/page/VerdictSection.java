@@ -51,10 +51,10 @@ record VerdictSection(PageModel model) {
 
   /** Explains each violated guarantee, since its name alone may mean little to the reader. */
   private void guarantees(Html html) {
-    for (Guarantee guarantee : model.input().broken()) {
-      String words = meaning(guarantee.name());
+    for (String name : model.input().broken().stream().map(Guarantee::name).distinct().toList()) {
+      String words = meaning(name);
       if (!words.isEmpty()) {
-        html.open("p", "class", "promise").leaf("b", "Guarantee “" + guarantee.name() + "”:");
+        html.open("p", "class", "promise").leaf("b", "Guarantee “" + name + "”:");
         html.text(" " + words + ".").close();
       }
     }
@@ -76,18 +76,16 @@ record VerdictSection(PageModel model) {
     if (broken.isEmpty()) {
       return "a guarantee is violated";
     }
-    String names =
-        broken.stream()
-            .map(guarantee -> "“" + guarantee.name() + "”")
-            .collect(Collectors.joining(", "));
+    List<String> names =
+        broken.stream().map(guarantee -> "“" + guarantee.name() + "”").distinct().toList();
     String anomalies =
         broken.stream()
             .map(Guarantee::anomaly)
             .filter(anomaly -> !anomaly.isEmpty())
             .distinct()
             .collect(Collectors.joining(", "));
-    return names
-        + (broken.size() == 1 ? " is violated" : " are violated")
+    return String.join(", ", names)
+        + (names.size() == 1 ? " is violated" : " are violated")
         + (anomalies.isEmpty() ? "" : " (" + anomalies + ")");
   }
 
@@ -199,6 +197,7 @@ record VerdictSection(PageModel model) {
   private static String meaningInEveryRun(String guarantee) {
     return switch (guarantee) {
       case "invariants" -> "the values that the nodes report obey the rules that the server claims";
+      case "assertions" -> "no assertion in the server's own code fails";
       case "survives" -> "no node exits unless a fault causes it";
       case "recovers" -> "the system serves again soon after all faults are healed";
       case "progress" -> "a healthy majority keeps serving";

@@ -1,5 +1,7 @@
 package dev.assay.report.suite;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.assay.checker.assertion.Assertion;
 import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.fault.ActionNames;
@@ -14,8 +16,10 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +34,7 @@ import java.util.stream.Stream;
  * @param proven the number of faults that a probe showed to be in effect, by kind
  * @param unproven the number of the other faults, by kind
  * @param clusterSizes the distinct numbers of nodes, in ascending order
+ * @param assertions whether each coverage assertion of the server was reached, by its message
  */
 public record Activity(
     long elections,
@@ -39,13 +44,42 @@ public record Activity(
     long acknowledged,
     Map<String, Long> proven,
     Map<String, Long> unproven,
-    List<Integer> clusterSizes) {
+    List<Integer> clusterSizes,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> assertions) {
+  private static final int MOST_ASSERTIONS = 20_000;
+
   public static final Activity NONE = new Activity(0, 0, 0, 0, 0, Map.of(), Map.of(), List.of());
 
   public Activity {
     proven = Collections.unmodifiableMap(new TreeMap<>(proven));
     unproven = Collections.unmodifiableMap(new TreeMap<>(unproven));
     clusterSizes = clusterSizes.stream().distinct().sorted().toList();
+    // Older journals lack it.
+    assertions =
+        Collections.unmodifiableMap(
+            new TreeMap<>(Objects.requireNonNullElse(assertions, Map.<String, Boolean>of())));
+  }
+
+  /** The activity of a server without coverage assertions. */
+  public Activity(
+      long elections,
+      long restarts,
+      long snapshotsInstalled,
+      long membershipChanges,
+      long acknowledged,
+      Map<String, Long> proven,
+      Map<String, Long> unproven,
+      List<Integer> clusterSizes) {
+    this(
+        elections,
+        restarts,
+        snapshotsInstalled,
+        membershipChanges,
+        acknowledged,
+        proven,
+        unproven,
+        clusterSizes,
+        Map.of());
   }
 
   /**
@@ -77,7 +111,14 @@ public record Activity(
         history.stream().filter(each -> isAcknowledged(each) && each.index() > crash).count(),
         proven,
         unproven,
-        nodes.isEmpty() ? List.of() : List.of(nodes.size()));
+        nodes.isEmpty() ? List.of() : List.of(nodes.size()),
+        coverage(history));
+  }
+
+  private static Map<String, Boolean> coverage(List<Entry> history) {
+    return Assertion.in(history).stream()
+        .filter(Assertion::isCoverage)
+        .collect(Collectors.toMap(Assertion::message, Assertion::passed, Boolean::logicalOr));
   }
 
   private static boolean isAcknowledged(Entry line) {
@@ -110,7 +151,32 @@ public record Activity(
     return faults;
   }
 
+  /** Without the assertions that add nothing to the {@code known} ones. */
+  public Activity withNewAssertions(Activity known) {
+    Map<String, Boolean> news = new TreeMap<>(assertions);
+    news.entrySet()
+        .removeIf(each ->
+            known.assertions.containsKey(each.getKey())
+                && (known.assertions.get(each.getKey()) || !each.getValue()));
+    return new Activity(
+        elections,
+        restarts,
+        snapshotsInstalled,
+        membershipChanges,
+        acknowledged,
+        proven,
+        unproven,
+        clusterSizes,
+        news);
+  }
+
   public Activity plus(Activity other) {
+    Map<String, Boolean> all = new TreeMap<>(assertions);
+    other.assertions.forEach((message, reached) -> {
+      if (all.size() < MOST_ASSERTIONS || all.containsKey(message)) {
+        all.merge(message, reached, Boolean::logicalOr);
+      }
+    });
     return new Activity(
         elections + other.elections,
         restarts + other.restarts,
@@ -119,7 +185,8 @@ public record Activity(
         acknowledged + other.acknowledged,
         sum(proven, other.proven),
         sum(unproven, other.unproven),
-        Stream.concat(clusterSizes.stream(), other.clusterSizes.stream()).toList());
+        Stream.concat(clusterSizes.stream(), other.clusterSizes.stream()).toList(),
+        all);
   }
 
   private static Map<String, Long> sum(Map<String, Long> some, Map<String, Long> others) {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** What a search has and has not reached, and what the user can change to reach the rest. */
 record ReachedRows(Reached reached, List<Point> points) {
   private static final String MORE_TIME = "Raise --time-budget, or continue with --resume.";
+  private static final int NAMED_ASSERTIONS = 8;
   private static final int LARGE_CLUSTER = 5;
 
   /** How much of something was reached. */
@@ -46,6 +47,7 @@ record ReachedRows(Reached reached, List<Point> points) {
             Stream.of(operations(), elections(), restarts(), snapshots(), memberships()),
             actions(),
             Stream.of(crashPoints()),
+            assertions(),
             clusterSizes(),
             faults())
         .flatMap(rows -> rows)
@@ -54,7 +56,15 @@ record ReachedRows(Reached reached, List<Point> points) {
 
   /** One line for each row, and an indented one for its advice. */
   List<String> lines() {
-    List<Row> rows = all();
+    return lines(all());
+  }
+
+  /** Only the lines on the server's coverage assertions. */
+  List<String> assertionLines() {
+    return lines(assertions().toList());
+  }
+
+  private static List<String> lines(List<Row> rows) {
     int width = rows.stream().mapToInt(row -> row.what.length()).max().orElse(0) + 2;
     List<String> lines = new ArrayList<>();
     for (Row row : rows) {
@@ -169,6 +179,35 @@ record ReachedRows(Reached reached, List<Point> points) {
     Extent extent = hit == points.size() ? Extent.ALL : hit > 0 ? Extent.SOME : Extent.NONE;
     String result = Wording.share(hit, points.size()) + " tested";
     return new Row(what, extent, result, extent == Extent.ALL ? "" : MORE_TIME, List.of());
+  }
+
+  private Stream<Row> assertions() {
+    String advice = "Raise --time-budget, or add the faults and workloads that lead there.";
+    return Stream.concat(
+        assertions("Assertions reached", true, ""),
+        assertions("Assertions not reached", false, advice));
+  }
+
+  /** The result names the first few, and the details name all. */
+  private Stream<Row> assertions(String what, boolean wereReached, String advice) {
+    List<String> messages =
+        activity().assertions().entrySet().stream()
+            .filter(each -> each.getValue() == wereReached)
+            .map(each -> "“" + each.getKey() + "”")
+            .toList();
+    if (messages.isEmpty()) {
+      return Stream.empty();
+    }
+    boolean many = messages.size() > NAMED_ASSERTIONS;
+    String result =
+        "%s of %s: %s%s"
+            .formatted(
+                Wording.count(messages.size()),
+                Wording.count(activity().assertions().size()),
+                messages.stream().limit(NAMED_ASSERTIONS).collect(Collectors.joining(", ")),
+                many ? ", …" : "");
+    Extent extent = wereReached ? Extent.ALL : Extent.NONE;
+    return Stream.of(new Row(what, extent, result, advice, many ? messages : List.of()));
   }
 
   private Stream<Row> clusterSizes() {

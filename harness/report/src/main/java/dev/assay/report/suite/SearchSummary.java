@@ -307,6 +307,11 @@ public record SearchSummary(
     return new ReachedRows(reached, points).lines();
   }
 
+  /** The part of {@link #reachedLines} on the server's coverage assertions. */
+  public List<String> assertionLines() {
+    return new ReachedRows(reached, points).assertionLines();
+  }
+
   public long millis() {
     return trials.isEmpty() ? 0 : trials.getLast().endMillis();
   }

@@ -2,6 +2,7 @@ package dev.assay.report.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.assertion.Assertion;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.run.RunFiles;
@@ -53,6 +54,27 @@ class ActivityTest {
     Map<String, Long> proven = Map.of("kill", 1L, "membership", 1L);
     assertThat(activity())
         .isEqualTo(new Activity(1, 1, 1, 1, 1, proven, Map.of("membership", 1L), List.of(3)));
+  }
+
+  private void sometimes(String message, boolean condition) {
+    lines.event(
+        1,
+        N1,
+        Assertion.EVENT,
+        new Assertion(Assertion.Type.SOMETIMES, message, true, condition, "", "").fields());
+  }
+
+  @Test
+  void anAssertionStaysReachedAndAJournalNeedsOnlyWhatIsNew() {
+    sometimes("early", true);
+    sometimes("late", false);
+    sometimes("never", false);
+    Activity first = activity();
+    sometimes("late", true);
+    Activity news = activity().withNewAssertions(first);
+    assertThat(news.assertions()).isEqualTo(Map.of("late", true));
+    assertThat(news.plus(first).assertions())
+        .isEqualTo(Map.of("early", true, "late", true, "never", false));
   }
 
   @Test

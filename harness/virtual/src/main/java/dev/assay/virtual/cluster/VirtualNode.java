@@ -1,6 +1,7 @@
 package dev.assay.virtual.cluster;
 
 import dev.assay.checker.history.Events;
+import dev.assay.cluster.assertion.AssertionFile;
 import dev.assay.cluster.disk.DirectDisk;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.fault.Excuses;
@@ -32,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +46,7 @@ final class VirtualNode implements FaultyNode {
   private final Shared shared;
   private final @Nullable DirectDisk disk;
   private final Excuses excuses = new Excuses();
+  private final AssertionFile assertions;
   private NodePlan version;
   private @Nullable Hosted life;
 
@@ -66,6 +67,10 @@ final class VirtualNode implements FaultyNode {
 
     this.shared = shared;
     this.version = node.first(shared.planned);
+    this.assertions = new AssertionFile(node.name(), version.folder(), shared.events);
+    String file = RootFolder.NODES + "/" + node.name() + "/" + AssertionFile.NAME;
+    // The real kernel does the write after the emulation has seen it, but within the same task.
+    shared.kernel.files.onModified(file, () -> shared.machine.timeline.post(assertions::read));
   }
 
   /** A server with all its processes. */
@@ -186,6 +191,11 @@ final class VirtualNode implements FaultyNode {
   }
 
   @Override
+  public Optional<AssertionFile> assertions() {
+    return Optional.of(assertions);
+  }
+
+  @Override
   public Excuses excuses() {
     return excuses;
   }
@@ -202,6 +212,7 @@ final class VirtualNode implements FaultyNode {
       // The exit's own task may not have run yet, and the history must have the exit first.
       life.exited();
     }
+    assertions.starting();
     guest.powerOn();
     shared.kernel.trace.starting(guest, data());
     Command command = configure();
@@ -225,7 +236,8 @@ final class VirtualNode implements FaultyNode {
     }
     shared.kernel.files.starting(guest, written);
 
-    Map<String, String> variables = new TreeMap<>(command.environment());
+    Map<String, String> variables =
+        AssertionFile.environment(version.folder(), command.environment());
     variables.put("ASSAY_NODE", name());
     return shared.layout.hosted(command.words(), variables);
   }

@@ -10,8 +10,10 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,7 @@ public final class FileChanges {
   boolean watched;
 
   private final Set<RealFile> open = new LinkedHashSet<>();
+  private final Map<String, Runnable> followed = new TreeMap<>();
   private int lastCookie;
 
   FileChanges(FileTable table) {
@@ -175,10 +178,19 @@ public final class FileChanges {
     file.status.modified = content ? file.status.changed : file.status.modified;
   }
 
+  /** Calls the observer whenever a guest writes this file. It must only take note. */
+  public void onModified(String path, Runnable observer) {
+    followed.put(path, observer);
+  }
+
   /** A guest has written or resized an open file. */
   void modified(Guest guest, RealFile file) {
     touch(guest, file.state, true);
     report(file, Inotify.MODIFY);
+    Runnable observer = followed.get(file.path);
+    if (observer != null) {
+      observer.run();
+    }
   }
 
   RealFile opened(

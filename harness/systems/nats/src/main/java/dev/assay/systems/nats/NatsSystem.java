@@ -89,6 +89,7 @@ public final class NatsSystem extends InstalledSystem {
         server(new Claims(60_000, 30_000))
             .with(Abilities.CheckedFiles.class, NatsSystem::checkedFiles)
             .withActions(new NatsActions(this::security).all())
+            .with(Abilities.FaultReports.class, new NatsAssertions())
             .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(true))
             .with(Abilities.LastingDamage.class, new Abilities.LastingDamage());
     String why =
