@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 
 /**
  * A schedule file: {@code key=value} lines that describe the run, and one line per fault in the
- * syntax of {@link FaultLine}. The format is described in {@code docs/explore.md}.
+ * syntax of {@link FaultLine}. The format is described in {@code docs/schedules.md}.
  */
 public final class FaultSchedule {
   public static final int MOST_BYTES = 1 << 16;
@@ -99,7 +99,7 @@ public final class FaultSchedule {
     FaultSchedule schedule = parse(file.toString(), text(file));
     UsageException.refuse(
         schedule.keys.isEmpty() && schedule.steps.isEmpty(),
-        file + " contains no schedule (see docs/explore.md)");
+        file + " contains no schedule (see docs/schedules.md)");
     return schedule;
   }
 
@@ -254,7 +254,7 @@ public final class FaultSchedule {
     String hint =
         forms.getOrDefault(name, "").startsWith(PlanCodec.ROLE_FORM)
             ? "use leader, f1, n1, ..."
-            : "see docs/explore.md";
+            : "see docs/schedules.md";
     require(!values.isEmpty(), name + " has no value");
     for (String value : values) {
       require(

@@ -58,7 +58,7 @@ class TrialSchedulerTest {
 
   @Test
   void theManualHasTheShares() throws Exception {
-    String manual = Files.readString(Path.of("../../docs/explore.md"));
+    String manual = Files.readString(Path.of("../../docs/internals/search.md"));
     List<Generators.Share> shares =
         new OneLane(Searches.virtual(), new Shard(1, 1)).generators.shares;
     for (Generators.Share each : shares) {
