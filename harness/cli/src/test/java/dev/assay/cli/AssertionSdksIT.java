@@ -7,6 +7,7 @@ import dev.assay.cluster.linux.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,9 @@ final class AssertionSdksIT {
         Program.isThere("go")
             && Files.isDirectory(Path.of(GO_PATH, "src/github.com/antithesishq/antithesis-sdk-go")),
         "it needs go, and golang-github-antithesishq-antithesis-sdk-go-dev in GOPATH");
+    assumeTrue(
+        Program.run("", List.of("go", "version")).matches("(?s).* go1\\.[2-9]\\d.*"),
+        "the SDK needs Go 1.20 or later");
     AssertingServer server = AssertingServer.in(folder, "$ASSAY_HERE/asserting");
     Files.copy(AssertingServer.resource("main.go"), server.here().resolve("main.go"));
     Map<String, String> variables =

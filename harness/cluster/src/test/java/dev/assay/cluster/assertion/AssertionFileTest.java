@@ -89,6 +89,12 @@ final class AssertionFileTest {
   }
 
   @Test
+  void theGoSdksComplaintAboutABuildWithoutCgoIsNoAssertionOfTheServer() {
+    assertThat(SdkLine.parse(always("Go application under test compiled with CGO enabled", false)))
+        .isEmpty();
+  }
+
+  @Test
   void aLineCountsOnceItIsCompleteAndRepeatsAreDropped() throws IOException {
     String failure = always("m", false);
     append(always("m", true).repeat(3) + failure.substring(0, 30));
