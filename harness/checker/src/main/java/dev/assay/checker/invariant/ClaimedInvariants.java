@@ -20,15 +20,18 @@ import java.util.stream.Stream;
  * @param monotonic integers that never fall within one process
  * @param acrossRestarts integers that never fall while the node keeps its data
  * @param sameAt from each position to a digest that is equal wherever the position is
+ * @param builtIn whether Assay makes these claims for every version of a server, so that a value
+ *     which this version does not report leaves the result valid
  */
 public record ClaimedInvariants(
     String oneLeaderPer,
     String whileChanging,
     List<String> monotonic,
     List<String> acrossRestarts,
-    Map<String, String> sameAt) {
+    Map<String, String> sameAt,
+    boolean builtIn) {
   public static final ClaimedInvariants NONE =
-      new ClaimedInvariants("", "", List.of(), List.of(), Map.of());
+      new ClaimedInvariants("", "", List.of(), List.of(), Map.of(), false);
 
   /** The name of the guarantee, and of the field of the {@code run} event that has the claims. */
   public static final String NAME = "invariants";
@@ -38,6 +41,7 @@ public record ClaimedInvariants(
   public static final String ACROSS_RESTARTS = "monotonic-across-restarts";
   public static final String SAME_AT = "same-at";
   private static final String WHILE_CHANGING = "while-changing";
+  private static final String BUILT_IN = "built-in";
 
   public ClaimedInvariants {
     monotonic = List.copyOf(monotonic);
@@ -55,7 +59,8 @@ public record ClaimedInvariants(
         Objects.toString(claims.get(WHILE_CHANGING), ""),
         Events.texts(claims, MONOTONIC),
         Events.texts(claims, ACROSS_RESTARTS),
-        NodeState.texts(claims.get(SAME_AT)));
+        NodeState.texts(claims.get(SAME_AT)),
+        Boolean.TRUE.equals(claims.get(BUILT_IN)));
   }
 
   /** The form that {@link #in} reads. */
@@ -66,7 +71,8 @@ public record ClaimedInvariants(
     value.put(MONOTONIC, monotonic);
     value.put(ACROSS_RESTARTS, acrossRestarts);
     value.put(SAME_AT, sameAt);
-    value.values().removeAll(List.of("", List.of(), Map.of()));
+    value.put(BUILT_IN, builtIn);
+    value.values().removeAll(List.of("", false, List.of(), Map.of()));
     return value;
   }
 

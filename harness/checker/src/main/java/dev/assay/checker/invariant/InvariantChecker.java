@@ -37,7 +37,8 @@ public final class InvariantChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    List<Rule> rules = rules(ClaimedInvariants.in(history), Events.ours(history));
+    ClaimedInvariants claims = ClaimedInvariants.in(history);
+    List<Rule> rules = rules(claims, Events.ours(history));
     if (rules.isEmpty()) {
       return List.of();
     }
@@ -59,7 +60,7 @@ public final class InvariantChecker implements Checker {
         follow(entry, nodes, erasing, rules);
       }
     }
-    return List.of(summary(rules, states, Events.of(history, Events.END).findAny().isPresent()));
+    return List.of(summary(rules, states, claims.builtIn()));
   }
 
   /** The restarts of a cluster that Assay did not start are invisible, and so is a loss of data. */
@@ -96,16 +97,14 @@ public final class InvariantChecker implements Checker {
     }
   }
 
-  private static Guarantee summary(List<Rule> rules, long states, boolean complete) {
+  private static Guarantee summary(List<Rule> rules, long states, boolean builtIn) {
     List<String> missing =
         rules.stream().filter(rule -> rule.readable == 0).map(Rule::needs).distinct().toList();
-    if (!missing.isEmpty()) {
+    if (!missing.isEmpty() && !builtIn) {
       return Guarantee.unknown(
           ClaimedInvariants.NAME,
-          "No serving node reported %s%s."
-              .formatted(
-                  String.join(", or ", missing),
-                  complete ? "; see docs/invariants.md for where the values come from" : ""));
+          "No serving node reported %s; see docs/invariants.md for where the values come from."
+              .formatted(String.join(", or ", missing)));
     }
     List<String> untested =
         rules.stream().filter(rule -> rule.compared == 0).map(Rule::claim).toList();

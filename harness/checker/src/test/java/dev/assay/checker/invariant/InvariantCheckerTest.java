@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 final class InvariantCheckerTest {
   private static final ClaimedInvariants RAFT =
-      new ClaimedInvariants("term", "", List.of("at"), List.of("term"), Map.of("at", "hash"));
+      new ClaimedInvariants(
+          "term", "", List.of("at"), List.of("term"), Map.of("at", "hash"), false);
 
   /** Each line is "n1 leads|follows TERM AT HASH", "n1 dies", "crash", or "KIND begin|end". */
   private static List<Entry> history(ClaimedInvariants claims, boolean ours, List<String> lines) {
@@ -72,7 +73,7 @@ final class InvariantCheckerTest {
 
   @Test
   void aLeaderThatMayStillReportAnOldTermMustMakeProgressInIt() {
-    var claims = new ClaimedInvariants("term", "at", List.of(), List.of(), Map.of());
+    var claims = new ClaimedInvariants("term", "at", List.of(), List.of(), Map.of(), false);
     List<String> lines =
         List.of(
             "n1 leads 2 1 a",
@@ -136,7 +137,10 @@ final class InvariantCheckerTest {
   void aValueThatIsNeverReportedMakesTheResultUnknown() {
     Guarantee result = check("n1 follows x 1 a");
     assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(result.reason()).isEqualTo("No serving node reported term as an integer.");
+    assertThat(result.reason()).startsWith("No serving node reported term as an integer;");
+    var builtIn = new ClaimedInvariants("", "", List.of("term"), List.of(), Map.of(), true);
+    assertThat(check(builtIn, true, List.of("n1 follows x 1 a")).reason())
+        .endsWith("Not tested: term never falls within a process.");
   }
 
   @Test

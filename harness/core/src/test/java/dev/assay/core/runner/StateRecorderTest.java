@@ -23,7 +23,7 @@ final class StateRecorderTest {
     StateRecorder.attach(
         view,
         new Journal(world.driver, world.history::add),
-        new ClaimedInvariants("epoch", "", List.of("epoch"), List.of(), Map.of()));
+        new ClaimedInvariants("epoch", "", List.of("epoch"), List.of(), Map.of(), false));
   }
 
   /** Begins a query, of which the answer takes this long, and lets one millisecond pass. */

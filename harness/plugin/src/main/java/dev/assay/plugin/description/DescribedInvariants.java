@@ -34,7 +34,8 @@ final class DescribedInvariants {
             "",
             all.get(ClaimedInvariants.MONOTONIC).list(DescribedInvariants::name),
             lasting.list(DescribedInvariants::name),
-            sameAt.map(NAME, FORM, DescribedInvariants::name));
+            sameAt.map(NAME, FORM, DescribedInvariants::name),
+            false);
     lasting.require(
         keepsData || claims.acrossRestarts().isEmpty(), "cannot hold with keeps-data: false");
     claims

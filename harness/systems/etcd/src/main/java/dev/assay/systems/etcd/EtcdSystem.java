@@ -354,7 +354,8 @@ public final class EtcdSystem
      * from its snapshot, so nothing holds for leaders or across restarts.
      */
     static final ClaimedInvariants INVARIANTS =
-        new ClaimedInvariants("", "", List.of("term", "commit", "applied"), List.of(), Map.of());
+        new ClaimedInvariants(
+            "", "", List.of("term", "commit", "applied"), List.of(), Map.of(), true);
 
     private MemberStatus() {}
 
