@@ -33,6 +33,7 @@ final class Release {
       run("cp", "-R", "README.md", "CHANGELOG.md", "LICENSE", "docs", home);
       run("cp", ".build/Dockerfile", FLAGS, home);
       run("cp", "-R", "examples/tutorial", Files.createDirectories(home.resolve("examples")));
+      copyRaftExample(home);
       Files.writeString(home.resolve("VERSION"), arguments[0] + "\n");
       copyJars(Path.of("target", "dist"), home);
       pack(stage, name, out.resolve(name + ".tar.gz"));
@@ -54,6 +55,15 @@ final class Release {
       pack(stage, name, out.resolve(name + "-linux-" + machine + ".tar.gz"));
     } finally {
       run("rm", "-rf", stage);
+    }
+  }
+
+  /** Only the sources: the folder may also hold a server that was built there. */
+  private static void copyRaftExample(Path home) throws IOException, InterruptedException {
+    Path example = Path.of("examples", "raft-library");
+    Path copy = Files.createDirectories(home.resolve(example));
+    for (String name : "README.md assay.yaml build client.py go.mod server.go".split(" ", -1)) {
+      run("cp", example.resolve(name), copy);
     }
   }
 

@@ -12,6 +12,11 @@ claims:
   failover: 8s
   # Snapshots are sent without a timeout, so they can wait for TCP's retransmission after a partition.
   recovery: 30s
+  invariants:
+    one-leader-per: term
+    monotonic: [commit, applied]
+    monotonic-across-restarts: [term]
+    same-at: {applied: digest, last: log}  # State Machine Safety, and Log Matching
 defaults:
   nodes: 3
   workloads: [register]

@@ -10,7 +10,9 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"hash/fnv"
 	"log"
+	"math"
 	"net"
 	"net/http"
 	"os"
@@ -137,14 +139,39 @@ func (s *storage) compact(index uint64, data []byte) {
 	check(s.wal.ReleaseLockTo(index))
 }
 
+// extend adds an entry to the running hash of the entries before it.
+func extend(digest uint64, entry raftpb.Entry) uint64 {
+	hash := fnv.New64a()
+	fmt.Fprintf(hash, "%d %d %d %s", digest, entry.Index, entry.Term, entry.Data)
+	return hash.Sum64()
+}
+
+// machine is the replicated state, which is also the content of a snapshot.
+type machine struct {
+	Values map[string]string // a set is a comma-separated list
+	Digest uint64            // the running hash of all applied entries
+}
+
+// status is the answer to "leads". Node.Status would show a term that is not yet durable.
+type status struct {
+	Leads   bool   `json:"leads"`
+	Term    uint64 `json:"term"`
+	Commit  uint64 `json:"commit"`
+	Applied uint64 `json:"applied"`
+	Digest  uint64 `json:"digest,string"`
+	Last    uint64 `json:"last"`       // the last appended entry: its term times 10^9, plus its index
+	Log     uint64 `json:"log,string"` // the running hash of the log up to that entry
+}
+
 type server struct {
 	raft.Node
 	storage storage
 	leader  atomic.Uint64
+	status  atomic.Pointer[status]
 	waiting sync.Map // request ID to the channel for its answer
 
 	// Only the goroutine of run uses these.
-	values  map[string]string // a set is a comma-separated list
+	machine
 	applied uint64
 }
 
@@ -154,8 +181,8 @@ func (s *server) IsIDRemoved(uint64) bool                             { return f
 
 func (s *server) restore(snapshot raftpb.Snapshot) {
 	if !raft.IsEmptySnap(snapshot) {
-		s.values, s.applied = nil, snapshot.Metadata.Index
-		check(json.Unmarshal(snapshot.Data, &s.values))
+		s.machine, s.applied = machine{}, snapshot.Metadata.Index
+		check(json.Unmarshal(snapshot.Data, &s.machine))
 	}
 }
 
@@ -165,16 +192,16 @@ func (s *server) execute(command []byte) {
 	key, answer := words[2], "ok"
 	switch words[1] {
 	case "read":
-		answer = "ok " + s.values[key]
+		answer = "ok " + s.Values[key]
 	case "elements":
-		answer = "ok [" + strings.TrimPrefix(s.values[key], ",") + "]"
+		answer = "ok [" + strings.TrimPrefix(s.Values[key], ",") + "]"
 	case "write":
-		s.values[key] = words[3]
+		s.Values[key] = words[3]
 	case "add":
-		s.values[key] += "," + words[3]
+		s.Values[key] += "," + words[3]
 	case "cas":
-		if s.values[key] == words[3] {
-			s.values[key] = words[4]
+		if s.Values[key] == words[3] {
+			s.Values[key] = words[4]
 		} else {
 			answer = "fail mismatch"
 		}
@@ -184,8 +211,30 @@ func (s *server) execute(command []byte) {
 	}
 }
 
+// publish updates the status from a Ready that has been saved and applied.
+func (s *server) publish(ready raft.Ready) {
+	next := *s.status.Load()
+	if ready.SoftState != nil {
+		next.Leads = ready.RaftState == raft.StateLeader
+	}
+	if !raft.IsEmptyHardState(ready.HardState) {
+		next.Term, next.Commit = ready.Term, ready.Commit
+	}
+	next.Applied, next.Digest = s.applied, s.Digest
+	// A log that was only recovered is not reported, because it may end in a discarded suffix (see open).
+	if count := len(ready.Entries); count > 0 {
+		last := ready.Entries[count-1]
+		next.Last, next.Log = last.Term*1e9+last.Index, s.Digest
+		if last.Index > s.applied {
+			for _, entry := range must(s.storage.Entries(s.applied+1, last.Index+1, math.MaxUint64)) {
+				next.Log = extend(next.Log, entry)
+			}
+		}
+	}
+	s.status.Store(&next)
+}
+
 func (s *server) run(transport *rafthttp.Transport) {
-	s.restore(must(s.storage.Snapshot()))
 	var reads []raft.ReadState
 	ticker := time.NewTicker(tick)
 	for {
@@ -205,8 +254,9 @@ func (s *server) run(transport *rafthttp.Transport) {
 				if len(entry.Data) > 0 {
 					s.execute(entry.Data)
 				}
-				s.applied = entry.Index
+				s.applied, s.Digest = entry.Index, extend(s.Digest, entry)
 			}
+			s.publish(ready)
 			reads = append(reads, ready.ReadStates...)
 			for len(reads) > 0 && reads[0].Index <= s.applied {
 				s.execute(reads[0].RequestCtx)
@@ -214,7 +264,7 @@ func (s *server) run(transport *rafthttp.Transport) {
 			}
 			s.Advance()
 			if s.applied >= must(s.storage.Snapshot()).Metadata.Index+snapshotEvery {
-				s.storage.compact(s.applied, must(json.Marshal(s.values)))
+				s.storage.compact(s.applied, must(json.Marshal(s.machine)))
 			}
 		}
 	}
@@ -224,7 +274,7 @@ func (s *server) answer(request string) string {
 	words := strings.Fields(request)
 	switch {
 	case len(words) > 0 && words[0] == "leads":
-		return fmt.Sprint("ok ", s.Status().RaftState == raft.StateLeader)
+		return "ok " + string(must(json.Marshal(s.status.Load())))
 	case len(words) == 0 || len(words) != wordsInRequest[words[0]]:
 		return "fail malformed"
 	case s.leader.Load() == raft.None:
@@ -267,11 +317,15 @@ func main() {
 	logging.Sampling = &zap.SamplingConfig{Initial: 2, Thereafter: 1000}
 	logger := must(logging.Build())
 
-	s := &server{values: map[string]string{}}
+	s := &server{machine: machine{Values: map[string]string{}}}
 	for i := range urls {
 		s.storage.members.Voters = append(s.storage.members.Voters, uint64(i+1))
 	}
 	s.storage.open(logger, os.Args[2])
+	s.restore(must(s.storage.Snapshot()))
+	saved, _, err := s.storage.InitialState()
+	check(err)
+	s.status.Store(&status{Term: saved.Term, Commit: saved.Commit, Applied: s.applied, Digest: s.Digest})
 	s.Node = raft.RestartNode(&raft.Config{
 		ID: id, Storage: &s.storage, Logger: &raft.DefaultLogger{Logger: log.Default()},
 		ElectionTick: 10, HeartbeatTick: 2, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256,

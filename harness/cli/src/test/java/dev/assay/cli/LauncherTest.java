@@ -108,7 +108,8 @@ class LauncherTest {
   @Test
   void aChangedServerDescriptionCausesNoBuild() throws IOException, InterruptedException {
     assertThat(exit(launch("check"))).isZero();
-    for (String example : List.of("examples/servers/a", "examples/mutants/a")) {
+    for (String example :
+        List.of("examples/servers/a", "examples/mutants/a", "examples/raft-library")) {
       Path file = Files.createDirectories(home.resolve(example)).resolve("assay.yaml");
       Files.setLastModifiedTime(
           Files.createFile(file), FileTime.from(Instant.parse("2100-01-01T00:00:00Z")));

@@ -37,6 +37,7 @@ class ReleaseIT {
             tar -xzf assay-1.tar.gz
             test ! -e assay-1/runtime
             ls assay-1/docs/tutorial/README.md assay-1/examples/tutorial/store.py
+            diff -r -x server -x go.sum "$ROOT/examples/raft-library" assay-1/examples/raft-library
             """,
             Map.of("ROOT", SourceTree.ofProject().root().toString(), "JAVA", AssayProcess.java()));
     assertThat(said.exitCode()).as(said.text()).isZero();

@@ -25,11 +25,17 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The version of Assay that is measured. It may be older or newer than this one, so only stable
  * fields of its files are read.
+ *
+ * @param unknownKeys the keys of the mutants' descriptions that this version would refuse
  */
-public record MeasuredAssay(Path launcher, String label, String commit, boolean knowsPowerLoss) {
+public record MeasuredAssay(Path launcher, String label, String commit, List<String> unknownKeys) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final String OUTPUT = "output.txt";
   private static final int LONGEST_MESSAGE = 160;
+
+  /** The keys that the mutants' descriptions use, but not every release knows. */
+  private static final List<String> NEWER_KEYS =
+      List.of("power-loss", "invariants", "actions", "vary", "snapshot-after");
 
   /** Indexed by exit code. */
   private static final List<String> VERDICTS = List.of("valid", "invalid", "unknown");
@@ -45,8 +51,12 @@ public record MeasuredAssay(Path launcher, String label, String commit, boolean 
         !Files.isRegularFile(real) || !Files.isExecutable(real),
         "--assay needs an executable launcher, which " + launcher + " is not");
     JsonNode schema = json(real.resolveSibling("docs/schema/description.json"));
-    boolean powerLoss = schema.at("/properties/claims/properties").has("power-loss");
-    return new MeasuredAssay(real, label, commitOf(String.valueOf(real.getParent())), powerLoss);
+    List<String> unknown =
+        NEWER_KEYS.stream()
+            .filter(key -> !schema.path("properties").has(key))
+            .filter(key -> !schema.at("/properties/claims/properties").has(key))
+            .toList();
+    return new MeasuredAssay(real, label, commitOf(String.valueOf(real.getParent())), unknown);
   }
 
   /** A plus sign marks uncommitted changes. */
@@ -63,11 +73,13 @@ public record MeasuredAssay(Path launcher, String label, String commit, boolean 
   /** The description in a built mutant's folder, in a form that this version accepts. */
   Path description(Path built) throws IOException {
     Path file = built.resolve(MutantBuilder.DESCRIPTION);
-    if (knowsPowerLoss) {
+    if (unknownKeys.isEmpty()) {
       return file;
     }
-    Path copy = built.resolve("without-power-loss.yaml");
-    ResultFiles.write(copy, Files.readString(file).replaceAll("(?m)^ +power-loss:.*\\R?", ""));
+    // A key's value ends before the first line that is not indented further.
+    String entry = "(?m)^( *)(" + String.join("|", unknownKeys) + "):.*\\R?(\\1 .*\\R?)*";
+    Path copy = built.resolve("without-" + String.join("+", unknownKeys) + ".yaml");
+    ResultFiles.write(copy, Files.readString(file).replaceAll(entry, ""));
     return copy;
   }
 

@@ -60,6 +60,8 @@ public record MutantBuilder(Path work, Trials trials, Consumer<String> progress)
         copy(scratch.resolve(SERVER), folder.resolve(SERVER));
       }
       copy(original.resolve(DESCRIPTION), folder.resolve(DESCRIPTION));
+      // The example's description has the client beside it, and the others have it one folder up.
+      copy(original.resolveSibling(CLIENT), folder.resolve(CLIENT));
       copy(original.resolveSibling(CLIENT), parent.resolve(CLIENT));
     }
     return folder;

@@ -133,6 +133,7 @@ final class MutantBenchmarkTest {
     script("libraries/tiny/assay.yaml", "changed");
     assertThat(builder().build(mutant).resolve("assay.yaml")).content().endsWith("changed");
     assertThat(folder.resolveSibling("client.py")).exists();
+    assertThat(folder.resolve("client.py")).exists();
     assertThat(progress).hasSize(1);
     script("libraries/tiny/build", "echo other >server");
     assertThat(builder().build(mutant).resolve("server")).hasContent("other");
@@ -212,6 +213,27 @@ final class MutantBenchmarkTest {
     assertThat(table(Mutant.readAll(home.resolve("libraries"))))
         .contains("tiny (held out), except sync")
         .doesNotContain("all not held out");
+  }
+
+  @Test
+  void anUnknownKeyIsLeftOutWithAllOfItsValue() throws IOException, InterruptedException {
+    Files.writeString(
+        home.resolve("assay.yaml"),
+        "vary:\n  a: [1]\nclaims:\n  invariants:\n    monotonic: [a]\n  failover: 5s\n");
+    assertThat(MeasuredAssay.at(home.resolve("assay"), "old").description(home))
+        .hasContent("claims:\n  failover: 5s");
+  }
+
+  @Test
+  void aLinkedServerIsBuiltFromItsTargetAndRebuiltWhenThatChanges()
+      throws IOException, InterruptedException {
+    Mutant mutant = library(mutant("a", "")).getFirst();
+    Path example = Files.writeString(home.resolve("example.go"), "first");
+    Files.createSymbolicLink(home.resolve("libraries/tiny/server.go"), Path.of("../../example.go"));
+    script("libraries/tiny/build", "cp server.go server");
+    assertThat(builder().build(mutant).resolve("server")).hasContent("first");
+    Files.writeString(example, "second");
+    assertThat(builder().build(mutant).resolve("server")).hasContent("second");
   }
 
   @Test
