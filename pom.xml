@@ -3,13 +3,16 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.assay</groupId>
   <artifactId>assay</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>assay</name>
-  <description>A Jepsen-style test harness for coordination servers</description>
+  <description>A Jepsen-style test harness for coordination servers and replicated stores</description>
+  <!-- Maven Central also requires url, scm and developers. The project has no public address yet. -->
   <licenses>
     <license>
       <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <distribution>repo</distribution>
     </license>
   </licenses>
 
@@ -78,6 +81,7 @@
     <!-- The tags of the tests to skip: by default, all long tests. -->
     <tests.left>judges|simulation|runs|slow|outside|mutants</tests.left>
     <skipITs>false</skipITs>
+    <mdep.skip>false</mdep.skip>
     <unit.tests.left>${tests.left}</unit.tests.left>
     <!-- A test selected by name is in one module, but -am also builds other modules. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -465,6 +469,34 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Class paths take every jar in a folder of target/dist, so those of other versions must go. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>other-versions</id>
+            <inherited>false</inherited>
+            <phase>initialize</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/dist</directory>
+                  <includes>
+                    <include>**/assay-*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*-${project.version}.jar</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Source and Javadoc jars are built just before install, so they do not slow down verify. -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>

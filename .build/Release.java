@@ -10,14 +10,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Packs target/dist with a Java runtime and without. In the project's root: {@code Release.java
- * VERSION FOLDER}.
+ * Packs target/dist and the manual, with a Java runtime and without, and writes the checksums. In
+ * the project's root: {@code Release.java VERSION FOLDER}.
  */
 final class Release {
   /** All of Java SE, since plugins may use any of it, and the compiler that builds them. */
   private static final String MODULES =
       "java.se,jdk.compiler,jdk.httpserver,jdk.jartool,jdk.jfr,jdk.management,"
           + "jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs";
+
+  /** The manual, and everything that its links and commands name. */
+  private static final List<String> MANUAL =
+      List.of(":(glob)*.md", "LICENSE", "action.yml", "docs", "examples", "results");
 
   private static final long MOST_BYTES = 150_000_000;
   private static final Path FLAGS =
@@ -30,10 +34,9 @@ final class Release {
     try {
       Path home = stage.resolve(name);
       run("cp", "assay", Files.createDirectories(home.resolve("bin")));
-      run("cp", "-R", "README.md", "CHANGELOG.md", "LICENSE", "docs", home);
-      run("cp", ".build/Dockerfile", FLAGS, home);
-      run("cp", "-R", "examples/tutorial", Files.createDirectories(home.resolve("examples")));
-      copyRaftExample(home);
+      Files.createSymbolicLink(home.resolve("assay"), Path.of("bin", "assay"));
+      copyManual(home, stage);
+      run("cp", ".build/Dockerfile", FLAGS, "target/dist/COMMIT", home);
       Files.writeString(home.resolve("VERSION"), arguments[0] + "\n");
       copyJars(Path.of("target", "dist"), home);
       pack(stage, name, out.resolve(name + ".tar.gz"));
@@ -52,19 +55,25 @@ final class Release {
       linkServer(home, stage);
       linkCheck(home, stage);
       String machine = System.getProperty("os.arch").replace("amd64", "x86_64");
-      pack(stage, name, out.resolve(name + "-linux-" + machine + ".tar.gz"));
+      String withJava = name + "-linux-" + machine + ".tar.gz";
+      pack(stage, name, out.resolve(withJava));
+      run(
+          command("sha256sum", name + ".tar.gz", withJava)
+              .directory(out.toFile())
+              .redirectOutput(out.resolve("SHA256SUMS").toFile()));
     } finally {
       run("rm", "-rf", stage);
     }
   }
 
-  /** Only the sources: the folder may also hold a server that was built there. */
-  private static void copyRaftExample(Path home) throws IOException, InterruptedException {
-    Path example = Path.of("examples", "raft-library");
-    Path copy = Files.createDirectories(home.resolve(example));
-    for (String name : "README.md assay.yaml build client.py go.mod server.go".split(" ", -1)) {
-      run("cp", example.resolve(name), copy);
-    }
+  /** Copies only files that git tracks, and so nothing that an example has built or downloaded. */
+  private static void copyManual(Path home, Path stage) throws IOException, InterruptedException {
+    Path list = stage.resolve("tracked");
+    run(command("git", "ls-files", "-z", "--", MANUAL).redirectOutput(list.toFile()));
+    run("cp", "-P", "--parents", "--", List.of(Files.readString(list).split("\0")), home);
+    // A release has its jars in lib, and a checkout in target/dist/lib.
+    Path pom = home.resolve("examples/own-server/pom.xml");
+    Files.writeString(pom, Files.readString(pom).replace("/target/dist/", "/"));
   }
 
   /** As the launcher does in a checkout: servers then start in half the time. */
@@ -126,8 +135,7 @@ final class Release {
       throws IOException, InterruptedException {
     run(
         "tar",
-        "--use-compress-program=gzip -9",
-        "-cf",
+        "-czf",
         archive,
         "--sort=name",
         "--owner=0",
@@ -151,16 +159,24 @@ final class Release {
   }
 
   /** Each part is one word of the command, or a list of words. */
-  private static void run(Object... command) throws IOException, InterruptedException {
+  private static ProcessBuilder command(Object... parts) {
     List<String> words =
-        Stream.of(command)
+        Stream.of(parts)
             .flatMap(part -> part instanceof List<?> list ? list.stream() : Stream.of(part))
             .map(Object::toString)
             .toList();
-    Process process = new ProcessBuilder(words).inheritIO().start();
+    return new ProcessBuilder(words).inheritIO();
+  }
+
+  private static void run(Object... parts) throws IOException, InterruptedException {
+    run(command(parts));
+  }
+
+  private static void run(ProcessBuilder command) throws IOException, InterruptedException {
+    Process process = command.start();
     if (!process.waitFor(10, TimeUnit.MINUTES) || process.exitValue() != 0) {
       process.destroyForcibly();
-      throw new IOException("failed: " + String.join(" ", words));
+      throw new IOException("failed: " + String.join(" ", command.command()));
     }
   }
 }

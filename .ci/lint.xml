@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.assay</groupId>
     <artifactId>assay</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
   </parent>
   <artifactId>assay-lint</artifactId>
   <packaging>pom</packaging>

@@ -4,10 +4,17 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.assay</groupId>
   <artifactId>assay-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>assay-bom</name>
   <description>The versions of Assay's libraries</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <distribution>repo</distribution>
+    </license>
+  </licenses>
   <dependencyManagement>
     <dependencies>
       <!-- Testcontainers brings an older version, which Jackson 3 cannot start with. -->

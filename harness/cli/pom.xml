@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.assay</groupId>
     <artifactId>assay</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>assay-cli</artifactId>
@@ -234,6 +234,27 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.basedir}/../../target/dist/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The commit is in no jar, so that a new commit alone recompiles nothing. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${mdep.skip}</skip>
+              <executable>sh</executable>
+              <workingDirectory>${project.basedir}/../..</workingDirectory>
+              <commandlineArgs>.build/commit</commandlineArgs>
+              <outputFile>${project.basedir}/../../target/dist/COMMIT</outputFile>
             </configuration>
           </execution>
         </executions>

@@ -51,7 +51,7 @@ final class CommandHelp implements IModelTransformer {
         command.remove(option).addOption(completed.build());
       }
     }
-    command.versionProvider(() -> new String[] {"assay " + Versions.assay()});
+    command.versionProvider(() -> new String[] {"assay " + Versions.build()});
     command.usageMessage().sectionKeys(List.of("all")).sectionMap().put("all", CommandHelp::text);
     command.subcommands().values().forEach(below -> transform(below.getCommandSpec()));
     return command;

@@ -172,8 +172,9 @@ public record RunResult(
   /** The versions that the run recorded, plus the checking version of Assay if it differs. */
   public static Map<String, String> versions(Map<String, String> ran) {
     Map<String, String> versions = new TreeMap<>(ran);
-    if (!Versions.assay().equals(ran.get("assay"))) {
-      versions.put(ReportInput.JUDGE, Versions.assay());
+    if (!Versions.assay().equals(ran.get("assay"))
+        || !Versions.commit().equals(ran.get(Versions.COMMIT))) {
+      versions.put(ReportInput.JUDGE, Versions.build());
     }
     return versions;
   }
