@@ -21,7 +21,7 @@ final class Release {
 
   /** The manual, and everything that its links and commands name. */
   private static final List<String> MANUAL =
-      List.of(":(glob)*.md", "LICENSE", "action.yml", "docs", "examples", "results");
+      List.of(":(glob)*.md", "LICENSE", "docs", "examples", "results");
 
   private static final long MOST_BYTES = 150_000_000;
   private static final Path FLAGS =
@@ -70,10 +70,15 @@ final class Release {
   private static void copyManual(Path home, Path stage) throws IOException, InterruptedException {
     Path list = stage.resolve("tracked");
     run(command("git", "ls-files", "-z", "--", MANUAL).redirectOutput(list.toFile()));
-    run("cp", "-P", "--parents", "--", List.of(Files.readString(list).split("\0")), home);
-    // A release has its jars in lib, and a checkout in target/dist/lib.
-    Path pom = home.resolve("examples/own-server/pom.xml");
-    Files.writeString(pom, Files.readString(pom).replace("/target/dist/", "/"));
+    List<String> files = List.of(Files.readString(list).split("\0"));
+    run("cp", "-P", "--parents", "--", files, home);
+    // The folders of jars are at the top of a release, and under target/dist in a checkout.
+    for (String name : files) {
+      if (name.matches("examples/.*\\.(xml|yaml)")) {
+        Path file = home.resolve(name);
+        Files.writeString(file, Files.readString(file).replace("/target/dist/", "/"));
+      }
+    }
   }
 
   /** As the launcher does in a checkout: servers then start in half the time. */
