@@ -1,0 +1,41 @@
+# A tag such as v1.0.0 publishes the archives and their checksums, and pushes the image.
+name: release
+on:
+  push:
+    tags: ["v*"]
+permissions:
+  contents: read
+jobs:
+  quick:
+    uses: ./.github/workflows/tests.yml
+  release:
+    needs: quick
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    permissions:
+      contents: write
+      packages: write
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - name: Build the archives and the image, if the tag matches the version
+        run: .build/release --tag "$GITHUB_REF_NAME"
+      - name: Try the image
+        run: docker run --rm --init -w /tmp "assay:${GITHUB_REF_NAME#v}" assay run
+      - name: Publish
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          image=ghcr.io/${GITHUB_REPOSITORY,,}:$version
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          docker tag "assay:$version" "$image"
+          docker push "$image"
+          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag \
+            --title "Assay $version" --notes "CHANGELOG.md lists the changes. The image is $image." \
+            target/assay-*.tar.gz target/SHA256SUMS

@@ -1,0 +1,37 @@
+# The steps of both tiers, which the other workflows call. CONTRIBUTING.md describes the tiers.
+name: tests
+on:
+  workflow_call:
+    inputs:
+      full:
+        type: boolean
+        default: false
+permissions:
+  contents: read
+jobs:
+  tests:
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ inputs.full && 360 || 45 }}
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # The quick tier lints the files that have changed since the last release.
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - name: Allow user namespaces, in which some tests run without root
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+      # As root, .ci/run installs the servers that it needs, and can inject disk faults.
+      - name: Run the tests
+        env:
+          TIER: ${{ inputs.full && '--full' || '' }}
+        run: |
+          sudo git config --system --add safe.directory "$PWD"
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${TIER:+"$TIER"}
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: test-logs
+          path: target/ci/
