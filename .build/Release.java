@@ -99,7 +99,7 @@ final class Release {
     String jars = classPath(home.resolve("lib"));
     String training = "dev.assay.cli.CheckTraining";
     run(java, "-cp", jars, training, "write", stage.resolve("checks"));
-    run(
+    run(command(
         java,
         "-XX:AOTCacheOutput=" + home.resolve("check.aot"),
         flags("portable", "collector"),
@@ -109,7 +109,7 @@ final class Release {
         jars,
         training,
         "check",
-        stage.resolve("checks"));
+        stage.resolve("checks")).redirectOutput(ProcessBuilder.Redirect.DISCARD));
   }
 
   /** In the launcher's order, which a cache depends on. */

@@ -77,6 +77,19 @@ final class HelpTest {
   }
 
   @Test
+  void theHelpLeadsWithTheCommandsAndOptionsThatMostUsersNeed() {
+    assertThat(CommandHelp.groups(assay.getCommandSpec()).values())
+        .first()
+        .isEqualTo(List.of("run", "explore", "check"));
+    for (String name : List.of("run", "explore", "check", "suite")) {
+      CommandSpec command = Objects.requireNonNull(assay.getSubcommands().get(name)).getCommandSpec();
+      var first = CommandHelp.groups(command).entrySet().iterator().next();
+      assertThat(first.getKey()).as(name).isEqualTo("Common options");
+      assertThat(first.getValue()).as(name).hasSizeLessThan(8);
+    }
+  }
+
+  @Test
   void groupsListEverySubcommandOrOptionOnce() {
     for (CommandSpec command : all) {
       List<String> grouped =
@@ -134,7 +147,7 @@ final class HelpTest {
   @Test
   void subcommandsPrintTheVersionToo() throws ReflectiveOperationException {
     String version = AssayCall.of("--version").out();
-    assertThat(version).startsWith("assay ");
+    assertThat(version).matches("assay \\S+ \\(commit \\S+\\)\n");
     assertThat(AssayCall.of("bugs", "list", "-V").out()).isEqualTo(version);
     assertThat(AssayCall.of("check", "-V").out()).isEqualTo(version);
   }

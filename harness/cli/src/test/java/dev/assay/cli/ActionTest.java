@@ -1,0 +1,119 @@
+package dev.assay.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The steps of the GitHub action, with an Assay and a sudo that only note their arguments. */
+final class ActionTest {
+  /** This Assay exits with the number in the name of its schedule. */
+  private static final String SET_UP =
+      """
+      mkdir -p action/.build action/.ci bin && touch assay.yaml 0.schedule 1.schedule 2.schedule
+      cp "$ROOT/.build/action" "$ROOT/.build/commit" action/.build && cp "$ROOT/.ci/jdk" action/.ci
+      (cd action && mkdir harness reference-server nemesis workloads examples && touch pom.xml)
+      cat > bin/sudo <<'END'
+      #!/bin/sh
+      (IFS='|'; echo "$*") >> calls
+      case ${7-} in [12].schedule) exit "${7%.*}" ;; esac
+      END
+      printf '#!/bin/sh\\necho 1\\n' > bin/sysctl
+      chmod +x bin/* && cp bin/sudo action/assay
+      """;
+
+  private static final String TARGET = "|--file|assay.yaml|--out|results/assay-results";
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void aRepositoryAndTheAction() throws Exception {
+    String root = SourceTree.ofProject().root().toString();
+    assertThat(Checkout.type(folder, SET_UP, Map.of("ROOT", root)).exitCode()).isZero();
+  }
+
+  private ActionJob job(String runner, String commit) {
+    return new ActionJob(
+        folder.resolve("action"),
+        folder,
+        Map.of(
+            "PATH", folder.resolve("bin") + ":" + System.getenv("PATH"),
+            "JAVA_HOME", System.getProperty("java.home"),
+            "RUNNER_ENVIRONMENT", runner,
+            "GITHUB_SHA", commit));
+  }
+
+  private int test(Map<String, String> inputs) throws Exception {
+    return job("github-hosted", "a").step("test", inputs).exitCode();
+  }
+
+  private List<String> calls() throws Exception {
+    Path file = folder.resolve("calls");
+    return Files.exists(file) ? Files.readAllLines(file) : List.of();
+  }
+
+  @Test
+  void inputsAreNeverEvaluated() throws Exception {
+    assertThat(ActionJob.definition().findValuesAsString("run")).noneMatch(s -> s.contains("${{"));
+    assertThat(test(Map.of("options", "--set 'a=b c'\n* $(false);"))).isZero();
+    assertThat(calls()).containsExactly("suite" + TARGET + "|--set|a=b c|*|$(false);");
+  }
+
+  @Test
+  void wrongInputsRunNothing() throws Exception {
+    assertThat(test(Map.of("command", "serve"))).isEqualTo(64);
+    assertThat(test(Map.of("options", "'a"))).isEqualTo(64);
+    assertThat(test(Map.of("name", "../a"))).isEqualTo(64);
+    assertThat(test(Map.of("file", "none.yaml"))).isEqualTo(66);
+    assertThat(test(Map.of("schedules", "none/*"))).isEqualTo(66);
+    assertThat(calls()).isEmpty();
+  }
+
+  @Test
+  void everyScheduleRunsAndAViolationOutranksAnUnknownVerdict() throws Exception {
+    assertThat(test(Map.of("schedules", "*.schedule", "allow-unknown", "true"))).isEqualTo(1);
+    assertThat(calls()).hasSize(4).last().isEqualTo("suite" + TARGET);
+    assertThat(test(Map.of("command", "run", "schedules", "2.*"))).isEqualTo(2);
+    assertThat(test(Map.of("command", "run", "schedules", "2.*", "allow-unknown", "true")))
+        .isZero();
+    assertThat(calls()).hasSize(6);
+  }
+
+  @Test
+  void aRestoredSearchIsResumed() throws Exception {
+    String search = "results/assay-results/explore-1";
+    assertThat(test(Map.of("command", "explore"))).isZero();
+    Files.createFile(Files.createDirectories(folder.resolve(search)).resolve("trials.jsonl"));
+    assertThat(test(Map.of("command", "explore"))).isZero();
+    assertThat(calls())
+        .containsExactly("explore" + TARGET, "explore" + TARGET + "|--resume|" + search);
+  }
+
+  @Test
+  void eachCommitAndEachSetOfOptionsHasItsOwnSearch() throws Exception {
+    assertThat(searchKey("a", ""))
+        .isEqualTo(searchKey("a", ""))
+        .isNotIn(searchKey("b", ""), searchKey("a", "--nodes 5"));
+  }
+
+  private String searchKey(String commit, String options) throws Exception {
+    ActionJob job = job("github-hosted", commit);
+    Checkout.Said said = job.step("prepare", Map.of("command", "explore", "options", options));
+    assertThat(said.exitCode()).as(said.text()).isZero();
+    return job.outputs().getOrDefault("state-key", "");
+  }
+
+  @Test
+  void userNamespacesAreAllowedOnlyOnGitHubsOwnMachines() throws Exception {
+    String allow = "sysctl|-w|kernel.apparmor_restrict_unprivileged_userns=0";
+    assertThat(job("self-hosted", "a").step("prepare", Map.of()).exitCode()).isZero();
+    assertThat(calls()).doesNotContain(allow);
+    assertThat(job("github-hosted", "a").step("prepare", Map.of()).exitCode()).isZero();
+    assertThat(calls()).contains(allow);
+  }
+}
