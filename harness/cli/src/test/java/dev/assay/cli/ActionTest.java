@@ -42,10 +42,14 @@ final class ActionTest {
         folder.resolve("action"),
         folder,
         Map.of(
-            "PATH", folder.resolve("bin") + ":" + System.getenv("PATH"),
-            "JAVA_HOME", System.getProperty("java.home"),
-            "RUNNER_ENVIRONMENT", runner,
-            "GITHUB_SHA", commit));
+            "PATH",
+            folder.resolve("bin") + ":" + System.getenv("PATH"),
+            "JAVA_HOME",
+            System.getProperty("java.home"),
+            "RUNNER_ENVIRONMENT",
+            runner,
+            "GITHUB_SHA",
+            commit));
   }
 
   private int test(Map<String, String> inputs) throws Exception {

@@ -82,7 +82,8 @@ final class HelpTest {
         .first()
         .isEqualTo(List.of("run", "explore", "check"));
     for (String name : List.of("run", "explore", "check", "suite")) {
-      CommandSpec command = Objects.requireNonNull(assay.getSubcommands().get(name)).getCommandSpec();
+      CommandSpec command =
+          Objects.requireNonNull(assay.getSubcommands().get(name)).getCommandSpec();
       var first = CommandHelp.groups(command).entrySet().iterator().next();
       assertThat(first.getKey()).as(name).isEqualTo("Common options");
       assertThat(first.getValue()).as(name).hasSizeLessThan(8);

@@ -155,7 +155,8 @@ class ReleaseIT {
   private static String shortened(String command) {
     String untimed = command.replaceAll(" --time-(limit|budget) \\S+", "");
     return switch (command.split(" ", 3)[1]) {
-      case "run" -> command.matches(".*--(replay|schedule).*") ? command : untimed + " --time-limit 3s";
+      case "run" ->
+          command.matches(".*--(replay|schedule).*") ? command : untimed + " --time-limit 3s";
       case "suite" -> untimed + " --time-budget 10s";
       case "explore" -> untimed + " --time-budget 20s";
       case "serve" -> "timeout 5 %s --port 0 || [ $? = 124 ]".formatted(command);
