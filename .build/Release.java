@@ -99,17 +99,19 @@ final class Release {
     String jars = classPath(home.resolve("lib"));
     String training = "dev.assay.cli.CheckTraining";
     run(java, "-cp", jars, training, "write", stage.resolve("checks"));
-    run(command(
-        java,
-        "-XX:AOTCacheOutput=" + home.resolve("check.aot"),
-        flags("portable", "collector"),
-        "-Xmx256m",
-        "-Xlog:disable",
-        "-cp",
-        jars,
-        training,
-        "check",
-        stage.resolve("checks")).redirectOutput(ProcessBuilder.Redirect.DISCARD));
+    run(
+        command(
+                java,
+                "-XX:AOTCacheOutput=" + home.resolve("check.aot"),
+                flags("portable", "collector"),
+                "-Xmx256m",
+                "-Xlog:disable",
+                "-cp",
+                jars,
+                training,
+                "check",
+                stage.resolve("checks"))
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD));
   }
 
   /** In the launcher's order, which a cache depends on. */
