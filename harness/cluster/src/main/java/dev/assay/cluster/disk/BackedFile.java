@@ -40,6 +40,9 @@ final class BackedFile {
   /** Its number in the disk's journal; 0 until it is first opened. */
   int number;
 
+  /** For {@link PageCache}: when the kernel last dropped its pages of this file. */
+  long cacheGeneration;
+
   /** While it has a writable mapping: the checksums of the pages, as the model knows them. */
   private @Nullable Map<Long, Long> sums;
 

@@ -28,6 +28,8 @@ import java.util.function.IntFunction;
 import org.cryptomator.jfuse.api.DirFiller;
 import org.cryptomator.jfuse.api.Errno;
 import org.cryptomator.jfuse.api.FileInfo;
+import org.cryptomator.jfuse.api.FuseConfig;
+import org.cryptomator.jfuse.api.FuseConnInfo;
 import org.cryptomator.jfuse.api.FuseOperations;
 import org.cryptomator.jfuse.api.Stat;
 import org.cryptomator.jfuse.api.Statvfs;
@@ -59,6 +61,7 @@ final class FaultyDisk implements FuseOperations {
   /** The hidden paths of open files, by their former paths, until those are looked up again. */
   private final Map<String, BackingFolder.Hiding> justHidden = new HashMap<>();
 
+  private final PageCache cache = new PageCache();
   private long lastHandle;
 
   private boolean used;
@@ -91,6 +94,7 @@ final class FaultyDisk implements FuseOperations {
   @Override
   public Set<Operation> supportedOperations() {
     return EnumSet.of(
+        Operation.INIT,
         Operation.GET_ATTR,
         Operation.MKDIR,
         Operation.SYMLINK,
@@ -113,6 +117,11 @@ final class FaultyDisk implements FuseOperations {
         Operation.READ_DIR,
         Operation.RELEASE_DIR,
         Operation.UTIMENS);
+  }
+
+  @Override
+  public void init(FuseConnInfo connection, @Nullable FuseConfig config) {
+    PageCache.configure(connection);
   }
 
   private static String name(String path) {
@@ -180,10 +189,12 @@ final class FaultyDisk implements FuseOperations {
   synchronized LostChanges lose(DiskLoss loss, long seed) throws IOException {
     journal.end();
     justHidden.clear();
+    cache.outdate();
     return names.lose(loss, seed);
   }
 
   synchronized void evictDroppedPages() throws IOException {
+    cache.outdate();
     names.evictDroppedPages();
   }
 
@@ -207,11 +218,13 @@ final class FaultyDisk implements FuseOperations {
   /** Damages a file of a stopped node. */
   synchronized void damage(String name, Consumer<FileDamages> damage) throws IOException {
     journal.end();
+    cache.outdate();
     damage.accept(names.file(name).damages);
   }
 
   /** Removes a fault's damage. */
   synchronized FileDamages.State removeDamage(int fault) {
+    cache.outdate();
     return names.removeDamage(fault);
   }
 
@@ -421,6 +434,9 @@ final class FaultyDisk implements FuseOperations {
     lastHandle++;
     handles.put(lastHandle, handle);
     info.setFh(lastHandle);
+    if (file != null) {
+      cache.opened(file, info);
+    }
   }
 
   OpenFile handle(FileInfo info) throws IOException {
