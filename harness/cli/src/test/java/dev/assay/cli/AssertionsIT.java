@@ -70,7 +70,7 @@ final class AssertionsIT {
     AssayProcess search =
         server.assay(
             "explore --file server/assay.yaml --cluster virtual --seed 1 --set variant=forgets"
-                + " --faults kill --nodes 3 --max-findings 2 --time-budget 5m");
+                + " --faults kill,pause --nodes 3 --max-findings 2 --time-budget 5m");
     assertThat(search.exitCode()).as(search.out() + search.err()).isEqualTo(1);
     assertThat(search.out())
         .contains("finding 1: assertions: " + VOTE, "finding 2: assertions: so does the term")

@@ -6,6 +6,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.generator.Generators;
+import dev.assay.core.run.ClusterEvents;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.spi.Cluster;
@@ -63,7 +64,7 @@ public final class CrashRecovery implements Execution {
     ClusterView view = new ClusterView(turns, parts.cluster());
     this.watch = new StatusWatch(view, journal);
     StateRecorder.attach(view, journal, ClaimedInvariants.in(before));
-    this.events = new ClusterEvents(parts.cluster(), turns, journal);
+    this.events = new ClusterEvents(parts.cluster(), turns, journal::event);
     this.steps =
         new RecoverySteps(
             parts.workload(),

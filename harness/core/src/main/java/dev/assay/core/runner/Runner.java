@@ -12,6 +12,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.plan.FailoverFaults;
 import dev.assay.core.plan.Stretch;
+import dev.assay.core.run.ClusterEvents;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.Client;
@@ -112,7 +113,7 @@ public final class Runner implements Execution {
 
     this.turns = new RunnerTasks(parts.driver(), this::crashed);
     this.journal = new Journal(parts.driver(), this::record);
-    this.events = new ClusterEvents(parts.cluster(), turns, journal);
+    this.events = new ClusterEvents(parts.cluster(), turns, journal::event);
     this.view = new ClusterView(turns, parts.cluster());
     this.watch = new StatusWatch(view, journal);
     StateRecorder.attach(view, journal, settings.invariants());

@@ -141,7 +141,9 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
     Map<String, String> guarantees = new TreeMap<>();
     Set<String> anomalies = new LinkedHashSet<>();
     for (VerdictFile.Checked guarantee : json.guarantees()) {
-      guarantees.put(guarantee.name(), guarantee.verdict());
+      // Each failed assertion is a result of the same guarantee.
+      guarantees.merge(
+          guarantee.name(), guarantee.verdict(), (one, next) -> one.equals("invalid") ? one : next);
       anomalies.add(guarantee.anomaly());
     }
     anomalies.remove("");

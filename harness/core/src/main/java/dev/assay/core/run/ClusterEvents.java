@@ -1,4 +1,4 @@
-package dev.assay.core.runner;
+package dev.assay.core.run;
 
 import dev.assay.checker.assertion.Assertion;
 import dev.assay.checker.history.Actor;
@@ -12,25 +12,30 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
-/** Brings a cluster's events to the driver, and records the nodes' assertions among them. */
-final class ClusterEvents {
+/** Brings a cluster's events from its threads to the driver, and records the assertions. */
+public final class ClusterEvents {
   private final Cluster cluster;
   private final Driver turns;
-  private final Journal journal;
+  private final Recorder journal;
 
   /** The end of a run discards its tasks, so the assertions wait here. */
   private final Queue<NodeEvent> assertions = new ConcurrentLinkedQueue<>();
 
   private volatile boolean finishing;
 
-  ClusterEvents(Cluster cluster, Driver turns, Journal journal) {
+  /** Writes an event to the history, on the driver. */
+  public interface Recorder {
+    void event(Actor actor, String f, Object value);
+  }
+
+  public ClusterEvents(Cluster cluster, Driver turns, Recorder journal) {
     this.cluster = cluster;
     this.turns = turns;
     this.journal = journal;
   }
 
   /** {@code others} gets the events that are not about assertions, on the driver. */
-  void listen(Consumer<NodeEvent> others) {
+  public void listen(Consumer<NodeEvent> others) {
     cluster.listen(event -> {
       String kind = event.kind();
       if (kind.equals(Assertion.EVENT)
@@ -45,7 +50,7 @@ final class ClusterEvents {
   }
 
   /** Records all assertions that the nodes have written so far. Call it as the run ends. */
-  void finish() {
+  public void finish() {
     finishing = true;
     cluster.finishAssertions();
     record();
