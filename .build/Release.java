@@ -23,6 +23,10 @@ final class Release {
   private static final List<String> MANUAL =
       List.of(":(glob)*.md", "LICENSE", "docs", "examples", "results");
 
+  /** A link to Assay's own sources, which are not packed. Only its text remains. */
+  private static final String SOURCE_LINK =
+      "\\[([^]]+)]\\((?:\\.\\./)*(?:harness|nemesis|reference-server|workloads)/[^)]*\\)";
+
   private static final long MOST_BYTES = 150_000_000;
   private static final Path FLAGS =
       Path.of("harness/core/src/main/resources/dev/assay/core/run/jvm-flags.properties");
@@ -72,11 +76,13 @@ final class Release {
     run(command("git", "ls-files", "-z", "--", MANUAL).redirectOutput(list.toFile()));
     List<String> files = List.of(Files.readString(list).split("\0"));
     run("cp", "-P", "--parents", "--", files, home);
-    // The folders of jars are at the top of a release, and under target/dist in a checkout.
     for (String name : files) {
+      Path file = home.resolve(name);
       if (name.matches("examples/.*\\.(xml|yaml)")) {
-        Path file = home.resolve(name);
+        // The folders of jars are at the top of a release, and under target/dist in a checkout.
         Files.writeString(file, Files.readString(file).replace("/target/dist/", "/"));
+      } else if (name.endsWith(".md")) {
+        Files.writeString(file, Files.readString(file).replaceAll(SOURCE_LINK, "$1"));
       }
     }
   }
