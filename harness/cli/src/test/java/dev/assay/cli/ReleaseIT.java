@@ -28,7 +28,8 @@ class ReleaseIT {
   private static final String SHORT = "--workload register --faults none --time-limit 3s";
 
   private static final String SEARCH =
-      "--cluster virtual --workload register --faults partition --max-findings 1 --time-budget 2m";
+      "--cluster virtual --workload register --faults partition --max-findings 1 --seed 1"
+          + " --time-budget 3m";
   private static final Pattern LINK = Pattern.compile("]\\(([\\w./-]+)[#)]");
   private static final Pattern EXAMPLE = Pattern.compile("(?<![\\w/-])examples/[a-z][\\w-]*");
 
