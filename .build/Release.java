@@ -104,7 +104,9 @@ final class Release {
     Path java = home.resolve("runtime", "bin", "java");
     String jars = classPath(home.resolve("lib"));
     String training = "dev.assay.cli.CheckTraining";
-    run(java, "-cp", jars, training, "write", stage.resolve("checks"));
+    run(
+        command(java, "-cp", jars, training, "write", stage.resolve("checks"))
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD));
     run(
         command(
                 java,
