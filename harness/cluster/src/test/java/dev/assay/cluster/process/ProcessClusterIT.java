@@ -157,6 +157,7 @@ final class ProcessClusterIT {
     CleanEnvironment.clean(left);
     left.put(RunRecord.MARK_VARIABLE, "");
     left.put(NodeProcess.NODE_VARIABLE, "");
+    left.put("ANTITHESIS_SDK_LOCAL_OUTPUT", "");
     assertThat(variables("n1")).isEqualTo(left.keySet()).doesNotContain("ETCD_CONFIG_FILE");
   }
 
