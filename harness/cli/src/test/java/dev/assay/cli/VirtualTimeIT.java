@@ -71,6 +71,21 @@ final class VirtualTimeIT {
         .hasSameBinaryContentAs(first.resolve("history.jsonl"));
   }
 
+  @Test
+  void aNodeFindsItsCodeThroughTheUsersSearchPath() throws IOException, InterruptedException {
+    describeStore("exec python3 -m store {{name}} {{data}}");
+    Path library = Files.createDirectory(folder.resolve("library"));
+    Files.move(folder.resolve("store.py"), library.resolve("store.py"));
+    String words = "run --file assay.yaml --cluster virtual --nodes 1 --faults none --seed 1";
+    Process process =
+        AssayProcess.beginBehind(
+            List.of("env", "PYTHONPATH=" + library),
+            folder,
+            (words + " --rate 100 --time-limit 1s").split(" ", -1));
+    AssayProcess run = AssayProcess.await(folder, process);
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -30,6 +30,26 @@ public record RunDescription(
   /** The prefix of the entries of {@code hosted} that are environment variables. */
   public static final String VARIABLE = "env.";
 
+  /**
+   * The variables with which programs find their code. Virtual time inherits only these; without
+   * one, it could silently test another copy of a library than real time does.
+   */
+  public static final List<String> INHERITED =
+      List.of(
+          "PATH",
+          "JAVA_HOME",
+          "LD_LIBRARY_PATH",
+          "CLASSPATH",
+          "PYTHONHOME",
+          "PYTHONPATH",
+          "NODE_PATH",
+          "RUBYLIB",
+          "GEM_HOME",
+          "GEM_PATH",
+          "PERL5LIB",
+          "ERL_LIBS",
+          "DOTNET_ROOT");
+
   /** The entries of {@code hosted} with the hash of the system calls, and their number. */
   public static final String HASH = "hash";
 

@@ -199,7 +199,7 @@ final class VirtualBackend extends RealBackend {
       return stored;
     }
     Map<String, String> all = Layout.environment();
-    stored.keySet().retainAll(Layout.INHERITED);
+    stored.keySet().retainAll(RunDescription.INHERITED);
     all.putAll(stored);
     return all;
   }

@@ -240,7 +240,7 @@ public record ArchivedFinding(RunFiles files, List<String> changed, String odds)
       }
     }
     hosted.put(FindingArchive.PATH, String.join(":", path));
-    for (String name : List.of("JAVA_HOME", "LD_LIBRARY_PATH")) {
+    for (String name : RunDescription.INHERITED) {
       Optional.ofNullable(System.getenv(name))
           .filter(_ -> hosted.containsKey(FindingArchive.HIDDEN + name))
           .ifPresent(value -> hosted.put(RunDescription.VARIABLE + name, value));

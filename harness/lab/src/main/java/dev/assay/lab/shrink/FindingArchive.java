@@ -196,7 +196,7 @@ final class FindingArchive {
         .forEach((key, value) -> {
           if (key.startsWith(RunDescription.VARIABLE)
               && !key.equals(PATH)
-              && value.matches("/.+")
+              && value.matches("(.*:)?/.+")
               && !value.equals("/tmp")
               && !Stream.of(value.split(":")).allMatch(ProgramList::isSystem)) {
             hosted.remove(key);

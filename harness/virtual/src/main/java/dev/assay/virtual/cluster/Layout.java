@@ -2,6 +2,7 @@ package dev.assay.virtual.cluster;
 
 import dev.assay.cluster.node.PlannedNode;
 import dev.assay.core.run.JvmFlags;
+import dev.assay.core.run.RunDescription;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.virtual.linux.DescriptionFolder;
 import dev.assay.virtual.linux.Namespaces;
@@ -31,9 +32,6 @@ public final class Layout {
   static final String SUBNET = "10.77.0.";
   static final int FIRST_HOST = 10;
 
-  /** The variables of the harness that programs need to find their files. */
-  public static final List<String> INHERITED = List.of("PATH", "JAVA_HOME", "LD_LIBRARY_PATH");
-
   private static final Pattern TEMPORARY = Pattern.compile("(?<![\\w./-])/tmp/([\\w.@+-]+)");
 
   private final Path nodes;
@@ -55,7 +53,7 @@ public final class Layout {
   /** The environment of all hosted programs, to which a description adds its own variables. */
   public static Map<String, String> environment() {
     Map<String, String> all = new TreeMap<>();
-    INHERITED.forEach(name -> all.compute(name, (_, _) -> System.getenv(name)));
+    RunDescription.INHERITED.forEach(name -> all.compute(name, (_, _) -> System.getenv(name)));
     all.putAll(Map.of("HOME", "/tmp", "USER", HELPERS, "LANG", "C.UTF-8", "TZ", "UTC"));
     // A compiler thread runs to its end at once, so the optimising compiler never pays off.
     all.put("JAVA_TOOL_OPTIONS", String.join(" ", JvmFlags.of("quick", "sandboxed")));
