@@ -77,6 +77,7 @@ public final class FaultSchedule {
           Map.entry(FaultAction.WAIT_MILLIS, "[1-9]\\d{0,4}"),
           Map.entry(FaultAction.SUDDEN, "true|false"),
           Map.entry(FaultAction.LOSE_ALL, "true|false"),
+          Map.entry(FaultAction.ZEROS, "true|false"),
           Map.entry(Parameters.STRETCH, "[1-9]\\d{0,8}"),
           Map.entry(PlanCodec.PEERS, "leader|[fn][1-9]" + OF_STRETCH),
           Map.entry(Traffic.HOLD, "true|false"),
@@ -190,6 +191,10 @@ public final class FaultSchedule {
         !atCall || kind.has(Trait.AT_DISK_CALL),
         "at= (a disk call) works only with the faults disk-slow and disk-error");
     require(atCall || !all.containsKey(FaultAction.AFTER), "after= needs at=");
+    require(
+        !step.has(FaultAction.ZEROS)
+            || (kind == FaultKind.POWER_LOSS && !step.has(FaultAction.LOSE_ALL)),
+        "zeros= works only with power-loss, and not with loseAll=");
     require(
         !all.containsKey(NodeSignal.NAME) || all.containsKey(PlanCodec.ROLES),
         "when= needs roles=");

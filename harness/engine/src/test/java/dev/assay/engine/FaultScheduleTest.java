@@ -105,6 +105,8 @@ class FaultScheduleTest {
           kill 1 1 withNext=true+true | takes one value
           disk-slow 1 1 at=read:x | is not a valid value for at
           disk-slow 1 1 after=write:x | after= needs at=
+          kill 1 1 zeros=true | zeros= works only with power-loss
+          power-loss 1 1 zeros=true loseAll=true | zeros= works only with power-loss
           delay 1 1 delayMillis=long | is not a valid value for delayMillis
           kill 1 1 roles=f1 roles=f2 | roles is given twice
           kill 1 1 roles=+ | roles has no value

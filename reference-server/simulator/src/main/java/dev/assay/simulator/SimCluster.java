@@ -216,6 +216,10 @@ public final class SimCluster implements Cluster, Coordination.Factory {
         return;
       }
       boolean powerLoss = action.kind() == ActionKind.POWER_LOSS;
+      if (isSet(action, FaultAction.ZEROS)) {
+        world.post(() -> done.accept(Evidence.skipped("the simulator does not support zeros=")));
+        return;
+      }
       if (powerLoss && (isSet(action, FaultAction.SUDDEN) || isSet(action, FaultAction.LOSE_ALL))) {
         loseAll(action, done);
         return;

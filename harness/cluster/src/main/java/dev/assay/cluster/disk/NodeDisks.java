@@ -340,7 +340,9 @@ public final class NodeDisks implements AutoCloseable {
         }
         processes.node(name).lostPower();
         DiskLoss kind = all ? DiskLoss.UNSYNCED : LOSSES.get(random.nextInt(LOSSES.size()));
-        if (kind == DiskLoss.UNSYNCED
+        if (Boolean.TRUE.equals(action.parameters().get(FaultAction.ZEROS))) {
+          kind = DiskLoss.ZEROS;
+        } else if (kind == DiskLoss.UNSYNCED
             && processes.node(name).server().ability(Abilities.SyncsFolders.class).isPresent()) {
           kind = DiskLoss.FOLDERS;
         }

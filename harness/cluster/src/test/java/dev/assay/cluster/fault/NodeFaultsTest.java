@@ -91,6 +91,22 @@ class NodeFaultsTest {
 
   @Test
   @Timeout(60)
+  void aPowerLossLeavesZerosIfItsScheduleSaysSo(@TempDir Path folder) throws Exception {
+    UnmountedDisk disk = UnmountedDisk.in(folder);
+    disk.create("log");
+    disk.write("log", 0, new byte[] {1}, true);
+    disk.write("log", 1, new byte[] {2, 3}, false);
+    FaultFamily disks = UnmountedDisk.faults(Map.of("n1", disk), faults).getFirst();
+    Map<String, Object> zeros = Map.of(FaultAction.SUDDEN, true, FaultAction.ZEROS, true);
+    Evidence loss =
+        disks.inject(new FaultAction(1, ActionKind.POWER_LOSS, List.of("n1"), List.of(), zeros));
+    assertThat(loss.proven()).as(loss.proof()).isTrue();
+    assertThat(loss.proof()).contains("any append left zeros");
+    assertThat(loss.details()).containsEntry("n1 bytes lost", 2L);
+  }
+
+  @Test
+  @Timeout(60)
   void aPowerLossInTwoStepsLetsNoSyncThroughBetweenThem(@TempDir Path folder) throws Exception {
     UnmountedDisk disk = UnmountedDisk.in(folder);
     disk.create("log");

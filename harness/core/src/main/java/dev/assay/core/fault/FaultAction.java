@@ -27,6 +27,9 @@ public record FaultAction(
   /** True if a power loss discards all unsynced data, instead of a random part. */
   public static final String LOSE_ALL = "loseAll";
 
+  /** True if a power loss keeps new names and lengths, and leaves zeros for the unsynced data. */
+  public static final String ZEROS = "zeros";
+
   /** Of a maintenance action: its name, and the second node of its request. */
   public static final String ACTION = "action";
 
