@@ -180,18 +180,28 @@ final class Release {
             .flatMap(part -> part instanceof List<?> list ? list.stream() : Stream.of(part))
             .map(Object::toString)
             .toList();
-    return new ProcessBuilder(words).inheritIO();
+    return new ProcessBuilder(words);
   }
 
   private static void run(Object... parts) throws IOException, InterruptedException {
     run(command(parts));
   }
 
+  /** Shows the command's messages only if it fails, since the training runs print many. */
   private static void run(ProcessBuilder command) throws IOException, InterruptedException {
-    Process process = command.start();
-    if (!process.waitFor(10, TimeUnit.MINUTES) || process.exitValue() != 0) {
-      process.destroyForcibly();
-      throw new IOException("failed: " + String.join(" ", command.command()));
+    Path log = Files.createTempFile("assay-release", ".log");
+    try {
+      if (command.redirectOutput() == ProcessBuilder.Redirect.PIPE) {
+        command.redirectOutput(log.toFile()).redirectErrorStream(true);
+      }
+      Process process = command.redirectError(log.toFile()).start();
+      if (!process.waitFor(10, TimeUnit.MINUTES) || process.exitValue() != 0) {
+        process.destroyForcibly();
+        Files.copy(log, System.err);
+        throw new IOException("failed: " + String.join(" ", command.command()));
+      }
+    } finally {
+      Files.delete(log);
     }
   }
 }
