@@ -1,0 +1,91 @@
+package dev.assay.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.assay.cluster.linux.Program;
+import dev.assay.engine.backend.Backends;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the commands with which docs/found.md shows each new bug. */
+@Tag("outside")
+final class FoundBugsIT {
+  private static final String PAGE = "docs/found.md";
+
+  @TempDir static Path folder;
+
+  /** {@code cause} is a pattern in the history or in a node's log, which identifies the bug. */
+  record Bug(String schedule, String guarantee, String cause) {}
+
+  static List<Bug> bugs() {
+    return List.of(
+        new Bug("etcd-lost-snapshot", "linearizable", "lost .*rename .*snap.db to member/snap/db"),
+        new Bug("zookeeper-failed-sync", "durable", "unrecoverable error.* SyncThread"),
+        new Bug("zookeeper-unsynced-log", "survives", "Committed proposal cached out of order"),
+        new Bug("ratis-log-gap", "survives", "Found a gap between logs"),
+        new Bug("zookeeper-empty-epoch", "survives", "Found null in .*currentEpoch.tmp"),
+        new Bug("dqlite-zeroed-metadata", "survives", "metadata2: bad format version 0"),
+        new Bug("dqlite-demo-locked", "survives", "^Error: database is locked"),
+        new Bug("pysyncobj-failed-write", "recovers", "failed _onTick"));
+  }
+
+  @BeforeAll
+  static void fetchTheServers() throws IOException, InterruptedException {
+    assumeTrue(Backends.VIRTUAL.unavailable().isEmpty(), Backends.VIRTUAL.unavailable());
+    assumeTrue(
+        System.getenv("DEBIAN_MIRROR") != null
+            || (Program.isThere("apt-get")
+                && !Program.run("", List.of("apt-get", "indextargets", "Label: Debian")).isBlank()),
+        "it needs Debian's apt, or a mirror in DEBIAN_MIRROR");
+    var _ = Checkout.create(folder);
+    String copy =
+        """
+        tar -C "$ROOT" -c --exclude=lib docs/schedules examples/fetch-debian examples/servers |
+          tar -x
+        """;
+    var _ = type(0, copy + DocPage.of(PAGE).block("", "fetch-debian"));
+  }
+
+  private static String type(int exitCode, String commands)
+      throws IOException, InterruptedException {
+    Map<String, String> variables = Map.of("ROOT", SourceTree.ofProject().root().toString());
+    Checkout.Said said = Checkout.type(folder, commands, variables);
+    assertThat(said.exitCode()).as("%s%n%s", commands, said.text()).isEqualTo(exitCode);
+    return said.text();
+  }
+
+  @Test
+  void everyReportHasACommandThatIsTested() throws IOException {
+    DocPage page = DocPage.of(PAGE);
+    assertThat(List.of(page.text().split("\n### ", -1)).stream().skip(1))
+        .allMatch(report -> report.contains("```\n./assay run"));
+    assertThat(page.blocks("")).filteredOn(it -> it.startsWith("./assay")).hasSameSizeAs(bugs());
+  }
+
+  @Test
+  void theServersAreNeverFetchedIntoAnExistingFolder() throws IOException, InterruptedException {
+    Path own = Files.createDirectory(folder.resolve("own"));
+    assertThat(type(73, "examples/fetch-debian trixie own etcd-server")).hasLineCount(1);
+    assertThat(own).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugs")
+  void theCommandShowsTheBug(Bug bug) throws IOException, InterruptedException {
+    String command = DocPage.of(PAGE).block("", bug.schedule() + ".schedule").strip();
+    assertThat(type(1, ". target/debian/env; timeout 120 " + command + " --start-date 2027-01-01"))
+        .containsPattern(bug.guarantee() + " +invalid");
+    var _ =
+        type(0, "cd results/latest; grep -q '" + bug.cause() + "' history.jsonl nodes/*/*.log");
+  }
+}
