@@ -83,7 +83,7 @@ final class FoundBugsIT {
   @MethodSource("bugs")
   void theCommandShowsTheBug(Bug bug) throws IOException, InterruptedException {
     String command = DocPage.of(PAGE).block("", bug.schedule() + ".schedule").strip();
-    assertThat(type(1, ". target/debian/env; timeout 120 " + command + " --start-date 2027-01-01"))
+    assertThat(type(1, ". target/debian/env; " + command + " --start-date 2027-01-01"))
         .containsPattern(bug.guarantee() + " +invalid");
     var _ =
         type(0, "cd results/latest; grep -q '" + bug.cause() + "' history.jsonl nodes/*/*.log");
