@@ -120,8 +120,8 @@ final class ExploreIT {
     String explore =
         "explore --faults mixed --time-budget 1s --verbose --parallel 1 --shard 1/2 --seed 7"
             + " --workload lock";
-    assertThat(assay(2, explore))
-        .contains("learn catch-up from the log", "log lines and role changes");
+    String first = assay(2, explore);
+    assertThat(first).contains("learn catch-up from the log", "log lines and role changes");
     Path search = only("part-1-of-2");
     try (DirectoryStream<Path> found = Files.newDirectoryStream(search, "explore-*")) {
       search = found.iterator().next();
@@ -134,7 +134,8 @@ final class ExploreIT {
     Files.writeString(journal, "{\"job\":", StandardOpenOption.APPEND);
     assertThat(assay(64, explore + " --nodes 5 --resume " + search))
         .contains("--resume needs the same options");
-    assertThat(assay(2, explore + " --resume " + search))
+    String printed = first.replaceFirst("(?s).*\nresume: \\S+ ([^\n]*).*", "$1");
+    assertThat(assay(2, printed + " --time-budget 1s --verbose --parallel 1"))
         .contains("learn leader change", "2 trials");
     assertThat(assay(2, "merge results")).contains("2/2");
   }

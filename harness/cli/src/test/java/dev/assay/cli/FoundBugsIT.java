@@ -85,7 +85,6 @@ final class FoundBugsIT {
     String command = DocPage.of(PAGE).block("", bug.schedule() + ".schedule").strip();
     assertThat(type(1, ". target/debian/env; " + command + " --start-date 2027-01-01"))
         .containsPattern(bug.guarantee() + " +invalid");
-    var _ =
-        type(0, "cd results/latest; grep -q '" + bug.cause() + "' history.jsonl nodes/*/*.log");
+    var _ = type(0, "cd results/latest; grep -q '" + bug.cause() + "' history.jsonl nodes/*/*.log");
   }
 }

@@ -2,6 +2,7 @@ package dev.assay.cli.run;
 
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.ExploreProgress;
+import dev.assay.cli.output.RunLog;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
@@ -113,6 +114,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
             movable
                 ? Target.preferringStates(place, workloads, faults)
                 : Target.of(place, workloads, faults));
+    RunLog.warningsOnlyOnStderr();
     // The control runs count as a part of the search.
     Stopwatch begun = new Stopwatch();
     HostingChoice choice = hosting(asked);
@@ -151,6 +153,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     HostingChoice.Move move =
         () -> {
           RunSpec place = request(Backends.VIRTUAL.name()).place().withSeed(asked.place().seed());
+          if (resume == null) {
+            notice("checking whether the server runs repeatably on virtual time");
+          }
           return adjusted(Target.of(place, asked.workloads(), faults));
         };
     return resume == null
@@ -211,12 +216,20 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
       var progress = new ExploreProgress(dataLimit(), verbose);
       var limits = new Explorer.Limits(trials, startup, parallelism, mostFindings);
       SearchSummary table = explorer.run(limits, progress, _ -> {});
-      print(table, files.page());
+      print(table, files.page(), resuming(explored, folder) + share + " --seed " + from);
       int code = ExitCode.of(table.overall());
       var cases = table.cases().stream().map(each -> linked(each, part, files.page())).toList();
       part.write(1, cases, table.symptoms(), code);
       return code;
     }
+  }
+
+  /** The command that continues the search in this folder. */
+  private PastedCommand resuming(Target explored, Path folder) {
+    return command(explored)
+        .option("--waivers", waiverFile)
+        .option("--out", out, "results")
+        .option("--resume", folder);
   }
 
   /** The case with a link from the part's folder, to its run or else to the search's page. */
@@ -266,7 +279,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     }
   }
 
-  private void print(SearchSummary table, Path page) {
+  private void print(SearchSummary table, Path page, String resuming) {
     PrintStream text = text();
     text.printf("%n%s: %s%n", table.overall(), table.reason());
     for (SearchSummary.Finding each : table.findings()) {
@@ -289,6 +302,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     }
     table.notes().forEach(text::println);
     text.printf("%nreport: %s%nagain:  %s%n", page, table.command());
+    if (table.findings().isEmpty()) {
+      text.println("resume: " + resuming);
+    }
     printJson(
         Map.of(
             "verdict",

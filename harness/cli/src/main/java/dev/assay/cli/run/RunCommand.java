@@ -157,7 +157,8 @@ public final class RunCommand extends Subcommand.WithNodeData {
       return;
     }
     if (!test.hosting().supports(Backend.Feature.EARLY_STOP)) {
-      throw new UsageException("--stop-early does not work in the simulator; omit the option");
+      throw new UsageException(
+          "--stop-early does not work in the simulator or on virtual time; omit the option");
     }
     String workload = test.spec().workload();
     if (!EarlyStop.workloads().contains(workload)) {

@@ -19,6 +19,7 @@ import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.plugin.description.DescribedSystem;
+import dev.assay.plugin.description.Description;
 import dev.assay.report.text.TerminalText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,16 +61,14 @@ public final class TryCommand extends Subcommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     RunSpec.Own own = RunSpec.Own.described(file.toString()).withPlugin(plugin);
-    boolean members =
-        Descriptions.of(own)
-            .orElseThrow(() -> new UsageException("--file is empty"))
-            .changesMembers();
+    Description description =
+        Descriptions.of(own).orElseThrow(() -> new UsageException("--file is empty"));
     RunRequest request = new RunRequest();
     request.own = own;
     request.cluster = cluster;
     request.settings = settings;
     request.workloads = workloads;
-    request.faults = List.of(members ? "membership" : "none");
+    request.faults = List.of(description.changesMembers() ? "membership" : "none");
     request.concurrency = CLIENTS;
     request.rate = RATE;
     request.timeLimit = LENGTH;
@@ -85,6 +84,9 @@ public final class TryCommand extends Subcommand {
       }
       print(checked);
       codes.add(ExitCode.of(checked.judgement().verdict()));
+    }
+    if (!description.actionNames().isEmpty()) {
+      print("actions not tried (use \"run --faults action\")", description.actionNames());
     }
     return ExitCode.gravest(codes);
   }

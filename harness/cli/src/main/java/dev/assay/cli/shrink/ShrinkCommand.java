@@ -5,6 +5,7 @@ import dev.assay.checker.history.History;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.judge.ReportOrder;
 import dev.assay.cli.output.ExitCode;
+import dev.assay.cli.output.RunLog;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.core.fault.PlannedFault;
@@ -58,6 +59,7 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
     UsageException.refuse(
         CrashState.in(run).isPresent(),
         run + " has a crash state, and no faults to remove: use run --replay");
+    RunLog.warningsOnlyOnStderr();
     RecordedRun recorded = RecordedRun.read(run);
     Shrinking shrinking = Shrinking.of(recorded.hosting());
     Trials trials = new Trials(shrinking.parallelRuns(), budget);

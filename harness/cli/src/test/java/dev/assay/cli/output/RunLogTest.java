@@ -3,7 +3,10 @@ package dev.assay.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.LoggerContext;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,6 +47,27 @@ final class RunLogTest {
 
   private String text(String file) throws IOException {
     return Files.readString(folder.resolve(file));
+  }
+
+  @Test
+  void stderrCanBeLimitedToWarningsWhileAFileGetsEverything() throws Exception {
+    logsToTheTerminalAgain();
+    RunLog.warningsOnlyOnStderr();
+    ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+    PrintStream before = System.err;
+    System.setErr(new PrintStream(terminal, true, StandardCharsets.UTF_8));
+    try {
+      LOG.info("a detail");
+      LOG.warn("a problem");
+    } finally {
+      System.setErr(before);
+    }
+    assertThat(terminal.toString(StandardCharsets.UTF_8))
+        .contains("a problem")
+        .doesNotContain("a detail");
+    RunLog.to(folder.resolve("run.log"));
+    LOG.info("a detail");
+    assertThat(text("run.log")).contains("a detail");
   }
 
   @Test

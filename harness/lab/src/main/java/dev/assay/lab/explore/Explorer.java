@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -129,7 +130,10 @@ public final class Explorer {
 
     private long started = record.size();
     private int errors;
-    private String activity = "";
+
+    /** The running trials, oldest first. */
+    private final List<Job> running = new ArrayList<>();
+
     private Stopwatch written = new Stopwatch();
 
     /** Runs since the last trial ended. */
@@ -205,17 +209,13 @@ public final class Explorer {
       long drawn = seed.fork(started++).fork("run").random().nextInt(Integer.MAX_VALUE);
       record.scheduler.started(job);
       budget.started(job);
+      running.add(job);
       Predicate<String> passedOver = findings.passedOver(job);
       if (job.finding() == 0) {
         return new Task(job, drawn, between, passedOver, null);
       }
       Finding finding = findings.numbered(job.finding());
       Outcome smallest = finding.smallest();
-      activity =
-          "; "
-              + (job.purpose() == Purpose.SHRINK ? "shrinking" : "replaying")
-              + " finding "
-              + job.finding();
       if (job.purpose() != Purpose.SHRINK) {
         return new Task(job, files.exactSeed(smallest).orElse(drawn), between, passedOver, null);
       }
@@ -238,13 +238,24 @@ public final class Explorer {
                   budget.elapsedMillis() / 1_000,
                   loop.budget().toSeconds(),
                   record.counts(),
-                  activity));
+                  activity()));
+    }
+
+    /** The counts stand still during a long trial, so the progress line names it. */
+    private String activity() {
+      for (Job job : running) {
+        if (job.finding() > 0) {
+          String verb = job.purpose() == Purpose.SHRINK ? "shrinking" : "replaying";
+          return "; %s finding %d".formatted(verb, job.finding());
+        }
+      }
+      return running.isEmpty() ? "" : "; running: " + running.getFirst().title();
     }
 
     private void ended(Task task, Optional<TrialRunner.Result> result) {
       between = new Stopwatch();
       budget.ended(task.job);
-      activity = task.job.finding() > 0 ? "" : activity;
+      running.remove(task.job);
       result.ifPresentOrElse(this::ended, () -> record.scheduler.abandoned(task.job));
       tick();
     }

@@ -48,7 +48,7 @@ public record HostingChoice(Target target, String why) {
             virtual.sharing(real, controls.slowStart()),
             (controls.slowStart()
                     ? "The protocol search uses virtual time, and the short trials real time,"
-                        + " because the nodes start slowly: "
+                        + " because the nodes start slowly there; "
                     : "Trials use virtual time, and some real time: ")
                 + controls.text()
                 + ".")

@@ -68,6 +68,13 @@ public final class RunLog extends ContextAwareBase implements Configurator {
     }
   }
 
+  /** Keeps INFO off stderr, for a command whose first runs have no log file. */
+  public static void warningsOnlyOnStderr() {
+    if (installed() instanceof Lines lines) {
+      lines.leastOnStderr = Level.WARN;
+    }
+  }
+
   /** Whether any run has a log file; until then the log is on stderr. */
   public static boolean inFile() {
     return installed() instanceof Lines lines && !lines.files.isEmpty();
@@ -98,6 +105,8 @@ public final class RunLog extends ContextAwareBase implements Configurator {
     /** Each run's log file by thread group; a new run in a group replaces the group's file. */
     private final Map<ThreadGroup, PrintStream> files = new ConcurrentHashMap<>();
 
+    private volatile Level leastOnStderr = Level.INFO;
+
     /** A log that cannot be written does not end the run. */
     private synchronized void open(Path file) {
       try {
@@ -114,6 +123,9 @@ public final class RunLog extends ContextAwareBase implements Configurator {
 
     @Override
     protected void append(ILoggingEvent event) {
+      if (files.isEmpty() && !event.getLevel().isGreaterOrEqual(leastOnStderr)) {
+        return;
+      }
       IThrowableProxy thrown = event.getThrowableProxy();
       String line =
           "%s %-5s [%s] %s: %s%n%s"

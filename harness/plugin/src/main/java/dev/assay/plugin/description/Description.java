@@ -335,6 +335,11 @@ public final class Description {
     return hooks.containsKey("members");
   }
 
+  /** The names of the maintenance actions. */
+  public List<String> actionNames() {
+    return actions.stream().map(DescribedAction::name).toList();
+  }
+
   /** Whether all nodes can run outside containers. */
   public boolean hasCommand() {
     return servers().allMatch(each -> each.command.isPresent());

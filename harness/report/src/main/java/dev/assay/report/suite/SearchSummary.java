@@ -133,9 +133,9 @@ public record SearchSummary(
   }
 
   /**
-   * One run. {@code proven} means that all its faults were proven; {@code coverage} counts the
-   * crash points, log templates and role sequences known after it. {@code ownMillis} is Assay's own
-   * share of its time, if known.
+   * One run. {@code proven} means that all its faults were proven or, if it has stretches, that
+   * they caused an election. {@code coverage} counts the crash points, log templates and role
+   * sequences known after it. {@code ownMillis} is Assay's own share of its time, if known.
    */
   public record Trial(
       String purpose,
@@ -272,7 +272,7 @@ public record SearchSummary(
         && passed.stream()
             .allMatch(
                 each -> List.of("swarm", "deviate", "members", "start").contains(each.purpose()))) {
-      return "Only trials of stretches passed, so no crash point was tested" + MORE_TIME;
+      return "The search tested the protocol, but no crash point" + MORE_TIME;
     }
     if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {
       return "No node reached a crash point that a trial was waiting for" + MORE_TIME;
@@ -285,7 +285,7 @@ public record SearchSummary(
 
   private static String done(int trials, int passed, List<Point> points) {
     String ran =
-        "%s; %s passed (valid, and every fault took effect)."
+        "%s; %s passed."
             .formatted(
                 Wording.count(trials, "trial"), passed == 0 ? "none" : Wording.count(passed));
     long hit = points.stream().filter(Point::hit).count();

@@ -160,7 +160,10 @@ public final class Finding {
           .formatted(reproduced, Wording.count(replays, "replay"));
     }
     if (isConfirmed()) {
-      return "confirmed by a replay, " + (minimal ? "then shrunk" : "but not fully shrunk");
+      return "confirmed by a replay, "
+          + (minimal
+              ? "then shrunk"
+              : "but not fully shrunk; \"assay shrink\" on its run continues");
     }
     if (replays > 0) {
       return "not reproduced in " + Wording.count(replays, "replay");

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A finished trial: one line of the journal.
  *
  * @param status valid, invalid, unknown, or error if it could not be run
- * @param proven whether all its faults were proven, so that it reached its crash point
+ * @param proven whether all its faults were proven, so that it reached its crash point; for
+ *     stretches, whether they caused an election
  * @param anomaly the violation of an invalid trial, as {@code guarantee: anomaly}
  * @param cause the template of the message with which a node exited; else empty
  * @param folder the run's folder, relative to the search's; it is kept only for a finding
