@@ -30,10 +30,7 @@ class SpecialWorkloadsIT {
   @ParameterizedTest
   @ValueSource(strings = {"process", "virtual"})
   void zooKeeperKeepsItsPersistentWatches(String cluster) throws Exception {
-    // On virtual time, the nodes do not find the jars through the checkout's link.
-    Path jars = AssayProcess.distribution().resolve("servers/zookeeper");
-    Checkout.Said said =
-        run(cluster, "--system zookeeper --workload watch-persistent --set jars=" + jars);
+    Checkout.Said said = run(cluster, "--system zookeeper --workload watch-persistent");
     assertThat(said.exitCode()).as(said.text()).isZero();
   }
 
