@@ -86,6 +86,31 @@ final class VirtualTimeIT {
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
   }
 
+  @Test
+  @Tag("slow")
+  void theReferenceServerKeepsItsNewFoldersOnAnyPosixFileSystem()
+      throws IOException, InterruptedException {
+    Files.writeString(
+        folder.resolve("assay.yaml"),
+        """
+        name: posix
+        port: 2181
+        files:
+          zoo.cfg: |
+            dataDir={{data}}/new/folder
+            clientPort={{port}}
+            clientPortAddress={{host}}
+        command: exec '%s' -cp '%s/server/*' dev.assay.server.runtime.Main {{folder}}/zoo.cfg
+        client: {protocol: zookeeper}
+        claims: {file-system: posix, power-loss: true, failover: none, recovery: 5s}
+        """
+            .formatted(AssayProcess.java(), AssayProcess.distribution()));
+    Files.writeString(
+        folder.resolve("loss"), "workload=set\nnodes=1\npower-loss 500 100 roles=n1 sudden=true\n");
+    AssayProcess run = assay("run --file assay.yaml --cluster virtual --seed 1 --schedule loss");
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -88,6 +88,21 @@ final class DataDirectory implements AutoCloseable {
     return names != null && names.length > 0;
   }
 
+  /**
+   * Creates the folder and its missing parents. POSIX keeps a new name only after a sync of its
+   * parent. An existing folder gets that sync too, because its creator may have been killed first.
+   */
+  private static void createDurably(Path folder) throws IOException {
+    Path parent = folder.resolveSibling("");
+    if (Files.notExists(parent)) {
+      createDurably(parent);
+    }
+    Files.createDirectories(folder);
+    try (FileChannel names = FileChannel.open(parent, StandardOpenOption.READ)) {
+      names.force(true);
+    }
+  }
+
   private Path take(Path directory) throws IOException {
     if (Files.exists(directory.resolve(ZOOKEEPERS))) {
       throw StartFailure.usage(
@@ -95,7 +110,8 @@ final class DataDirectory implements AutoCloseable {
                   + " another dataDir")
               .formatted(directory, ZOOKEEPERS));
     }
-    Path state = Files.createDirectories(directory.resolve("state"));
+    Path state = directory.resolve("state");
+    createDurably(state.toAbsolutePath());
     if (!Files.isWritable(state)) {
       throw new StartFailure(
           StartFailure.CANNOT_CREATE, "cannot write to the data directory " + state);
