@@ -186,15 +186,7 @@ public final class FaultSchedule {
           require(lists.contains(name) || !(value instanceof List), name + " takes one value");
         });
     all.putAll(step.parameters());
-    boolean atCall = all.containsKey(FaultAction.AT);
-    require(
-        !atCall || kind.has(Trait.AT_DISK_CALL),
-        "at= (a disk call) works only with the faults disk-slow and disk-error");
-    require(atCall || !all.containsKey(FaultAction.AFTER), "after= needs at=");
-    require(
-        !step.has(FaultAction.ZEROS)
-            || (kind == FaultKind.POWER_LOSS && !step.has(FaultAction.LOSE_ALL)),
-        "zeros= works only with power-loss, and not with loseAll=");
+    requireDiskParameters(step, kind);
     require(
         !all.containsKey(NodeSignal.NAME) || all.containsKey(PlanCodec.ROLES),
         "when= needs roles=");
@@ -204,6 +196,18 @@ public final class FaultSchedule {
         "waitMillis must be at most " + PlanCodec.MOST_WAIT_MILLIS);
     requireConsistent(step, kind);
     return step.with(all);
+  }
+
+  private static void requireDiskParameters(PlannedFault step, FaultKind kind) {
+    boolean atCall = step.parameters().containsKey(FaultAction.AT);
+    require(
+        !atCall || kind.has(Trait.AT_DISK_CALL),
+        "at= (a disk call) works only with the faults disk-slow and disk-error");
+    require(atCall || !step.parameters().containsKey(FaultAction.AFTER), "after= needs at=");
+    require(
+        !step.has(FaultAction.ZEROS)
+            || (kind == FaultKind.POWER_LOSS && !step.has(FaultAction.LOSE_ALL)),
+        "zeros= works only with power-loss, and not with loseAll=");
   }
 
   private static boolean inStretch(PlannedFault step) {
