@@ -136,7 +136,8 @@ final class ExploreIT {
         .contains("--resume needs the same options");
     String printed = first.replaceFirst("(?s).*\nresume: \\S+ ([^\n]*).*", "$1");
     assertThat(assay(2, printed + " --time-budget 1s --verbose --parallel 1"))
-        .contains("learn leader change", "2 trials");
+        .contains("lock after a first start", "2 trials")
+        .doesNotContain("learn catch-up from the log");
     assertThat(assay(2, "merge results")).contains("2/2");
   }
 }
