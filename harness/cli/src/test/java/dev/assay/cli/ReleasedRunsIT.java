@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.assay.cli.compatibility.Stored;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.process.Sandbox;
+import dev.assay.engine.backend.Backends;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,6 +75,28 @@ final class ReleasedRunsIT {
   void aCrashStateStillLacksItsAcknowledgedWrites(String command) throws Exception {
     requireNamespaces();
     assertThat(assay(1, command)).contains("Not linearizable");
+  }
+
+  @Test
+  void aDescriptionWithActionsAndInvariantsRunsItsSchedule() throws Exception {
+    copyVirtualRuns();
+    String files = "--file 1.0.0/described/assay.yaml --schedule 1.0.0/faults.schedule";
+    assertThat(assay(0, "run --cluster virtual --seed 1 " + files))
+        .contains("proven (action-compact, kill)", "The claimed invariants hold", "(1 held)");
+    assertThat(plan("results/latest")).hasSize(2).isEqualTo(plan("1.0.0/run"));
+    assertThat(folder.resolve("results/latest/states.jsonl")).content().contains("digest=b");
+  }
+
+  @Test
+  void anArchiveWithSettingsShowsItsViolation() throws Exception {
+    copyVirtualRuns();
+    assertThat(assay(1, "run --replay 1.0.0/finding.zip")).containsPattern("watch-range +invalid");
+  }
+
+  private void copyVirtualRuns() throws IOException {
+    requireNamespaces();
+    assumeTrue(Backends.VIRTUAL.unavailable().isEmpty(), Backends.VIRTUAL.unavailable());
+    Stored.copy("1.0.0", folder.resolve("1.0.0"));
   }
 
   private static void requireNamespaces() {

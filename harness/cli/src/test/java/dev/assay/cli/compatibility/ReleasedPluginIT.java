@@ -2,6 +2,8 @@ package dev.assay.cli.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,19 @@ final class ReleasedPluginIT {
     assertThat(results.resolve("latest/run.json"))
         .content()
         .contains("Volatile 1.2.3", "keepsNoData");
+  }
+
+  @Test
+  @Tag("runs")
+  void aServersMaintenanceActionIsPerformed() throws IOException, ReflectiveOperationException {
+    Path schedule = Files.writeString(results.resolve("s"), "action-compact 100 10 roles=n1\n");
+    List<String> words = new ArrayList<>(List.of("run", "--plugin", "" + Jars.path("1.0.0")));
+    words.addAll(List.of("--system", "compacting-registers", "--nodes", "1", "--seed", "1"));
+    words.addAll(List.of("--workload", "register", "--schedule", schedule.toString()));
+    words.addAll(List.of("--json", "--out", results.toString()));
+    AssayCall run = AssayCall.of(words.toArray(String[]::new));
+    assertThat(run.exitCode()).as(run.out()).isEqualTo(1);
+    assertThat(run.out()).contains("Not linearizable");
   }
 
   @Test

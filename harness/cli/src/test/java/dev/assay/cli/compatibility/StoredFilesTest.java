@@ -55,20 +55,25 @@ final class StoredFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"groups", "stretches", "plugin"})
-  void aRunWithGroupsStretchesOrAPluginIsReadWholeAndKeepsItsVerdicts(String name)
+  @CsvSource({
+    "71ee1c8d, groups, 5",
+    "71ee1c8d, stretches, 5",
+    "71ee1c8d, plugin, 5",
+    "1.0.0, run, 14"
+  })
+  void aRunIsReadWholeAndKeepsItsVerdicts(String release, String name, int guarantees)
       throws Exception {
-    Stored.copy("71ee1c8d", folder);
+    Stored.copy(release, folder);
     Path run = folder.resolve(name);
     Path history = run.resolve("history.jsonl");
     assertThat(entries(history)).hasSameSizeAs(Files.readAllLines(history));
     assertThat(RunSpecJson.read(run.resolve("run.json")).plan())
         .hasSize(json(run, "run.json").path("plan").size());
     List<String> before = verdicts(json(run, "verdict.json"));
-    String jar = Jars.path("71ee1c8d").toString();
+    String jar = Jars.path(release).toString();
     AssayCall check = AssayCall.of("check", "--json", "--plugin", jar, run.toString());
     assertThat(check.exitCode()).as(check.out()).isZero();
-    assertThat(before).hasSize(5);
+    assertThat(before).hasSize(guarantees);
     assertThat(verdicts(JsonMapper.shared().readTree(check.out()))).containsAll(before);
   }
 
