@@ -51,6 +51,13 @@ final class RevisionStoreIT {
         .containsPattern("proven \\(.*action-compact");
   }
 
+  @Test
+  void tryNamesTheActionThatItLeavesOut() throws IOException, InterruptedException {
+    AssayProcess run = AssayProcess.run(folder, "try", "--file", DESCRIPTION.toString());
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    assertThat(run.out()).containsPattern("actions not tried .*\\s+compact");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

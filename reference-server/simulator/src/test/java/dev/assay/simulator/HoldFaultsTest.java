@@ -156,6 +156,14 @@ class HoldFaultsTest {
         .isEqualTo("expected but not observed: no message of the servers passed");
   }
 
+  @Test
+  void aPowerLossThatShouldLeaveZerosIsSkipped() {
+    Worksite site = new Worksite(1);
+    assertThat(site.inject(site.nodes("power-loss", Map.of(FaultAction.ZEROS, true), "n1")))
+        .isEqualTo(Evidence.skipped("the simulator does not support zeros="));
+    site.assertWell();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {FaultAction.SUDDEN, FaultAction.LOSE_ALL})
   void aPowerLossMaySpareNoUnsyncedByte(String flag) {
