@@ -6,22 +6,36 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.assay.cluster.disk.NodeDisk;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.process.Sandbox;
+import dev.assay.engine.backend.Backends;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each bug of {@code examples/udp-raft} needs one kind of fault, which the search must reach. */
+/**
+ * Each bug of {@code examples/udp-raft} needs one kind of fault. The searches are bounded in
+ * trials, because the number that fit into a time budget depends on the machine's load.
+ */
 @Tag("runs")
 @Tag("mutants")
 @Tag("slow")
 final class UdpRaftIT {
   private static final Path EXAMPLE = SourceTree.ofProject().root().resolve("examples/udp-raft");
+  private static final String CRASHES =
+      "--cluster namespace --no-chains --faults kill,disk-slow,disk-error,power-loss";
+  private static final String FINDING = "finding 1: ";
+  private static final Pattern VALID = Pattern.compile("\\d s +valid ");
+  private static final int LIMIT_SECONDS = 900;
 
   @TempDir private Path folder;
 
@@ -35,25 +49,67 @@ final class UdpRaftIT {
 
   @ParameterizedTest
   @CsvSource({
-    "lost-rename, preallocate, 1",
-    "zero-tail, append, 1",
-    "failed-sync, append, 1",
-    "kill-then-power-loss, append, 1",
-    "unsynced-folder, append, 1",
-    "wall-clock, append, 1",
-    "late-datagram, append, 1",
-    "partial-partition, append, 1",
-    "late-snapshot, append, 1",
-    "none, append, 0",
-    "none, preallocate, 0"
+    "failed-sync, linearizable",
+    "wall-clock, linearizable",
+    "late-datagram, linearizable",
+    "partial-partition, progress",
+    "late-snapshot, linearizable"
   })
-  void threeMinutesOfSearchFindEachBugAndNothingElse(String bug, String log, int code)
-      throws Exception {
-    String options =
-        "--set bug=%s --set log=%s --time-budget 3m --max-findings 1 --seed 1".formatted(bug, log);
-    List<String> words = new ArrayList<>(List.of("explore", "--file", EXAMPLE + "/assay.yaml"));
-    words.addAll(List.of(options.split(" ", -1)));
-    AssayProcess search = AssayProcess.run(folder, words.toArray(String[]::new));
-    assertThat(search.exitCode()).as(search.out() + search.err()).isEqualTo(code);
+  void aScheduleFailsOnlyWithItsBug(String bug, String guarantee) throws Exception {
+    AssayProcess faulty = schedule(bug, bug);
+    assertThat(faulty.out()).as(faulty.err()).containsPattern(guarantee + " +invalid");
+    AssayProcess correct = schedule(bug, "none");
+    assertThat(correct.exitCode()).as(correct.out() + correct.err()).isZero();
+  }
+
+  private AssayProcess schedule(String name, String bug) throws Exception {
+    assumeTrue(Backends.VIRTUAL.unavailable().isEmpty(), Backends.VIRTUAL.unavailable());
+    Path schedule = EXAMPLE.resolve("schedules/" + name + ".schedule");
+    Files.write(folder.resolve("faults"), Files.readAllBytes(schedule));
+    return AssayProcess.run(
+        folder, words("run --cluster virtual --schedule faults --set bug=" + bug));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lost-rename, preallocate",
+    "zero-tail, append",
+    "kill-then-power-loss, append",
+    "unsynced-folder, append"
+  })
+  void aSearchFindsEachBugOfTheRecovery(String bug, String log) throws Exception {
+    assertThat(search(CRASHES + " --set bug=%s --set log=%s".formatted(bug, log), 100))
+        .contains(FINDING);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--set log=append", CRASHES, CRASHES + " --set log=preallocate"})
+  void aSearchFindsNothingInTheCorrectServer(String options) throws Exception {
+    assertThat(search(options, 15)).doesNotContain(FINDING);
+  }
+
+  /** Returns the progress of a search until its first finding, or this many valid trials. */
+  private String search(String options, int trials) throws Exception {
+    Process search =
+        AssayProcess.begin(folder, words("explore --verbose --time-budget 30m " + options));
+    try {
+      for (int second = 0; ; second++) {
+        boolean ended = search.waitFor(Duration.ofSeconds(1));
+        String progress = Files.readString(folder.resolve("stderr"), StandardCharsets.ISO_8859_1);
+        if (progress.contains(FINDING) || VALID.matcher(progress).results().count() >= trials) {
+          return progress;
+        }
+        assertThat(ended || second > LIMIT_SECONDS).as(progress).isFalse();
+      }
+    } finally {
+      search.destroy();
+      var _ = AssayProcess.await(folder, search);
+    }
+  }
+
+  private static String[] words(String command) {
+    List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
+    words.addAll(List.of("--seed", "1", "--file", EXAMPLE + "/assay.yaml"));
+    return words.toArray(String[]::new);
   }
 }
