@@ -231,6 +231,7 @@ function drawHead(head, data, states, place, time) {
     cell.append(element("b", "", node), " " + (down ? "down" : words[0].replace("starts", "")));
     if (last && last.kind === "state") {
       cell.append(element("small", "", words.slice(1).join(" ")));
+      cell.title = last.text;
     }
     return cell;
   }), element("div", "when", "as last reported at " + seconds(time)));
