@@ -18,12 +18,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Packs a release, and runs on it the commands of the README, docs/ci.md and docs/shards.md. */
 @Tag("outside")
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("release")
 class ReleaseIT {
   private static final String SHORT = "--workload register --faults none --time-limit 3s";
 
