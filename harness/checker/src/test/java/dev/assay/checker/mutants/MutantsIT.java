@@ -20,13 +20,15 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Mutation testing: each mutant makes its named test fail, and without a mutant those tests pass.
  * {@code -Dassay.only=PATTERN} selects mutants by name. Selecting none is a failure.
  */
-@Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Timeout(value = MutantsIT.LIMIT_SECONDS + 60, unit = TimeUnit.SECONDS)
 @Tag("mutants")
 class MutantsIT {
   private static final String OUTPUT = "out.txt";
   private static final int PASSED = 0;
   private static final int FAILED = 1;
-  private static final long LIMIT_SECONDS = 50;
+
+  /** Only ends a test that hangs. On a busy machine, the longest one takes over two minutes. */
+  static final long LIMIT_SECONDS = 600;
 
   @TempDir Path folder;
 
@@ -79,6 +81,7 @@ class MutantsIT {
                 "execute",
                 "--disable-banner",
                 "--fail-if-no-tests",
+                "--fail-fast",
                 "--details=summary",
                 "--select-class=dev.assay.checker." + test)
             .redirectErrorStream(true)
