@@ -28,6 +28,13 @@ final class CaseProcess {
   /** Who may do all: the password that ZooKeeper's tests know. */
   private static final String SUPER_USER = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
+  /**
+   * The cases were written for a server in their own process, and some need a restart within a
+   * session's 5 s. A new JVM takes longer if it competes with other tests. Without the privilege,
+   * {@code nice} only prints a warning.
+   */
+  private static final List<String> HIGH_PRIORITY = List.of("nice", "-n", "-10");
+
   private static final List<String> LAUNCHER =
       List.of(
           "org.junit.platform.console.ConsoleLauncher",
@@ -81,7 +88,7 @@ final class CaseProcess {
 
   private List<String> words(String type, List<ClientCase> cases, Path folder, Path work)
       throws IOException {
-    List<String> words = new ArrayList<>();
+    List<String> words = new ArrayList<>(HIGH_PRIORITY);
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     words.addAll(
         List.of(
