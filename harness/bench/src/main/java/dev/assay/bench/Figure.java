@@ -45,19 +45,27 @@ public record Figure(
     return new Figure(name, median, unit, null, null, null, all[0], all[last], none, none);
   }
 
-  /** This figure beside a peer's value, and optionally the ratios of the single rounds. */
+  /**
+   * This figure beside a peer's value, and optionally the ratios of the single rounds. There is no
+   * ratio to zero, which the CPU time of a short round can be.
+   */
   Figure against(String who, double its, Double... ratios) {
-    Optional<Double> low = Stream.of(ratios).min(Double::compare);
-    Optional<Double> high = Stream.of(ratios).max(Double::compare);
-    return new Figure(name, value, unit, who, its, value / its, least, most, low, high);
+    boolean defined = Stream.of(ratios).allMatch(Double::isFinite);
+    Optional<Double> low = Stream.of(ratios).min(Double::compare).filter(_ -> defined);
+    Optional<Double> high = Stream.of(ratios).max(Double::compare).filter(_ -> defined);
+    Double quotient = its == 0 ? null : value / its;
+    return new Figure(name, value, unit, who, its, quotient, least, most, low, high);
   }
 
   /** The figure with only as many digits as the range of its rounds supports. */
   public String text() {
     String text =
         "%-32s %10s %s %s".formatted(name, Digits.of(value, least, most), unit, range(least, most));
-    if (peer == null || peerValue == null || ratio == null) {
+    if (peer == null || peerValue == null) {
       return text;
+    }
+    if (ratio == null) {
+      return "%s; %s: 0, no ratio".formatted(text, peer);
     }
     double low = leastRatio.orElse(ratio);
     double high = mostRatio.orElse(ratio);

@@ -28,6 +28,18 @@ class FigureTest {
   }
 
   @Test
+  void thereIsNoRatioToZero() {
+    for (double own : List.of(0.0, 3.0)) {
+      Figure figure = rounds(List.of(own)).beside("peer", rounds(List.of(0.0)), "").getFirst();
+      assertThat(figure.text()).endsWith("peer: 0, no ratio");
+      assertThat(JsonText.of(figure)).contains("\"peerValue\":0.0,\"ratio\":null");
+    }
+    Figure once =
+        rounds(List.of(2.0, 2.0)).beside("peer", rounds(List.of(0.0, 2.0)), "").getFirst();
+    assertThat(JsonText.of(once)).contains("\"ratio\":2.0").doesNotContain("mostRatio");
+  }
+
+  @Test
   void noisierRoundsGetFewerDigits() {
     assertThat(text(8229.0, 8241.0, 8203.0)).endsWith(" 8230 s (8200 to 8240)");
     assertThat(text(8229.0, 7140.0, 9471.0)).endsWith(" 8200 s (7100 to 9500)");
