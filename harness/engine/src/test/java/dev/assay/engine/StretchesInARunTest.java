@@ -567,6 +567,20 @@ class StretchesInARunTest {
   }
 
   @Test
+  void aSystemWithoutFailoverIsGivenTheTimeForAnElectionOnlyOnce() {
+    Trial fixed = new Trial(3);
+    fixed.kinds = "partition-leader";
+    Trial electing = new Trial(3);
+    electing.kinds = fixed.kinds;
+    fixed.plan = electing.run().plan.subList(0, 4);
+    fixed.failoverMillis = 0;
+    fixed.cluster.electionMillis = 1_000_000;
+
+    assertThat(fixed.run().pace("stretches")).isGreaterThan(1);
+    assertThat(fixed.pace("millis")).as("one recovery time").isBetween(20_000L, 39_000L);
+  }
+
+  @Test
   void aClientIsNotReplacedWhileItsProgramStarts() {
     Trial trial = new Trial(3);
     trial.startMillis = 2_000;

@@ -41,9 +41,25 @@ public final class CueWaits {
   }
 
   public static BooleanSupplier leader(Steering run) {
+    if (!run.view.leader().equals(run.fixedLeader)) {
+      run.fixedLeader = null;
+    } else if (isLeaderOut(run)) {
+      return () -> true;
+    }
     return run.inTurn(
-        List.of(
-            () -> election(run), () -> run.view.isLed() ? () -> true : Settling.outlastStall(run)));
+        List.of(() -> election(run), () -> run.view.isLed() ? () -> true : noElection(run)));
+  }
+
+  private static BooleanSupplier noElection(Steering run) {
+    if (run.limits.failoverNanos() == 0 && !run.elections.pace().measured() && isLeaderOut(run)) {
+      run.fixedLeader = run.view.leader();
+    }
+    return Settling.outlastStall(run);
+  }
+
+  /** Whether the other nodes have a quorum without the leader. */
+  private static boolean isLeaderOut(Steering run) {
+    return run.view.reach().hasQuorum() && !run.view.reach().reachesQuorum(run.view.leader());
   }
 
   /** The first election follows a cut if possible, which takes longer to detect than a crash. */

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state that cues share while stretches run. It tests the current cue, and gives the clients
@@ -28,6 +29,9 @@ public final class Steering {
   final NodeEvents events;
   final Limits limits;
   final Consumer<Boolean> stalled;
+
+  /** The leader of a system that claims no failover, once a wait for a successor has failed. */
+  @Nullable String fixedLeader;
 
   /** The duration of the first election, and the messages' present travel time. */
   long firstElectionNanos;
