@@ -5,7 +5,7 @@ programs: [patroni]
 port: 5432
 user: postgres
 groups: {etcd: {system: etcd, nodes: 3, side: true, set: {enable-v2: true}}}
-settings: {mode: [strong, weak], api: [etcd, etcd3]}  # see the README
+settings: {mode: [strong, weak], api: [etcd, etcd3], repair: [true, false]}  # see the README
 files:
   patroni.yaml: |
     scope: assay
@@ -25,15 +25,15 @@ files:
       authentication: {superuser: {username: postgres}, replication: {username: replicator}}
       pg_hba: [host all all samenet trust, host replication all samenet trust]
       parameters: {unix_socket_directories: "", shared_buffers: 16MB, deadlock_timeout: 20ms}
-command: PATH=$(pg_config --bindir):$PATH exec patroni {{folder}}/patroni.yaml
-client:
-  protocol: postgres
-  options: {confirm-reads: true}  # only a commit that writes waits for the standby
-  follows: leader
-claims:
-  failover: 30s  # the leader's lease expires, then the new primary needs a synchronous standby
-  recovery: 90s
-defaults:
-  workloads: [register, set]
-  faults: [partition, kill, pause, "etcd:partition", "etcd:kill"]
-  steady-partitions: true
+  rewind.sh: |  # moves the data aside, so that Patroni clones the primary if a rewind does not finish
+    #!/bin/sh -e
+    [ "$1" != --help ] || exit 0
+    cd "${ASSAY_DATA:?}"; rm -rf aside; mv postgres aside
+    "$(pg_config --bindir)/pg_rewind" "$@" -D aside && mv aside postgres
+command: |
+  if {{set.repair}}; then install -D {{folder}}/rewind.sh {{folder}}/bin/pg_rewind; fi
+  if {{set.repair}} && [ ! -s {{data}}/postgres/global/pg_control ]; then rm -rf {{data}}/postgres; fi  # an unfinished clone
+  PATH={{folder}}/bin:$(pg_config --bindir):$PATH exec patroni {{folder}}/patroni.yaml
+client: {protocol: postgres, follows: leader, options: {confirm-reads: true}}
+claims: {failover: 30s, recovery: 90s}  # the leader's lease expires, then the new primary needs a synchronous standby
+defaults: {workloads: [register, set], faults: [partition, kill, pause, "etcd:partition", "etcd:kill"], steady-partitions: true}
