@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -38,7 +39,8 @@ final class DatabasesIT {
           "mysql",
           "ibd2sdi");
 
-  @TempDir private Path folder;
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS) // Only the logs of the nodes explain a failure.
+  private Path folder;
 
   @ParameterizedTest
   @CsvFileSource(resources = "/databases.txt", delimiter = '|')
@@ -58,7 +60,7 @@ final class DatabasesIT {
 
     AssayProcess run = AssayProcess.run(folder, words.toArray(String[]::new));
 
-    assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(exitCode);
+    assertThat(run.exitCode()).as(folder + run.out() + run.err()).isEqualTo(exitCode);
     assertThat(run.out()).containsPattern(output);
     try (Stream<Path> nodes = Files.list(folder.resolve("results/latest/nodes"))) {
       assertThat(nodes)
