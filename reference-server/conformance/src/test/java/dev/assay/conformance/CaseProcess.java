@@ -30,10 +30,12 @@ final class CaseProcess {
 
   /**
    * The cases were written for a server in their own process, and some need a restart within a
-   * session's 5 s. A new JVM takes longer if it competes with other tests. Without the privilege,
-   * {@code nice} only prints a warning.
+   * session's 5 s. A new JVM takes longer if it competes with other tests. With autogroups, Linux
+   * first divides the CPU among sessions, and every node of those tests has its own. So the cases
+   * get a session too, with a higher priority. Without the privilege, this only prints warnings.
    */
-  private static final List<String> HIGH_PRIORITY = List.of("nice", "-n", "-10");
+  private static final List<String> HIGH_PRIORITY =
+      List.of("setsid", "sh", "-c", "echo -8 >/proc/self/autogroup; exec nice -n -8 \"$@\"", "sh");
 
   private static final List<String> LAUNCHER =
       List.of(
