@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A server in little: it answers {@code srvr} on its client port and keeps a connection with a byte
@@ -69,7 +70,8 @@ final class FakeServer {
           TimeUnit.MILLISECONDS.sleep(20);
         }
       } catch (IOException _) {
-        // Again.
+        // Without a pause, a peer that refuses connections would cost a whole core.
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
       } catch (InterruptedException e) {
         throw new IllegalStateException(e);
       }
