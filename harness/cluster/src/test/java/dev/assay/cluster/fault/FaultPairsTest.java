@@ -40,7 +40,8 @@ class FaultPairsTest {
           .filter(kind -> kind != ActionKind.HOLD_THREAD && kind != ActionKind.DEAD_CONNECTION)
           .toList();
 
-  private static final int AT_ONCE = 64;
+  /** More would saturate the scheduler of virtual threads, which does not promise fairness. */
+  private static final int AT_ONCE = 8;
 
   @TempDir Path folder;
 

@@ -94,7 +94,7 @@ final class Meeting implements AutoCloseable {
       var _ = node.start();
     }
     SplittableRandom kernel = dice.split();
-    this.pressure = Thread.startVirtualThread(() -> press(kernel));
+    this.pressure = Thread.ofPlatform().name("kernel").daemon().start(() -> press(kernel));
   }
 
   private ServingNode node() {
@@ -351,7 +351,7 @@ final class Meeting implements AutoCloseable {
         throw new IOException(
             "%s still runs after %s s, after these steps: %s"
                 .formatted(
-                    pressure.isAlive() ? "the kernel's thread" : "a server",
+                    pressure.isAlive() ? describe(pressure) : "a server",
                     LIMIT.toSeconds(),
                     story()));
       }
@@ -359,6 +359,10 @@ final class Meeting implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IOException(e);
     }
+  }
+
+  private static String describe(Thread thread) {
+    return "%s (%s at %s)".formatted(thread, thread.getState(), List.of(thread.getStackTrace()));
   }
 
   /** The system whose nodes these are. */
