@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OtherServersIT {
   private static final Path SCRIPTS = Path.of("src/test/resources/servers").toAbsolutePath();
 
-  @TempDir private Path folder;
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS) // Only the files of the nodes explain a failure.
+  private Path folder;
 
   /** What the commands say; {@code assay} is on their path. */
   private String typed(int exitCode, String commands) throws IOException, InterruptedException {
