@@ -267,15 +267,22 @@ public final class CrashPointReader {
             .filter(each -> each.index() > crash.index())
             .map(Entry::time)
             .toList();
-    String name =
-        Events.fields(crash).containsKey(RecordedDisks.BEFORE_SYNC)
-            ? Phases.AFTER_UNSYNCED
-            : "recovery from " + String.valueOf(Events.fields(crash).get("kind")).replace('-', ' ');
+    String name = recoveryName(Events.fields(crash));
     return Events.crashes(history).size() > 1 || later.size() != 2
         ? List.of()
         : List.of(
             new Phase(name + " with a bare quorum", -1, crash.time(), later.getFirst()),
             new Phase(name, -1, later.getFirst(), later.getLast()));
+  }
+
+  /** Recoveries of one name share their crash points, so only the first gets a second crash. */
+  static String recoveryName(Map<?, ?> crash) {
+    if (crash.get(RecordedDisks.DATA_FILE) instanceof String file) {
+      return Phases.AFTER_UNSYNCED + " of " + file;
+    }
+    return crash.containsKey(RecordedDisks.BEFORE_SYNC)
+        ? Phases.AFTER_UNSYNCED
+        : "recovery from " + String.valueOf(crash.get("kind")).replace('-', ' ');
   }
 
   private boolean isSubject(Phase phase, String role) {

@@ -33,6 +33,9 @@ public final class RecordedDisks implements AutoCloseable {
   /** A field of the event of a kill that has interrupted a sync. */
   static final String BEFORE_SYNC = "beforeSync";
 
+  /** Another field of that event: the file, if the sync belongs to normal operation. */
+  static final String DATA_FILE = "dataFile";
+
   private static final int MOST_LOG_BYTES = 1 << 18;
   private static final int MOST_UNSYNCED = 8;
   private static final int SHOWN_CALLS = 8;
@@ -149,6 +152,7 @@ public final class RecordedDisks implements AutoCloseable {
     if (cut.loss() == DiskLoss.KILL
         && own.callAt(nanos).filter(call -> call.startsWith("sync ")).isPresent()) {
       value.put(BEFORE_SYNC, true);
+      StateCuts.unsyncedData(cut).ifPresent(file -> value.put(DATA_FILE, file));
     }
     value.put("first", cut.first());
     value.put("unsynced", unsynced);

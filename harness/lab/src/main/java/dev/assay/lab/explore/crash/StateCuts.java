@@ -35,7 +35,19 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
   private static final Set<DiskLoss> SPECIAL =
       Set.of(DiskLoss.KILL, DiskLoss.ZEROS, DiskLoss.TORN, DiskLoss.FOLDERS);
 
-  private static List<String> special(CrashPoint point, DiskLoss loss, DiskLoss simplest) {
+  /** Starts the goal of a kill before a sync in normal operation. The file's name follows. */
+  private static final String UNSYNCED_DATA = StateTrials.SPECIAL + "unsynced data in ";
+
+  /** The file in which this state's kill leaves data of normal operation unsynced, if any. */
+  static Optional<String> unsyncedData(StateCut cut) {
+    return cut.goals().stream()
+        .filter(goal -> goal.startsWith(UNSYNCED_DATA))
+        .map(goal -> goal.substring(UNSYNCED_DATA.length()))
+        .findFirst();
+  }
+
+  /** The goals for which a state comes before all others. */
+  static List<String> special(CrashPoint point, DiskLoss loss, DiskLoss simplest) {
     if (point.event().startsWith("rename:") && weight(point) <= 1 && loss == DiskLoss.KILL) {
       return List.of(StateTrials.SPECIAL + loss + " " + point.event());
     }
@@ -48,9 +60,14 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
           ? List.of(StateTrials.SPECIAL + point.phase() + " " + point.role() + " " + point.file())
           : List.of();
     }
-    return loss == simplest && SPECIAL.contains(loss)
-        ? List.of(StateTrials.SPECIAL + loss + " " + point.file())
-        : List.of();
+    if (loss != simplest || !SPECIAL.contains(loss)) {
+      return List.of();
+    }
+    String goal = StateTrials.SPECIAL + loss + " " + point.file();
+    // In another phase, the sync may be that of a vote, which the next election makes obsolete.
+    return loss == DiskLoss.KILL && point.phase().equals(Phases.NORMAL)
+        ? List.of(goal, UNSYNCED_DATA + point.file())
+        : List.of(goal);
   }
 
   private boolean mapped() {
