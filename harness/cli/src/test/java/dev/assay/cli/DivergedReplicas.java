@@ -9,8 +9,11 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,7 +57,29 @@ final class DivergedReplicas {
     }
     assertThat(counts.path("lost").asInt(0) + counts.path("stale").asInt(0))
         .as("%s", counts)
-        .isBetween(1, conflicts.size());
+        .isEqualTo(missed(history).size());
+  }
+
+  /** The elements that a read missed, although they were acknowledged or read before it began. */
+  private static Set<String> missed(List<JsonNode> history) {
+    Set<String> known = new HashSet<>();
+    Map<JsonNode, Set<String>> expected = new HashMap<>();
+    Set<String> missed = new HashSet<>();
+    for (JsonNode entry : history) {
+      JsonNode value = entry.path("value");
+      if (is(entry, "f", "add") && is(entry, "type", "ok")) {
+        known.add(value.asString());
+      } else if (is(entry, "f", "read") && is(entry, "type", "invoke")) {
+        expected.put(entry.path("op"), new HashSet<>(known));
+      } else if (is(entry, "f", "read") && is(entry, "type", "ok")) {
+        Set<String> returned = value.valueStream().map(JsonNode::asString).collect(toSet());
+        Set<String> absent = Objects.requireNonNull(expected.remove(entry.path("op")));
+        absent.removeAll(returned);
+        missed.addAll(absent);
+        known.addAll(returned);
+      }
+    }
+    return missed;
   }
 
   /** The counts of the guarantee "durable", which must be the only one that is not valid. */
