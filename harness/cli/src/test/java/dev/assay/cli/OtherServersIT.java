@@ -144,11 +144,12 @@ class OtherServersIT {
     need("nats-server");
     assertThat(typed(0, "assay suite --system nats --nodes 1 --faults none --time-limit 1s"))
         .contains("5 runs: 5 valid");
+    // The first read comes before the first fault, since NATS may refuse all later ones.
     String output =
         typed(
             0,
             "assay run --system nats --workload set --faults partition-one --rate 200"
-                + " --time-limit 5s --seed 1 || test $? = 1");
+                + " --fault-interval 2s --time-limit 12s --seed 1 || test $? = 1");
     assertThat(output).containsPattern("(1 fault of 1 kind was|faults of 1 kind were) proven");
     if (output.contains("INVALID")) {
       // The cause is named only for the versions that have the defect.
