@@ -131,6 +131,9 @@ final class ExploreIT {
     Path journal = search.resolve("trials.jsonl");
     assertThat(journal).content().contains("ownMillis");
     Files.writeString(journal, Files.readString(journal).replaceAll(",\"ownMillis\":\\d+", ""));
+    // After a trial this long, it is another generator's turn, however fast the machine is.
+    Files.writeString(
+        journal, Files.readString(journal).replaceFirst("\\d+(?=,\"endMillis\")", "60000"));
     Files.writeString(journal, "{\"job\":", StandardOpenOption.APPEND);
     assertThat(assay(64, explore + " --nodes 5 --resume " + search))
         .contains("--resume needs the same options");
