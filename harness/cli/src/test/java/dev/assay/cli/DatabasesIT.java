@@ -55,8 +55,7 @@ final class DatabasesIT {
     List<String> words =
         new ArrayList<>(List.of("run", "--seed", "1", "--file", home + "/assay.yaml"));
     for (String word : options.split(" ", -1)) {
-      boolean file = word.startsWith("docs/") || word.startsWith("examples/");
-      words.add(file ? SourceTree.ofProject().root() + "/" + word : word);
+      words.add(word.startsWith("docs/") ? SourceTree.ofProject().root() + "/" + word : word);
     }
 
     AssayProcess run = AssayProcess.run(folder, words.toArray(String[]::new));
