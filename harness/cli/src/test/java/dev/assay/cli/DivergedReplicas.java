@@ -57,6 +57,7 @@ final class DivergedReplicas {
     }
     assertThat(counts.path("lost").asInt(0) + counts.path("stale").asInt(0))
         .as("%s", counts)
+        .isPositive()
         .isEqualTo(missed(history).size());
   }
 
