@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +40,8 @@ final class DatabasesIT {
           "mysql",
           "ibd2sdi");
 
+  private static final Pattern NO_PROGRESS = Pattern.compile("progress +invalid");
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS) // Only the logs of the nodes explain a failure.
   private Path folder;
 
@@ -60,7 +63,13 @@ final class DatabasesIT {
 
     AssayProcess run = AssayProcess.run(folder, words.toArray(String[]::new));
 
-    assertThat(run.exitCode()).as(folder + run.out() + run.err()).isEqualTo(exitCode);
+    int expected = exitCode;
+    if (server.equals("patroni") && NO_PROGRESS.matcher(run.out()).find()) {
+      MissingStandby.assertExplains(folder.resolve("results/latest"));
+      // A schedule decides whether the primary has a standby. Random faults leave it to chance.
+      expected = options.contains("--schedule") ? exitCode : 1;
+    }
+    assertThat(run.exitCode()).as(folder + run.out() + run.err()).isEqualTo(expected);
     assertThat(run.out()).containsPattern(output);
     try (Stream<Path> nodes = Files.list(folder.resolve("results/latest/nodes"))) {
       assertThat(nodes)
