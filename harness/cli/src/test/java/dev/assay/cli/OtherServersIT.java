@@ -7,6 +7,7 @@ import dev.assay.cluster.linux.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Servers without a tree, and their users' commands. */
 class OtherServersIT {
@@ -62,8 +65,7 @@ class OtherServersIT {
     for (var kind :
         Map.of(
                 "registers",
-                // The anomaly's name depends on timing: among overlapping writes it has none.
-                "Not linearizable .* no valid order allows the (read|compare-and-set)",
+                "Not linearizable .* no valid order allows",
                 "kv",
                 "is lost",
                 "queue",
@@ -81,6 +83,25 @@ class OtherServersIT {
       assertThat(typed(1, "cd " + kind.getKey() + " && " + bug))
           .containsPattern("why: .*" + kind.getValue());
     }
+    assertTheCounterexampleHasARead(folder.resolve("registers/results/latest"));
+  }
+
+  /**
+   * Timing decides the anomaly's name, and which operations the verdict's sentence mentions. But
+   * the bug affects only reads, so a counterexample without a read would be a false alarm.
+   */
+  private static void assertTheCounterexampleHasARead(Path run) {
+    JsonNode verdict = JsonMapper.shared().readTree(run.resolve("verdict.json"));
+    List<JsonNode> broken =
+        verdict
+            .path("guarantees")
+            .valueStream()
+            .filter(each -> !each.path("verdict").asString().equals("valid"))
+            .toList();
+    assertThat(broken).map(each -> each.path("name").asString()).containsExactly("linearizable");
+    assertThat(broken.getFirst().path("evidence").valueStream())
+        .map(entry -> entry.path("type").asString() + " " + entry.path("f").asString())
+        .contains("ok read");
   }
 
   @Test
