@@ -65,7 +65,7 @@ class OtherServersIT {
     for (var kind :
         Map.of(
                 "registers",
-                "Not linearizable .* no valid order allows",
+                "Not linearizable .* no valid order allows (both .*)?the (read|compare-and-set)",
                 "kv",
                 "is lost",
                 "queue",
