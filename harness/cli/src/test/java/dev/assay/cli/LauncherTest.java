@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,9 +79,11 @@ class LauncherTest {
     home = Files.createDirectory(folder.resolve("project"));
     Path launcher = SourceTree.ofProject().root().resolve("assay");
     script(home.resolve("assay"), Files.readString(launcher));
-    for (String module :
-        List.of("reference-server", "harness", "nemesis", "workloads", "examples")) {
+    for (String module : List.of("reference-server", "harness", "nemesis", "workloads")) {
       Files.createDirectory(home.resolve(module));
+    }
+    for (String template : templates()) {
+      Files.createDirectories(home.resolve(template));
     }
     Files.createDirectories(home.resolve(JvmFlagsTest.FILE).getParent());
     Files.copy(launcher.resolveSibling(JvmFlagsTest.FILE), home.resolve(JvmFlagsTest.FILE));
@@ -106,16 +110,51 @@ class LauncherTest {
   }
 
   @Test
-  void aChangedServerDescriptionCausesNoBuild() throws IOException, InterruptedException {
+  void usingAnExampleCausesNoBuild() throws IOException, InterruptedException {
     assertThat(exit(launch("check"))).isZero();
-    for (String example :
-        List.of("examples/servers/a", "examples/mutants/a", "examples/raft-library")) {
-      Path file = Files.createDirectories(home.resolve(example)).resolve("assay.yaml");
-      Files.setLastModifiedTime(
-          Files.createFile(file), FileTime.from(Instant.parse("2100-01-01T00:00:00Z")));
+    for (String file :
+        List.of(
+            "servers/a/assay.yaml",
+            "mutants/a/assay.yaml",
+            "raft-library/assay.yaml",
+            "udp-raft/server",
+            "workload/src/main/java/Mine.java",
+            "described/results/run.json",
+            "store/python/results/run.json")) {
+      createNewerThanAnyBuild(home.resolve("examples").resolve(file));
     }
     assertThat(exit(launch("check"))).isZero();
     assertThat(builds()).isEqualTo(1);
+  }
+
+  @Test
+  void aChangedTemplateCausesABuild() throws IOException, InterruptedException {
+    assertThat(exit(launch("check"))).isZero();
+    assertThat(templates()).isNotEmpty();
+    for (String template : templates()) {
+      int before = builds();
+      Path file = home.resolve(template).resolve("assay.yaml");
+      createNewerThanAnyBuild(file);
+      assertThat(exit(launch("check"))).isZero();
+      assertThat(builds()).as(template).isEqualTo(before + 1);
+      Files.delete(file);
+    }
+  }
+
+  /** The examples that the real build packs into the command's jar. */
+  private static List<String> templates() throws IOException {
+    String pom = Files.readString(SourceTree.ofProject().root().resolve("harness/cli/pom.xml"));
+    return Pattern.compile("examples/[\\w-]+")
+        .matcher(pom)
+        .results()
+        .map(MatchResult::group)
+        .toList();
+  }
+
+  private static void createNewerThanAnyBuild(Path file) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.setLastModifiedTime(
+        Files.createFile(file), FileTime.from(Instant.parse("2100-01-01T00:00:00Z")));
   }
 
   @Test
