@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,8 +30,6 @@ public final class Layout {
 
   static final String SUBNET = "10.77.0.";
   static final int FIRST_HOST = 10;
-
-  private static final Pattern TEMPORARY = Pattern.compile("(?<![\\w./-])/tmp/([\\w.@+-]+)");
 
   private final Path nodes;
   private final Map<String, String> environment;
@@ -120,11 +117,11 @@ public final class Layout {
 
   /** {@code named} are the texts whose paths below {@code /tmp} the guests need. */
   RootFolder root(List<PlannedNode> planned, List<String> named) throws IOException {
-    Set<String> shared = new TreeSet<>();
-    Stream.concat(named.stream(), environment.values().stream())
-        .flatMap(text -> TEMPORARY.matcher(text.replace(nodes.toString(), "")).results())
-        .forEach(found -> shared.add(found.group(1)));
-    shared.removeAll(Set.of(".", ".."));
+    List<String> texts =
+        Stream.concat(named.stream(), environment.values().stream())
+            .map(text -> text.replace(nodes.toString(), ""))
+            .toList();
+    Set<Path> shared = NeededTemporaries.of(texts, file.map(Path::getParent), nodes);
     StringBuilder hosts =
         new StringBuilder(
             "127.0.0.1 localhost\n::1 localhost ip6-localhost\n" + SUBNET + "1 " + HELPERS + "\n");

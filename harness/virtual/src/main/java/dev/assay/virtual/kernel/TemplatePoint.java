@@ -4,6 +4,7 @@ import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.virtual.io.VirtualFile;
 import dev.assay.virtual.linux.Errno;
 import dev.assay.virtual.linux.ProcStatus;
+import dev.assay.virtual.linux.RootFolder;
 import dev.assay.virtual.linux.Sys;
 import java.io.File;
 import java.util.ArrayList;
@@ -145,7 +146,8 @@ final class TemplatePoint {
   /** The home folder is {@code /tmp}, and interpreters look for their settings there. */
   private static boolean isTemporary(Call call, String name) {
     return !name.startsWith(".")
-        && !(call.kernel.root.shared().contains(name) && new File("/tmp", name).exists());
+        && !(call.kernel.root.shared().contains(RootFolder.TMP.resolve(name))
+            && new File("/tmp", name).exists());
   }
 
   private boolean isLoading(Call call, String path) {

@@ -17,16 +17,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodes the real folder of the nodes' folders
  * @param temporary the real folder of the guests' temporary folders
- * @param shared the entries of the machine's {@code /tmp} that guests see, read-only
+ * @param shared the entries of the machine's {@link #TMP} and {@link #MEMORY} that guests see,
+ *     read-only
  * @param fixed the content of the files that replace the machine's, by their paths
  */
 public record RootFolder(
     Path nodes,
     Path temporary,
-    Set<String> shared,
+    Set<Path> shared,
     Map<String, String> fixed,
     @Nullable DescriptionFolder description) {
   public static final String NODES = "/assay";
+
+  public static final Path TMP = Path.of("/tmp");
+  public static final Path MEMORY = Path.of("/dev/shm");
 
   /** The prefix of the paths of the fixed files. */
   public static final String FIXED = "/.assay/fixed";
@@ -41,6 +45,7 @@ public record RootFolder(
   /** MS_NOSUID, MS_NODEV and MS_NOEXEC. */
   private static final int ONLY_DATA = 0xe;
 
+  private static final String SHARED = OWN + "/.shared";
   private static final String OLD = "/.old";
   private static final Set<String> REPLACED =
       Set.of("assay", ".assay", "tmp", "dev", "sys", "run", ".old");
@@ -82,10 +87,14 @@ public record RootFolder(
         Path real = Files.createDirectories(temporary.resolve(guest).resolve(name));
         bind(process, real.toRealPath(), own + "/" + name);
       }
-      prepareRun(guest);
-      for (String entry : shared) {
-        share(process, Path.of("/tmp", entry), own + "/tmp/" + entry);
+      prepareMemory(guest);
+      for (Path entry : sharedIn(TMP)) {
+        share(process, entry, own + entry);
       }
+    }
+    Files.createDirectories(process.path(SHARED + MEMORY));
+    for (Path entry : sharedIn(MEMORY)) {
+      share(process, entry, SHARED + entry);
     }
     process.call("umount2", OLD, 2);
   }
@@ -94,6 +103,19 @@ public record RootFolder(
   public void reboot(String guest) throws IOException {
     for (String name : List.of("shm", "run")) {
       RunFiles.empty(temporary.resolve(guest).resolve(name));
+    }
+    prepareMemory(guest);
+  }
+
+  private List<Path> sharedIn(Path folder) {
+    return shared.stream().filter(entry -> entry.startsWith(folder)).toList();
+  }
+
+  /** A reboot empties these folders, so they have links instead of mounts. */
+  private void prepareMemory(String guest) throws IOException {
+    for (Path entry : sharedIn(MEMORY)) {
+      Path link = temporary.resolve(guest).resolve("shm").resolve(entry.getFileName());
+      Files.createSymbolicLink(link, Path.of(SHARED + entry));
     }
     prepareRun(guest);
   }
