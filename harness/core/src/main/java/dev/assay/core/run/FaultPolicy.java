@@ -11,9 +11,15 @@ import java.util.List;
  *     nodes have caught up
  * @param swarm the kinds of fault from which stretches are drawn; empty for a run without them
  * @param steady whether no partition flaps
+ * @param optional whether Assay chose the kinds, so that one that does not apply is left out
  */
 public record FaultPolicy(
-    TimeRange duration, TimeRange interval, boolean keepsData, List<String> swarm, boolean steady) {
+    TimeRange duration,
+    TimeRange interval,
+    boolean keepsData,
+    List<String> swarm,
+    boolean steady,
+    boolean optional) {
   /** Short faults that may overlap; their timing is derived from the time limit. */
   public static final FaultPolicy DEFAULT = new FaultPolicy(TimeRange.NONE, TimeRange.NONE, true);
 
@@ -24,7 +30,7 @@ public record FaultPolicy(
   /** A policy under which some partitions flap. */
   public FaultPolicy(
       TimeRange duration, TimeRange interval, boolean keepsData, List<String> swarm) {
-    this(duration, interval, keepsData, swarm, false);
+    this(duration, interval, keepsData, swarm, false, false);
   }
 
   /** A policy without stretches. */
@@ -34,12 +40,17 @@ public record FaultPolicy(
 
   /** This policy with stretches of these kinds. */
   public FaultPolicy withSwarm(List<String> kinds) {
-    return new FaultPolicy(duration, interval, keepsData, kinds, steady);
+    return new FaultPolicy(duration, interval, keepsData, kinds, steady, optional);
   }
 
   /** This policy, and if {@code wanted}, without flapping. */
   public FaultPolicy steadyIf(boolean wanted) {
-    return new FaultPolicy(duration, interval, keepsData, swarm, steady || wanted);
+    return new FaultPolicy(duration, interval, keepsData, swarm, steady || wanted, optional);
+  }
+
+  /** This policy, and if {@code wanted}, with optional kinds. */
+  public FaultPolicy optionalIf(boolean wanted) {
+    return new FaultPolicy(duration, interval, keepsData, swarm, steady, optional || wanted);
   }
 
   /** Whether a duration or interval is given. Faults then run one at a time. */

@@ -67,6 +67,7 @@ public final class RunSpecJson {
       @Omissible boolean keepsNoData,
       @Omissible List<String> stretchFaults,
       @Omissible boolean steadyPartitions,
+      @Omissible boolean optionalFaults,
       int concurrency,
       double rate,
       long timeLimitMillis,
@@ -107,6 +108,7 @@ public final class RunSpecJson {
           !spec.faultPolicy().keepsData(),
           spec.faultPolicy().swarm(),
           spec.faultPolicy().steady(),
+          spec.faultPolicy().optional(),
           spec.concurrency(),
           spec.rate(),
           spec.timeLimitMillis(),
@@ -153,7 +155,8 @@ public final class RunSpecJson {
                   range(faultIntervalMillis),
                   !keepsNoData,
                   stretchFaults,
-                  steadyPartitions));
+                  steadyPartitions,
+                  optionalFaults));
       Map<String, String> unavailable = new TreeMap<>();
       faultsUnavailable.forEach(each -> unavailable.put(each.fault(), each.why()));
       plan.forEach(fault -> requirePlain(List.copyOf(fault.parameters().values())));

@@ -88,9 +88,9 @@ public interface Stage extends AutoCloseable {
   }
 
   /**
-   * The kinds that a run may do without if they find nothing to act on: those that only a group
-   * names, and those that only stretches use, whose steps get no second attempt. A schedule's
-   * faults may be meant to interrupt its actions.
+   * The kinds that a run may do without if they find nothing to act on: those that a suite chose or
+   * only a group names, and those that only stretches use, whose steps get no second attempt. A
+   * schedule's faults may be meant to interrupt its actions.
    */
   private static Set<String> optional(List<String> words, RunSpec spec, List<PlannedFault> plan) {
     Set<String> kinds = new TreeSet<>();
@@ -101,7 +101,8 @@ public interface Stage extends AutoCloseable {
             kinds.add(kind);
           }
         });
-    kinds.addAll(Shortlist.implied(words, spec.faults()));
+    kinds.addAll(
+        spec.faultPolicy().optional() ? spec.faults() : Shortlist.implied(words, spec.faults()));
     if (Plan.of(plan).isSchedule() && !ActionNames.without(spec.faults()).isEmpty()) {
       kinds.addAll(ActionNames.among(spec.faults()));
     }

@@ -267,7 +267,8 @@ final class RequestResolver {
       // A repeated run keeps its fault timing even if shrinking has left no room for it.
       FaultPolicy same =
           new FaultPolicy(earlier.duration(), earlier.interval(), means.usual().keepsData())
-              .steadyIf(earlier.steady() || request.faultTimes.steady());
+              .steadyIf(earlier.steady() || request.faultTimes.steady())
+              .optionalIf(earlier.optional() && spec.faults().equals(base.faults()));
       return FittedRun.repeating(hosting, workload, spec.withFaultPolicy(same), base);
     }
     FaultPolicy asked =

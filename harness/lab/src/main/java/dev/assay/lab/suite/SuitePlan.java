@@ -71,7 +71,7 @@ public record SuitePlan(SuiteRequest request) {
     for (SuiteRequest.Tested system : request.systems()) {
       List<String> workloads = request.workloads().stream().filter(system::serves).toList();
       likeDefaultRun(system).stream().filter(this::hasStretches).limit(1).forEach(cells::add);
-      if (request.faults().isEmpty() && request.profile().equals(Profile.QUICK)) {
+      if (isPaired()) {
         cells.addAll(paired(system, workloads));
         continue;
       }
@@ -83,6 +83,11 @@ public record SuitePlan(SuiteRequest request) {
       }
     }
     return List.copyOf(cells);
+  }
+
+  /** Whether the plan chooses each cell's kinds, none of which the user has named. */
+  private boolean isPaired() {
+    return request.faults().isEmpty() && request.profile() == Profile.QUICK;
   }
 
   /** For each system whose runs have no stretches, although a user may expect some, the reason. */
@@ -164,7 +169,8 @@ public record SuitePlan(SuiteRequest request) {
   }
 
   private RunSpec spec(Cell cell, int number) {
-    RunSpec spec = fitted(cell, number).spec();
+    RunSpec fitted = fitted(cell, number).spec();
+    RunSpec spec = fitted.withFaultPolicy(fitted.faultPolicy().optionalIf(isPaired()));
     return request.base().own().file().isEmpty()
         ? request.sizing().planned(spec, request)
         : spec.withRate(request.base().rate());

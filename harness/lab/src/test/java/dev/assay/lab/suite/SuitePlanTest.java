@@ -30,6 +30,22 @@ final class SuitePlanTest {
   }
 
   @Test
+  void theKindsThatTheQuickProfileChoosesMayBeLeftOutButThoseOfTheUserMayNot() {
+    SuiteRequest quick = Requests.process(Profile.QUICK, List.of("register"));
+    assertThat(SuitePlan.of(quick)).allMatch(run -> run.spec().faultPolicy().optional());
+    SuiteRequest named =
+        new SuiteRequest(
+            Profile.QUICK,
+            quick.base(),
+            quick.systems(),
+            quick.workloads(),
+            List.of("kill"),
+            1,
+            FaultFit.NONE);
+    assertThat(SuitePlan.of(named)).noneMatch(run -> run.spec().faultPolicy().optional());
+  }
+
+  @Test
   void aWorkloadWithoutSeededBugsIsPairedWithTheFaultsItIsSensitiveTo() {
     List<PlannedRun> runs =
         SuitePlan.of(Requests.process(Profile.QUICK, List.of("lock", "counter", "set")));
