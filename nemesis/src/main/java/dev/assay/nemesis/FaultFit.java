@@ -1,5 +1,6 @@
 package dev.assay.nemesis;
 
+import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.core.plan.Plan;
@@ -18,6 +19,10 @@ import java.util.stream.Stream;
  * asked} is the user's timing; with {@code limitGiven}, the limit is the user's and must not grow.
  */
 public record FaultFit(FaultPolicy asked, boolean limitGiven) {
+  /** The beginning of the note on a run that is too short for a failover. */
+  public static final String SHORTENED =
+      "faults were shortened and may end before the system fails over: ";
+
   /** Keeps the time limit and requests no timing. */
   public static final FaultFit NONE = new FaultFit(FaultPolicy.DEFAULT, true);
 
@@ -138,7 +143,8 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
     FaultPolicy policy = spec.faultPolicy();
     List<String> notes = new ArrayList<>();
     // A schedule sets its own times and targets.
-    boolean drawn = !spec.faults().isEmpty() && !Plan.of(run.plan()).isSchedule();
+    boolean drawn =
+        !ActionNames.without(spec.faults()).isEmpty() && !Plan.of(run.plan()).isSchedule();
     if (!policy.swarm().isEmpty()) {
       return policy.keepsData() ? List.of() : List.of(NO_DATA);
     }
@@ -149,9 +155,7 @@ public record FaultFit(FaultPolicy asked, boolean limitGiven) {
                   policy.duration(), policy.interval(), TimeRange.text(spec.timeLimitMillis())));
     } else if (usual.duration().leastMillis() > DURATION.mostMillis() && drawn) {
       int named = Shortlist.named(run.faultWords(), spec.faults()).size();
-      notes.add(
-          "faults were shortened and may end before the system fails over: "
-              + noRoom(usual, spec, named));
+      notes.add(SHORTENED + noRoom(usual, spec, named));
     }
     if (!policy.keepsData() && drawn) {
       notes.add(NO_DATA);

@@ -52,10 +52,10 @@ final class RevisionStoreIT {
   }
 
   @Test
-  void tryNamesTheActionThatItLeavesOut() throws IOException, InterruptedException {
+  void tryPerformsTheAction() throws IOException, InterruptedException {
     AssayProcess run = AssayProcess.run(folder, "try", "--file", DESCRIPTION.toString());
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
-    assertThat(run.out()).containsPattern("actions not tried .*\\s+compact");
+    assertThat(run.out()).containsPattern("actions:\\s+compact: [1-9] of \\d succeeded");
   }
 
   @ParameterizedTest

@@ -1,5 +1,7 @@
 package dev.assay.cli.run;
 
+import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
@@ -18,6 +20,7 @@ import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.system.Descriptions;
+import dev.assay.nemesis.FaultFit;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.plugin.description.Description;
 import dev.assay.report.text.TerminalText;
@@ -37,6 +40,7 @@ import picocli.CommandLine.Option;
 @Command(name = "try")
 public final class TryCommand extends Subcommand {
   private static final Duration LENGTH = Duration.ofSeconds(3);
+  private static final Duration PER_ACTION = Duration.ofSeconds(2);
   private static final int CLIENTS = 3;
   private static final double RATE = 50;
 
@@ -63,21 +67,21 @@ public final class TryCommand extends Subcommand {
     RunSpec.Own own = RunSpec.Own.described(file.toString()).withPlugin(plugin);
     Description description =
         Descriptions.of(own).orElseThrow(() -> new UsageException("--file is empty"));
-    RunRequest request = new RunRequest();
-    request.own = own;
-    request.cluster = cluster;
-    request.settings = settings;
-    request.workloads = workloads;
-    request.faults = List.of(description.changesMembers() ? "membership" : "none");
-    request.concurrency = CLIENTS;
-    request.rate = RATE;
-    request.timeLimit = LENGTH;
+    List<String> actions = description.actionNames().stream().map(ActionNames::kind).toList();
+    List<TestDefinition> tests = new ArrayList<>();
+    if (description.changesMembers() || actions.isEmpty()) {
+      tests.addAll(tests(own, List.of(description.changesMembers() ? "membership" : "none")));
+    }
+    if (!actions.isEmpty()) {
+      // They get a run of their own, because a node that is being removed may well refuse.
+      List<TestDefinition> acting = tests(own, actions);
+      tests.addAll(tests.isEmpty() ? acting : acting.subList(0, 1));
+    }
     List<Integer> codes = new ArrayList<>();
-    for (TestDefinition test : request.tests()) {
-
+    for (TestDefinition test : tests) {
       RunResult checked;
       try {
-        checked = test.run(out, new TerminalListener());
+        checked = test.run(out, new ShortRunListener());
       } catch (NotStartedException failed) {
         printHooks(out.resolve("latest"));
         throw failed;
@@ -85,10 +89,21 @@ public final class TryCommand extends Subcommand {
       print(checked);
       codes.add(ExitCode.of(checked.judgement().verdict()));
     }
-    if (!description.actionNames().isEmpty()) {
-      print("actions not tried (use \"run --faults action\")", description.actionNames());
-    }
     return ExitCode.gravest(codes);
+  }
+
+  /** One run for each workload. */
+  private List<TestDefinition> tests(RunSpec.Own own, List<String> faults) throws IOException {
+    RunRequest request = new RunRequest();
+    request.own = own;
+    request.cluster = cluster;
+    request.settings = settings;
+    request.workloads = workloads;
+    request.faults = faults;
+    request.concurrency = CLIENTS;
+    request.rate = RATE;
+    request.timeLimit = LENGTH.plus(PER_ACTION.multipliedBy(faults.size() - 1L));
+    return request.tests();
   }
 
   private void print(RunResult checked) throws IOException {
@@ -96,7 +111,21 @@ public final class TryCommand extends Subcommand {
     List<String> leaders = checked.judgement().leaders().stream().map(LeaderSeen::node).toList();
     print("leaders", leaders.isEmpty() ? List.of("no node was seen as leader") : leaders);
     printOperations(History.read(checked.files().history()).entries());
-    VerdictText.print(checked, false);
+    printActions(checked.judgement().faults());
+    VerdictText.printTried(checked);
+  }
+
+  private static void printActions(List<FaultTally> faults) {
+    List<String> lines =
+        faults.stream()
+            .filter(each -> ActionNames.isAction(each.kind()))
+            .map(each ->
+                "%s: %d of %d succeeded"
+                    .formatted(ActionNames.name(each.kind()), each.proven(), each.asked()))
+            .toList();
+    if (!lines.isEmpty()) {
+      print("actions", lines);
+    }
   }
 
   private static void printHooks(Path run) throws IOException {
@@ -132,5 +161,15 @@ public final class TryCommand extends Subcommand {
   private static void print(String title, List<String> lines) {
     System.out.println(title + ":");
     lines.forEach(line -> System.out.println("  " + TerminalText.line(line)));
+  }
+
+  /** Omits the advice to run for longer, since the user cannot choose the length. */
+  private static final class ShortRunListener extends TerminalListener {
+    @Override
+    public synchronized void notice(String line) {
+      if (!line.startsWith(FaultFit.SHORTENED)) {
+        super.notice(line);
+      }
+    }
   }
 }

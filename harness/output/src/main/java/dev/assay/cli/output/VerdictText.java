@@ -17,6 +17,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Prints the verdict of a run. */
@@ -37,26 +38,46 @@ public final class VerdictText {
     }
   }
 
+  /** For a run that only tries a set-up: it is meant to be thin, and tests no failover. */
+  public static void printTried(RunResult checked) {
+    text(checked, System.out, Screen.OUT, true);
+  }
+
   static void text(RunResult checked, PrintStream out, Screen screen) {
+    text(checked, out, screen, false);
+  }
+
+  private static void text(RunResult checked, PrintStream out, Screen screen, boolean tried) {
     Judgement judgement = checked.judgement();
     String bug = checked.spec().bug();
     out.println();
     String word = judgement.verdict().word();
     String shown = judgement.verdict() == Verdict.INVALID ? word.toUpperCase(Locale.ROOT) : word;
-    boolean thin = judgement.worth().flatMap(Worth::warning).isPresent();
+    Optional<String> thin = judgement.worth().flatMap(Worth::warning).filter(_ -> !tried);
     out.println(
         screen.coloured(judgement.verdict(), shown)
-            + (thin ? screen.coloured(Verdict.UNKNOWN, ", but thin") : "")
+            + (thin.isPresent() ? screen.coloured(Verdict.UNKNOWN, ", but thin") : "")
             + ": "
             + TerminalText.line(judgement.reason()));
     if (!bug.isEmpty()) {
       out.println("  the seeded bug " + bug + " is enabled");
     }
-    judgement.worth().flatMap(Worth::warning).ifPresent(text -> out.println("  " + text));
+    thin.ifPresent(text -> out.println("  " + text));
     for (Guarantee each : ReportOrder.withoutRepeats(judgement.guarantees())) {
-      guarantee(
-          each, name(each, judgement), reason(each, judgement), TerminalText::line, out, screen);
+      if (!(tried && each.name().equals("progress") && each.verdict() == Verdict.VALID)) {
+        guarantee(
+            each, name(each, judgement), reason(each, judgement), TerminalText::line, out, screen);
+      }
     }
+    printCounts(judgement, out);
+    if (!tried) {
+      checked.pace().ifPresent(pace -> out.println("  pace: " + TerminalText.line(pace.text())));
+      checked.leftOut().forEach(line -> out.println("  left out: " + TerminalText.line(line)));
+    }
+    printNotes(checked, out);
+  }
+
+  private static void printCounts(Judgement judgement, PrintStream out) {
     OperationTally.Outcomes operations = judgement.operationsInAll();
     out.printf(
         "  %d operations ok, %d failed, %d unknown; faults: %d asked, %d proven (%s)%s%n",
@@ -69,7 +90,6 @@ public final class VerdictText {
             ? "none"
             : TerminalText.line(String.join(", ", judgement.kindsProven())),
         leaders(judgement));
-    printNotes(checked, out);
   }
 
   /** Names the nodes. A count would be taken for the server's terms, of which polls miss some. */
@@ -80,8 +100,6 @@ public final class VerdictText {
   }
 
   private static void printNotes(RunResult checked, PrintStream out) {
-    checked.pace().ifPresent(pace -> out.println("  pace: " + TerminalText.line(pace.text())));
-    checked.leftOut().forEach(line -> out.println("  left out: " + TerminalText.line(line)));
     gaps(checked.judgement(), out);
     out.println("  report: " + checked.files().report());
     out.println(
