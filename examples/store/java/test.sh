@@ -2,5 +2,8 @@
 # The test script for CI. It passes its arguments on to assay suite.
 set -eu
 cd "$(dirname "$0")"
+assay=$(realpath ../../../assay)
 sh build.sh
-exec ../../../assay suite --nodes 1 --plugin target/own.jar "$@"
+jar=$PWD/target/own.jar
+cd "$OLDPWD" # so that the commands that Assay prints work where you are
+exec "$assay" suite --nodes 1 --plugin "$jar" "$@"

@@ -4,6 +4,7 @@ import collections
 import os
 import socketserver
 import threading
+import time
 
 BUG = os.environ.get("ASSAY_SET_BUG")
 lists = collections.defaultdict(list)
@@ -13,16 +14,17 @@ holders = {}  # A lock is released when its holder disconnects.
 # end
 
 
-def apply(record):
+def apply(record: str) -> None:
     match record.split():
-        case ["push", key, value]:
+        case ["push", key, value, _]:
             lists[key].append(value)
-        case ["pop", key]:
+        case ["pop", key, _]:
             del lists[key][:1]
 
 
-def change(*words):
-    record = " ".join(words)
+def change(*words: str) -> None:
+    # Clock faults apply only to a server that reads the wall clock, as for this timestamp.
+    record = " ".join([*words, str(int(time.time()))])
     try:
         log.write(record.encode() + b"\n")
         log.flush()
@@ -32,7 +34,7 @@ def change(*words):
     apply(record)
 
 
-def answer(connection, f, key, *values):
+def answer(connection: object, f: str, key: str, *values: str) -> list[str]:
     held = lists[key]
     match f:
         # for registers kv
@@ -88,14 +90,14 @@ def answer(connection, f, key, *values):
 
 
 class Connection(socketserver.StreamRequestHandler):
-    def handle(self):
+    def handle(self) -> None:
         while (line := self.rfile.readline()).endswith(b"\n"):
             with mutex:
                 words = answer(self, *line.decode().split())
             self.wfile.write(" ".join(words).encode() + b"\n")
     # for lock
 
-    def finish(self):
+    def finish(self) -> None:
         with mutex:
             for key in [key for key in holders if holders[key] is self]:
                 del holders[key]

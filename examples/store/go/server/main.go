@@ -10,6 +10,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"time"
 )
 
 var bug = os.Getenv("ASSAY_SET_BUG")
@@ -30,14 +31,16 @@ func must[T any](value T, err error) T {
 }
 
 func apply(record []string) {
-	if len(record) == 3 && record[0] == "push" {
+	if len(record) == 4 && record[0] == "push" {
 		lists[record[1]] = append(lists[record[1]], record[2])
-	} else if len(record) == 2 && record[0] == "pop" && len(lists[record[1]]) > 0 {
+	} else if len(record) == 3 && record[0] == "pop" && len(lists[record[1]]) > 0 {
 		lists[record[1]] = lists[record[1]][1:]
 	}
 }
 
 func change(record ...string) {
+	// Clock faults apply only to a server that reads the wall clock, as for this timestamp.
+	record = append(record, fmt.Sprint(time.Now().Unix()))
 	must(fmt.Fprintln(log, strings.Join(record, " ")))
 	must(0, log.Sync())
 	apply(record)

@@ -8,6 +8,7 @@ import dev.assay.cluster.process.Sandbox;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +38,8 @@ final class BoundedRunIT {
     for (String file : List.of("assay.yaml", "server.py", "client.py")) {
       Files.copy(root.resolve("examples/described").resolve(file), folder.resolve(file));
     }
+    Files.writeString(
+        folder.resolve("assay.yaml"), "hooks:\n  ready: exit 0\n", StandardOpenOption.APPEND);
     Files.copy(
         root.resolve("harness/cluster/src/test/resources/hostile.py"),
         folder.resolve("hostile.py"));
@@ -62,7 +65,7 @@ final class BoundedRunIT {
   @ParameterizedTest
   @CsvSource({
     "command, python3 hostile.py temporary, disk: 2m, Node n2 exceeded its bound of 2 MiB",
-    "leader, python3 hostile.py daemons, processes: 40, Node n2 exceeded its bound of 40 processes",
+    "ready, python3 hostile.py daemons, processes: 40, Node n2 exceeded its bound of 40 processes",
     "program, python3 hostile.py memory, memory: 96m, A client program of n2 exceeded its bound"
   })
   void theRunEndsUnknownAndNamesTheOffenderAndTheKey(

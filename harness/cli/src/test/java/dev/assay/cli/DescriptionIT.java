@@ -23,6 +23,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Execution(ExecutionMode.CONCURRENT)
 @Order(5)
 final class DescriptionIT {
+  private static final String HOOKS =
+      "# hooks: {init: the command that bootstraps the cluster, if it needs one}";
+
   @TempDir private Path folder;
 
   @BeforeEach
@@ -75,13 +78,17 @@ final class DescriptionIT {
   void theSkeletonWorksAndItsWeakModeIsCaughtAgainFromItsRun() throws Exception {
     skeleton();
     assertThat(assay(0, "try --file my/assay.yaml"))
-        .contains("n1: hook leader exited with 0", "n2: hook leader exited with 1")
+        .containsPattern("campaign: [1-9] of \\d succeeded")
+        .doesNotContain("but thin", "shortened", "Not tested", "left out")
         .containsPattern("n\\d: write r\\d+ \\d+ -> ok");
-    assertThat(assay(1, "run --file my/assay.yaml --set mode=weak --faults none --time-limit 2s"))
+    assertThat(
+            assay(
+                1,
+                "run --file my/assay.yaml --set mode=weak --faults partition-one --time-limit 5s"))
         .contains("--file " + folder.toRealPath().resolve("my/assay.yaml"), "--concurrency 6");
     assertThat(folder.resolve("results/latest/history.jsonl"))
         .content()
-        .contains("\"followsLeader\":true", "\"answeredBy\":\"n1\"");
+        .contains("\"followsLeader\":true", "\"answeredBy\":\"n");
     assertThat(assay(1, "run --from results/latest")).contains("--set mode=weak");
   }
 
@@ -133,8 +140,10 @@ final class DescriptionIT {
   @Test
   void aNodeThatExitsIsReportedRatherThanTheInitHookThatWaitsForIt() throws Exception {
     skeleton(
-        "command: exec", "command: test {{name}} = n2 && echo bad flag && exit 3; exec",
-        "# init: the command that bootstraps the cluster, if it needs one", "init: exit 1");
+        "command: exec",
+        "command: test {{name}} = n2 && echo bad flag && exit 3; exec",
+        HOOKS,
+        "hooks: {init: exit 1}");
     assertThat(assay(75, "try --file my/assay.yaml"))
         .contains("n1: hook init exited with 1", "n2 exited with status 3", ".log: bad flag");
   }
@@ -173,9 +182,7 @@ final class DescriptionIT {
   @Test
   @Tag("slow")
   void theOutageHookRunsOnlyAfterAllNodesWereDown() throws Exception {
-    skeleton(
-        "# init: the command that bootstraps the cluster, if it needs one",
-        "outage: echo {{name}} >>outages");
+    skeleton(HOOKS, "hooks: {outage: 'echo {{name}} >>outages'}");
     Files.writeString(
         folder.resolve("s"), "kill 1000 100 roles=n2\nkill 2000 100 roles=all\nmillis=4000\n");
 

@@ -56,8 +56,8 @@ final class AssayTestIT {
 
     @AssayTest(
         file = "../../examples/described/assay.yaml",
-        faults = "none",
-        timeLimit = "2s",
+        faults = "partition-one",
+        timeLimit = "5s",
         seeds = 7,
         settings = "mode=weak")
     void isDescribed() {}
