@@ -16,10 +16,18 @@ public final class Interruption implements AutoCloseable {
 
   private Interruption() {}
 
-  /** Starts watching. Close it after all other cleanup, since the JVM may then exit. */
+  /**
+   * Starts watching. Close it after all other cleanup, since the JVM may then exit.
+   *
+   * @throws InterruptedRunException if the interruption has already happened
+   */
   public static Interruption watch() {
     Interruption interruption = new Interruption();
-    Runtime.getRuntime().addShutdownHook(interruption.hook);
+    try {
+      Runtime.getRuntime().addShutdownHook(interruption.hook);
+    } catch (IllegalStateException _) {
+      throw new InterruptedRunException();
+    }
     return interruption;
   }
 

@@ -37,9 +37,9 @@ public final class Run {
   public record Checked(RunResult result, List<Entry> history) {}
 
   /**
-   * Like {@link TestDefinition#run}, but writes no reports, since the caller deletes most runs. An
-   * interrupted trial leaves no files. If it {@code records}, each node's folder gets a journal of
-   * its disk.
+   * Like {@link TestDefinition#run}, but writes no reports and no link, since the caller deletes
+   * most runs. An interrupted trial leaves no files. If it {@code records}, each node's folder gets
+   * a journal of its disk.
    */
   public static Checked trial(TestDefinition test, Path out, RunListener listener, boolean records)
       throws IOException, InterruptedException {
@@ -63,7 +63,10 @@ public final class Run {
     Stopwatch clock = clock(test.state());
     RunDescription run = describe(test, version, clock);
     boolean seeded = isSeeded(test);
-    RunFiles files = RunFiles.create(out, run.spec(), run.faultWords(), clock.began());
+    RunFiles files =
+        reports
+            ? RunFiles.create(out, run.spec(), run.faultWords(), clock.began())
+            : RunFiles.createUnlinked(out, run.spec(), run.faultWords(), clock.began());
     try (var _ = new DescriptionFiles(test, files, listener)) {
       RunSpecJson.write(files.run(), run);
       if (records || test.state() != null) {

@@ -49,6 +49,15 @@ public interface RunListener {
   /** Is given an action that ends the run as Ctrl-C does. Any thread may call that. */
   default void offerInterruption(Runnable interrupt) {}
 
+  /**
+   * Is given an action that ends the run's current stretch and skips the others. The run then heals
+   * its faults and is checked as usual. Any thread may call that.
+   */
+  default void offerEarlyEnd(Runnable end) {}
+
+  /** Reports the elections and proven faults so far. Called by a timer; must not throw. */
+  default void reached(long elections, long faults) {}
+
   /** Whether the cluster stays up after a run, until the program is interrupted. */
   default boolean keep() {
     return false;

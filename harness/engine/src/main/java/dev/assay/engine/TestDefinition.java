@@ -121,6 +121,13 @@ public record TestDefinition(
     return hosting.means(system, spec.settings(), spec.own());
   }
 
+  /** The same test, if its hosting is virtual time, with this variation. */
+  public TestDefinition with(Variation variation) {
+    return variation.equals(hosting.variation())
+        ? this
+        : new TestDefinition(spec, system, hosting.with(variation), workload, faults, rerun, state);
+  }
+
   /** The same test with a script's faults and time limit. */
   public TestDefinition with(ScriptedRun script) {
     Faults scripted = new Faults(script.faultWords(), script.plan(), true);

@@ -30,6 +30,12 @@ public final class TimeSpan {
     return duration;
   }
 
+  /** A text that {@link #parse} reads as this duration. */
+  public static String text(Duration duration) {
+    long millis = duration.toMillis();
+    return millis % 60_000 == 0 ? duration.toMinutes() + "m" : TimeRange.text(millis);
+  }
+
   /** Parses {@code 5s} or {@code 2s-8s}; throws {@link IllegalArgumentException} otherwise. */
   public static TimeRange range(String text) {
     String[] ends = text.split("-", -1);

@@ -10,29 +10,35 @@ import org.jspecify.annotations.Nullable;
  *
  * @param operations the names of those that it sends, as in {@code OperationChoice}; null if it
  *     sends all, and does not name them
+ * @param timeUpNanos when a search ended its stretches; {@link #NEVER} if none did
  * @param stopNanos when it saves its nodes and ends; {@link #NEVER} if it does not
  */
 public record Variation(
-    @Nullable List<String> operations, @Nullable Branch branch, long stopNanos) {
+    @Nullable List<String> operations, @Nullable Branch branch, long timeUpNanos, long stopNanos) {
   public static final long NEVER = Long.MAX_VALUE;
-  public static final Variation NONE = new Variation(null, null, NEVER);
+  public static final Variation NONE = new Variation(null, null, NEVER, NEVER);
 
   private static final String OPERATIONS = "operations";
   private static final String BRANCH = "branch";
+  private static final String TIME_UP = "timeUp";
 
   /** After this time, another seed makes all choices, the faults are healed, and the run ends. */
   public record Branch(long nanos, long seed) {}
 
   public Variation sending(@Nullable List<String> others) {
-    return new Variation(others, branch, stopNanos);
+    return new Variation(others, branch, timeUpNanos, stopNanos);
   }
 
   public Variation branching(Branch other) {
-    return new Variation(operations, other, stopNanos);
+    return new Variation(operations, other, timeUpNanos, stopNanos);
   }
 
   public Variation stoppingAt(long nanos) {
-    return new Variation(operations, branch, nanos);
+    return new Variation(operations, branch, timeUpNanos, nanos);
+  }
+
+  public Variation timeUpAt(long nanos) {
+    return new Variation(operations, branch, nanos, stopNanos);
   }
 
   /** Its entries for {@code run.json}. A replay does not repeat the stop. */
@@ -44,6 +50,9 @@ public record Variation(
     if (branch != null) {
       entries.put(BRANCH, branch.nanos + " " + branch.seed);
     }
+    if (timeUpNanos != NEVER) {
+      entries.put(TIME_UP, Long.toString(timeUpNanos));
+    }
     return entries;
   }
 
@@ -54,6 +63,11 @@ public record Variation(
         names == null
             ? NONE
             : NONE.sending(names.isEmpty() ? List.of() : List.of(names.split(" ")));
+    String timeUp = stored.get(TIME_UP);
+    if (timeUp != null && !timeUp.matches("\\d{1,18}")) {
+      throw new NoInputException("run.json: virtual.timeUp must be a time", null);
+    }
+    sent = timeUp == null ? sent : sent.timeUpAt(Long.parseLong(timeUp));
     String branch = stored.get(BRANCH);
     if (branch == null) {
       return sent;

@@ -1,6 +1,7 @@
 package dev.assay.lab;
 
 import dev.assay.core.run.OutputException;
+import dev.assay.core.run.RunFiles;
 import dev.assay.engine.NewFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,11 +21,14 @@ public final class ResultFiles {
 
   private ResultFiles() {}
 
-  /** Creates the folder {@code <kind>-<UTC time>-<seed>}. */
+  /** Creates the folder {@code <kind>-<UTC time>-<seed>}, with a number if that exists. */
   public static Path folder(Path results, String kind, Instant began, long seed) {
-    Path folder = results.resolve("%s-%s-%d".formatted(kind, TIME.format(began), seed));
-    OutputException.unlessWritten(results, () -> Files.createDirectories(folder));
-    return folder;
+    String name = "%s-%s-%d".formatted(kind, TIME.format(began), seed);
+    try {
+      return RunFiles.createUnique(Files.createDirectories(results), name);
+    } catch (IOException refused) {
+      throw OutputException.cannotWrite(results, refused);
+    }
   }
 
   public static void writeJson(Path file, Object value) {

@@ -21,7 +21,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The loop behind every command that does many runs. It keeps up to N trials running and starts
- * none once the budget is spent or it is cancelled; trials that have started always finish. The
+ * none once the budget is spent or it is cancelled; it waits for those that have started. The
  * budget counts from construction and is shared by all calls.
  *
  * <p>Only {@link Trial#run} is called on worker threads. All other callbacks run on the caller's
@@ -54,7 +53,26 @@ public final class Trials {
   private final Duration budget;
   private final LongSupplier nanos;
   private final long began;
-  private final AtomicBoolean cancelled;
+  private final Stop stop;
+
+  /** The requests to end a loop. Those of an {@code outer} loop count too. */
+  private static final class Stop {
+    private final @Nullable Stop outer;
+    private volatile boolean cancelled;
+    private volatile boolean left;
+
+    Stop(@Nullable Stop outer) {
+      this.outer = outer;
+    }
+
+    boolean isCancelled() {
+      return cancelled || (outer != null && outer.isCancelled());
+    }
+
+    boolean isLeft() {
+      return left || (outer != null && outer.isLeft());
+    }
+  }
 
   /** One unit of work, usually one run. An exception ends the loop and reaches its caller. */
   public interface Trial<T, R> {
@@ -72,17 +90,16 @@ public final class Trials {
         budget,
         new Stopwatch()::nanos,
         -Collections.min(List.of(spent, budget.dividedBy(2))).toNanos(),
-        new AtomicBoolean());
+        new Stop(null));
   }
 
   /** Measures the budget on the clock {@code nanos}, which is read on any thread. */
   public Trials(int threads, Duration budget, LongSupplier nanos) {
-    this(threads, budget, nanos, nanos.getAsLong(), new AtomicBoolean());
+    this(threads, budget, nanos, nanos.getAsLong(), new Stop(null));
   }
 
-  private Trials(
-      int threads, Duration budget, LongSupplier nanos, long began, AtomicBoolean cancelled) {
-    this.cancelled = cancelled;
+  private Trials(int threads, Duration budget, LongSupplier nanos, long began, Stop stop) {
+    this.stop = stop;
     this.threads = threads;
     this.budget = budget;
     this.nanos = nanos;
@@ -94,12 +111,12 @@ public final class Trials {
     Duration later = budget.minusNanos(elapsedNanos()).multipliedBy(100 - percent).dividedBy(100);
     return budget.equals(UNLIMITED)
         ? this
-        : new Trials(threads, budget.minus(later), nanos, began, cancelled);
+        : new Trials(threads, budget.minus(later), nanos, began, stop);
   }
 
-  /** A loop with its own threads and a budget from now on. Cancelling either loop ends both. */
+  /** A loop with its own threads and a budget from now on. It ends when this one is cancelled. */
   public Trials nested(int ownThreads, Duration ownBudget) {
-    return new Trials(ownThreads, ownBudget, nanos, nanos.getAsLong(), cancelled);
+    return new Trials(ownThreads, ownBudget, nanos, nanos.getAsLong(), new Stop(stop));
   }
 
   /** Until the result is closed, Ctrl-C cancels and the process waits for the caller to finish. */
@@ -111,11 +128,20 @@ public final class Trials {
 
   /** Starts no further trial. Any thread may call it. */
   public void cancel() {
-    cancelled.set(true);
+    stop.cancelled = true;
+  }
+
+  /**
+   * Cancels, interrupts the trials that are running, and no longer waits for them. It is the last
+   * resort of a command that must end, since their threads may go on.
+   */
+  public void leave() {
+    cancel();
+    stop.left = true;
   }
 
   public boolean cancelled() {
-    return cancelled.get();
+    return stop.isCancelled();
   }
 
   /** Whether no further trial will start. */
@@ -178,6 +204,9 @@ public final class Trials {
           Future<R> one = await(finished, patience, waiting);
           if (one == null) {
             patience = 0;
+            if (stop.isLeft()) {
+              return;
+            }
             throw new IllegalStateException("a run did not terminate: " + running.values());
           }
           done.accept(Objects.requireNonNull(running.remove(one)), result(one));
@@ -195,9 +224,9 @@ public final class Trials {
     }
   }
 
-  private static <R> @Nullable Future<R> await(
+  private <R> @Nullable Future<R> await(
       CompletionService<R> finished, long seconds, Runnable waiting) throws InterruptedException {
-    for (long waited = 0; waited < seconds; waited++) {
+    for (long waited = 0; waited < seconds && !stop.isLeft(); waited++) {
       Future<R> one = finished.poll(1, TimeUnit.SECONDS);
       if (one != null) {
         return one;

@@ -42,8 +42,7 @@ public final class ExercisedChecker implements Checker {
     } catch (HistoryException e) {
       gaps.add("the history cannot be checked: " + e.getMessage());
     }
-    if (Events.of(history, Events.PACE)
-        .anyMatch(pace -> Boolean.TRUE.equals(Events.fields(pace).get("stuck")))) {
+    if (isStuck(history)) {
       gaps.add(
           "the run ended early, because the healed cluster acknowledged no write or lacked a node");
     }
@@ -55,6 +54,8 @@ public final class ExercisedChecker implements Checker {
     for (FaultTally fault : faults) {
       if (leftOut.containsKey(fault.kind())) {
         notes.add(leftOut(fault.kind()));
+      } else if (fault.asked() == 0 && endedEarly(history, faults)) {
+        notes.add("The run ended before the turn of the fault %s.".formatted(fault.kind()));
       } else if (fault.proven() == 0 && askedFor.contains(fault.kind())) {
         gaps.add(neverProven(fault, recorded));
       } else if (!ActionNames.isAction(fault.kind())) {
@@ -69,6 +70,19 @@ public final class ExercisedChecker implements Checker {
     Guarantee result =
         complete ? valid(history, faults, notes) : unknown(gaps, missed).followedBy(notes);
     return List.of(LeftOutFaults.addedTo(result, leftOut));
+  }
+
+  private static boolean isStuck(List<Entry> history) {
+    return Events.of(history, Events.PACE)
+        .anyMatch(pace -> Boolean.TRUE.equals(Events.fields(pace).get("stuck")));
+  }
+
+  /** Whether a search has ended the stretches, after some fault had been proven. */
+  private static boolean endedEarly(List<Entry> history, List<FaultTally> faults) {
+    return StretchPace.of(history)
+            .filter(it -> it.obstacle().equals(StretchPace.TIME_UP))
+            .isPresent()
+        && faults.stream().anyMatch(it -> it.proven() > 0 && !ActionNames.isAction(it.kind()));
   }
 
   private static String leftOut(String kind) {

@@ -9,6 +9,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StartDate;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.Stopwatch;
+import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
@@ -158,9 +159,13 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
           }
           return adjusted(Target.of(place, asked.workloads(), faults));
         };
-    return resume == null
-        ? HostingChoice.of(asked, move, budget, out)
-        : HostingChoice.resumed(asked, move, resume);
+    if (resume != null) {
+      return HostingChoice.resumed(asked, move, resume);
+    }
+    try (Interruption interruption = Interruption.watch()) {
+      interruption.then(() -> notice("the search was interrupted before its first trial"));
+      return HostingChoice.of(asked, move, budget, out);
+    }
   }
 
   private PastedCommand command(Target explored) {
@@ -194,7 +199,6 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     Target explored = choice.target();
     long from = asked.place().seed();
     String command = command(explored).toString();
-    String again = command(explored).option("--waivers", waiverFile).toString();
     PartFile part = part(asked);
     Path folder =
         resume == null
@@ -205,18 +209,20 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         choice.why().isEmpty() ? List.of() : List.of(TerminalText.line(choice.why()));
     List<String> notes =
         Stream.concat(why.stream(), waivers.expiredNotes(waiverFile).stream()).toList();
-    ExploreFiles files = new ExploreFiles(folder, from, command + share, again + share, notes);
-    Explorer explorer = new Explorer(explored, part.shard(), files, waivers);
+    String again = again(explored) + share;
+    String resuming = keeping(explored).option("--resume", folder) + share;
+    ExploreFiles files = new ExploreFiles(folder, from, command + share, again, resuming, notes);
+    var progress = new ExploreProgress(dataLimit(), verbose);
+    Explorer explorer = new Explorer(explored, part.shard(), files, waivers, progress);
     notice("explore " + folder + ", seed " + from);
     why.forEach(line -> notice(line));
     Duration startup =
         Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()).minus(controls);
     Trials trials = new Trials(parallelism.most(), budget, controls);
     try (Interruption _ = trials.cancelOnInterrupt()) {
-      var progress = new ExploreProgress(dataLimit(), verbose);
       var limits = new Explorer.Limits(trials, startup, parallelism, mostFindings);
-      SearchSummary table = explorer.run(limits, progress, _ -> {});
-      print(table, files.page(), resuming(explored, folder) + share + " --seed " + from);
+      SearchSummary table = explorer.run(limits, _ -> {});
+      print(table, files.page(), files.resume());
       int code = ExitCode.of(table.overall());
       var cases = table.cases().stream().map(each -> linked(each, part, files.page())).toList();
       part.write(1, cases, table.symptoms(), code);
@@ -224,12 +230,17 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     }
   }
 
-  /** The command that continues the search in this folder. */
-  private PastedCommand resuming(Target explored, Path folder) {
-    return command(explored)
-        .option("--waivers", waiverFile)
-        .option("--out", out, "results")
-        .option("--resume", folder);
+  /** The command with the files that it reads and writes. */
+  private PastedCommand keeping(Target explored) {
+    return command(explored).option("--waivers", waiverFile).option("--out", out, "results");
+  }
+
+  /** That command with the search's limits. */
+  private PastedCommand again(Target explored) {
+    return keeping(explored)
+        .option("--time-budget", TimeSpan.text(budget))
+        .option("--max-findings", mostFindings, "" + MOST_FINDINGS)
+        .option("--parallel", parallel);
   }
 
   /** The case with a link from the part's folder, to its run or else to the search's page. */
@@ -279,6 +290,18 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     }
   }
 
+  private void printUnfinished(SearchSummary table) {
+    for (SearchSummary.Failure each : table.failures()) {
+      text().printf("%n%s%n  again: %s%n", TerminalText.line(each.text()), each.again());
+    }
+    if (!table.undone().isEmpty()) {
+      text().printf("%nleft undone:%n");
+    }
+    for (SearchSummary.Undone each : table.undone()) {
+      text().printf("  %s:%n    %s%n", TerminalText.line(each.what()), each.command());
+    }
+  }
+
   private void print(SearchSummary table, Path page, String resuming) {
     PrintStream text = text();
     text.printf("%n%s: %s%n", table.overall(), table.reason());
@@ -294,15 +317,16 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         evidence(other.finding(), "    ");
       }
     }
-    if (table.findings().isEmpty()) {
+    if (table.findings().isEmpty() && !table.interrupted()) {
       table.reachedLines().forEach(line -> text.println(TerminalText.line(line)));
     } else if (!table.assertionLines().isEmpty()) {
       text.println();
       table.assertionLines().forEach(line -> text.println(TerminalText.line(line)));
     }
     table.notes().forEach(text::println);
+    printUnfinished(table);
     text.printf("%nreport: %s%nagain:  %s%n", page, table.command());
-    if (table.findings().isEmpty()) {
+    if (table.findings().isEmpty() || table.interrupted()) {
       text.println("resume: " + resuming);
     }
     printJson(

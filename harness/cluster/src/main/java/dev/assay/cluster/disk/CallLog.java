@@ -37,10 +37,10 @@ public final class CallLog {
     this.file = folder.resolve(FILE);
   }
 
-  /** A glob for a file's name in which numbers and unusual characters may vary. */
-  static String pattern(String name) {
+  /** A glob for a file's name in which numbers and unusual characters may vary. Never empty. */
+  public static String pattern(String name) {
     String glob = NUMBER.matcher(name).replaceAll("*").replaceAll("[^\\w.*-]", "*");
-    return glob.replaceAll("\\*([-_]?\\*)+", "*");
+    return glob.isEmpty() ? "*" : glob.replaceAll("\\*([-_]?\\*)+", "*");
   }
 
   void add(String call, String name) {

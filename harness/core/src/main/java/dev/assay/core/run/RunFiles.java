@@ -29,7 +29,8 @@ public record RunFiles(Path folder) {
   /** The maximum number of runs of one kind and seed that may start in the same second. */
   private static final int MOST_TWINS = 1_000;
 
-  private static final String LATEST = "latest";
+  /** The link to the latest run in a results folder. */
+  public static final String LATEST = "latest";
 
   /** More than the space that may remain on a full disk between the blocks of growing files. */
   private static final int PROBE_BYTES = 1 << 20;
@@ -42,6 +43,14 @@ public record RunFiles(Path folder) {
    */
   public static RunFiles create(
       Path results, RunSpec spec, List<String> faultWords, Instant started) {
+    RunFiles files = createUnlinked(results, spec, faultWords, started);
+    files.becomeLatest(results);
+    return files;
+  }
+
+  /** Like {@link #create}, for a run that may be deleted again, and so is not the latest. */
+  public static RunFiles createUnlinked(
+      Path results, RunSpec spec, List<String> faultWords, Instant started) {
     // Default runs add the actions to their faults, and scripts rely on their folder's name.
     String faults =
         faultWords.isEmpty() ? "none" : String.join("+", faultWords).replaceFirst("\\+action$", "");
@@ -52,7 +61,6 @@ public record RunFiles(Path folder) {
       Path folder = createUnique(parent, TIME.format(started) + "-" + spec.seed());
       RunFiles files = new RunFiles(folder);
       Files.createDirectory(files.nodes());
-      pointLatestTo(results, folder);
       return files;
     } catch (IOException e) {
       throw OutputException.cannotWrite(results, e);
@@ -82,7 +90,8 @@ public record RunFiles(Path folder) {
     }
   }
 
-  private static Path createUnique(Path parent, String name) throws IOException {
+  /** Creates a folder of this name or, if that exists, of this name with a number. */
+  public static Path createUnique(Path parent, String name) throws IOException {
     for (int twin = 1; twin <= MOST_TWINS; twin++) {
       Path folder = parent.resolve(twin == 1 ? name : name + "-" + twin);
       try {
@@ -94,9 +103,7 @@ public record RunFiles(Path folder) {
     throw new FileAlreadyExistsException(parent.resolve(name).toString());
   }
 
-  /**
-   * Points the latest link in {@code results} back to this run, or throws {@code OutputException}.
-   */
+  /** Points the latest link in {@code results} to this run, or throws {@code OutputException}. */
   public void becomeLatest(Path results) {
     OutputException.unlessWritten(results, () -> pointLatestTo(results, folder));
   }

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,7 @@ final class MainPhase {
   /** The keys that need no final read. */
   private Predicate<String> swept = _ -> false;
 
+  private BooleanSupplier timeIsUp = () -> false;
   private long slowFaultsNanos;
   private boolean stepsLeft;
   private boolean stopped;
@@ -118,6 +120,10 @@ final class MainPhase {
 
   void drawFrom(Stretch.Source drawn) {
     source = drawn;
+  }
+
+  void endStretchesWhen(BooleanSupplier test) {
+    timeIsUp = test;
   }
 
   /** Whether the plan is a schedule. */
@@ -245,7 +251,9 @@ final class MainPhase {
             stalled -> journal.event(Events.STALL, stalled));
     var calm = new CalmStretch(rest.stored(), run.spec().faultPolicy(), settings.timeLimitNanos());
     int firstId = FailoverProducer.firstUnusedId(plan, run.cluster().nodes().size());
-    stretches = new StretchProducer(view, cues, calm, given, source, firstId);
+    StretchProducer producer = new StretchProducer(view, cues, calm, given, source, firstId);
+    cues.endWhen(() -> producer.isPastFirst() && timeIsUp.getAsBoolean());
+    stretches = producer;
     steering = cues;
     rest = new Plan(List.of());
     faults.steerWith(cues);

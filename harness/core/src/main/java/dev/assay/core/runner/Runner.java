@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -133,6 +134,14 @@ public final class Runner implements Execution {
   /** Begins the main phase with stretches, if the cluster supports them. Call before the start. */
   public void drawFrom(Stretch.Source stretches) {
     main.drawFrom(stretches);
+  }
+
+  /**
+   * Ends the current stretch, and begins no other, once {@code timeIsUp} is true. From the second
+   * stretch on, the driver asks it every few milliseconds. Call before the start.
+   */
+  public void endStretchesWhen(BooleanSupplier timeIsUp) {
+    main.endStretchesWhen(timeIsUp);
   }
 
   /** Sends only the chosen operations. Call before the start. */

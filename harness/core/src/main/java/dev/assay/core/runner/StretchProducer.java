@@ -162,6 +162,11 @@ final class StretchProducer implements Producer {
     }
   }
 
+  /** Whether a stretch has run to its end. */
+  boolean isPastFirst() {
+    return stretches > 1;
+  }
+
   private long elapsedNanos() {
     return driver.now() - beganNanos;
   }

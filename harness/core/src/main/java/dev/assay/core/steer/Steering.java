@@ -1,5 +1,6 @@
 package dev.assay.core.steer;
 
+import dev.assay.checker.exercise.StretchPace;
 import dev.assay.core.fault.Traffic;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.view.ClusterView;
@@ -54,6 +55,7 @@ public final class Steering {
   private Stage stage = new Stage(_ -> {}, () -> {}, _ -> false);
   private BooleanSupplier awaited = () -> false;
   private Runnable then = () -> {};
+  private BooleanSupplier timeIsUp = () -> false;
   private long lookNanos = LOOK_NANOS;
   private long changedNanos;
   private long endNanos = Long.MAX_VALUE;
@@ -162,6 +164,9 @@ public final class Steering {
 
   private void tick() {
     if (!over) {
+      if (obstacle.isEmpty() && timeIsUp.getAsBoolean()) {
+        giveUp(StretchPace.TIME_UP, false);
+      }
       elections.poll();
       clients.noteOpening(stage.opening, driver.now());
       clients.blocked(driver.now(), changedNanos, patienceNanos()).forEach(stage.giveUp);
@@ -250,6 +255,11 @@ public final class Steering {
   /** From this time on, a stretch only heals its faults. */
   public void endAt(long nanos) {
     endNanos = nanos;
+  }
+
+  /** Asks every few milliseconds whether to {@link #giveUp} for lack of time. */
+  public void endWhen(BooleanSupplier test) {
+    timeIsUp = test;
   }
 
   /** Whether this much time is left. */

@@ -1,5 +1,6 @@
 package dev.assay.engine.backend;
 
+import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -31,6 +32,8 @@ final class ProgressLines implements HistorySink {
 
   private final RunListener listener;
   private final LongSupplier clock;
+  private volatile long elections = -1;
+  private volatile long faults;
 
   /** Calls the listener, which may block on a terminal or a pipe. Starts at its first task. */
   private final ScheduledExecutorService printer =
@@ -60,6 +63,9 @@ final class ProgressLines implements HistorySink {
         && "main".equals(entry.value())) {
       listener.mainPhaseBegan();
     }
+    if (entry.type() == EntryType.EVENT && entry.f().equals(Events.LEADER)) {
+      elections++;
+    }
     Map<?, ?> fields = Events.fields(entry);
     if (entry.actor() instanceof Actor.Nemesis
         && entry.type() == EntryType.INFO
@@ -67,6 +73,8 @@ final class ProgressLines implements HistorySink {
       if (FaultFields.BEGIN.equals(fields.get(FaultFields.PHASE))
           && Boolean.TRUE.equals(fields.get(FaultFields.APPLIED))) {
         hit.put(fault, Events.texts(fields, FaultFields.NODES));
+        boolean proven = Boolean.TRUE.equals(fields.get(FaultFields.PROVEN));
+        faults += proven && !ActionNames.isAction(entry.f()) ? 1 : 0;
       } else {
         hit.remove(fault);
       }
@@ -98,12 +106,15 @@ final class ProgressLines implements HistorySink {
             faults.isEmpty() ? "none" : String.join(", ", faults));
   }
 
+  private void report() {
+    listener.status(line());
+    listener.reached(Math.max(0, elections), faults);
+  }
+
   /** Reports to the listener until it is closed. */
   Ticker tick() {
     long millis = listener.statusEvery().toMillis();
-    var _ =
-        printer.scheduleAtFixedRate(
-            () -> listener.status(line()), millis, millis, TimeUnit.MILLISECONDS);
+    var _ = printer.scheduleAtFixedRate(this::report, millis, millis, TimeUnit.MILLISECONDS);
     return () -> {
       // Waits for the reports that are due.
       printer.close();

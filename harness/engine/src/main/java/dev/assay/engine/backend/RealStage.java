@@ -49,6 +49,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -185,6 +186,9 @@ final class RealStage implements Stage {
 
   @Override
   public void execute(Runner runner) throws IOException, InterruptedException {
+    AtomicBoolean asked = new AtomicBoolean();
+    listener.offerEarlyEnd(() -> asked.set(true));
+    runner.endStretchesWhen(asked::get);
     StateLog states = runner.logStates();
     run(runner);
     TracedEvent.write(states.changes(), files.states());

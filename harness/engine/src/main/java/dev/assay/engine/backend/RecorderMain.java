@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
 /** The process that {@link SandboxedRecorder} starts in the sandbox. */
@@ -37,9 +38,12 @@ public final class RecorderMain {
   private static final PrintStream HARNESS =
       new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
 
+  /** Completes when the run of the latest order is asked to end early. */
+  private static volatile CompletableFuture<Boolean> earlyEnd = new CompletableFuture<>();
+
   private RecorderMain() {}
 
-  /** Each line of the standard input is an {@code Order}, as JSON. */
+  /** Each line of the standard input is an {@code Order}, as JSON, or asks for its early end. */
   public static void main(String[] arguments) {
     System.setOut(System.err);
     BlockingQueue<String> orders = new ArrayBlockingQueue<>(1);
@@ -93,7 +97,12 @@ public final class RecorderMain {
     try {
       BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        orders.add(line);
+        if (line.equals(SandboxedRecorder.END_EARLY)) {
+          earlyEnd.complete(true);
+        } else {
+          earlyEnd = new CompletableFuture<>();
+          orders.add(line);
+        }
       }
     } catch (IOException _) {
       // The harness is gone in either case.
@@ -121,6 +130,10 @@ public final class RecorderMain {
         RealStage stage = new RealStage(hosting, recording)) {
       stage.recover(state.get().history(), writer);
     }
+  }
+
+  static void onEarlyEnd(Runnable end) {
+    var _ = earlyEnd.thenRun(end);
   }
 
   static void report(String keyword, String text) {

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -36,9 +37,9 @@ import tools.jackson.databind.json.JsonMapper;
  * input ends (the harness was interrupted or killed), it heals all faults, stops the nodes and
  * exits.
  *
- * <p>Each line of its input orders one run. In a {@link RunSeries} it then resets the sandbox, and
- * reports {@code ready} if nothing of the run remains. Otherwise it exits, and the next run gets a
- * new one.
+ * <p>Each line of its input orders one run, or its early end. In a {@link RunSeries} it then resets
+ * the sandbox, and reports {@code ready} if nothing of the run remains. Otherwise it exits, and the
+ * next run gets a new one.
  */
 final class SandboxedRecorder {
   /** An upper bound on a run apart from its main phase; the recorder's own limits are shorter. */
@@ -46,6 +47,9 @@ final class SandboxedRecorder {
 
   private static final Duration CLEANUP = Duration.ofSeconds(25);
   static final JsonMapper JSON = new JsonMapper();
+
+  /** The line of input that asks the current run to end early. */
+  static final String END_EARLY = "end early";
 
   /** Bounds any leak that the reset does not detect. */
   private static final int MOST_RUNS = 100;
@@ -101,6 +105,16 @@ final class SandboxedRecorder {
     public void status(String line) {
       RecorderMain.report("status", line);
     }
+
+    @Override
+    public void reached(long elections, long faults) {
+      RecorderMain.report("reached", elections + " " + faults);
+    }
+
+    @Override
+    public void offerEarlyEnd(Runnable end) {
+      RecorderMain.onEarlyEnd(end);
+    }
   }
 
   static void record(Recording recording) throws IOException, InterruptedException {
@@ -136,12 +150,10 @@ final class SandboxedRecorder {
 
   private void execute(Order order, Recording recording, Interruption interruption)
       throws IOException {
-    try {
-      child.getOutputStream().write((JSON.writeValueAsString(order) + "\n").getBytes(UTF_8));
-      child.getOutputStream().flush();
-    } catch (IOException _) {
-      // It has exited, which the end of its output shows below.
-    }
+    AtomicBoolean running = new AtomicBoolean(true);
+    send(JSON.writeValueAsString(order), running);
+    // A late request must not reach the recorder's next run.
+    recording.listener().offerEarlyEnd(() -> send(END_EARLY, running));
     interruption.then(this::hangUp);
     Future<?> watchdog =
         killAfter(ALLOWANCE.plusMillis(2 * recording.run().spec().timeLimitMillis()));
@@ -153,7 +165,19 @@ final class SandboxedRecorder {
     try {
       follow(recording, interruption);
     } finally {
+      running.set(false);
       watchdog.cancel(false);
+    }
+  }
+
+  private synchronized void send(String line, AtomicBoolean wanted) {
+    try {
+      if (wanted.get()) {
+        child.getOutputStream().write((line + "\n").getBytes(UTF_8));
+        child.getOutputStream().flush();
+      }
+    } catch (IOException _) {
+      // It has exited, which the end of its output shows.
     }
   }
 
@@ -241,6 +265,10 @@ final class SandboxedRecorder {
       switch (said[0]) {
         case "notice" -> recording.listener().notice(said[1]);
         case "status" -> recording.listener().status(said[1]);
+        case "reached" -> {
+          String[] counts = said[1].split(" ", 2);
+          recording.listener().reached(Long.parseLong(counts[0]), Long.parseLong(counts[1]));
+        }
         case "usage" -> throw new UsageException(said[1]);
         case "environment" -> throw new EnvironmentException(said[1]);
         case "not-started" -> throw new NotStartedException(said[1]);

@@ -59,7 +59,7 @@ final class VirtualStage implements Stage {
   private final VirtualCluster cluster;
   private final ProgressLines progress;
   private final BooleanSupplier cancelled;
-  private final Variation variation;
+  private Variation variation;
   private final @Nullable OperationChoice choice;
   private @Nullable String notStarted;
   private volatile long now;
@@ -198,9 +198,20 @@ final class VirtualStage implements Stage {
     if (branch != null) {
       machine.timeline.at(branch.nanos() + 1, () -> branchOff(runner, new Seed(branch.seed())));
     }
+    AtomicBoolean asked = new AtomicBoolean();
+    recording.listener().offerEarlyEnd(() -> asked.set(true));
+    runner.endStretchesWhen(() -> isTimeUp(asked.get()));
     StateLog states = runner.logStates();
     run(runner);
     TracedEvent.write(states.changes(), recording.files().states());
+  }
+
+  /** A request comes at any moment of real time, so a replay needs the virtual time of it. */
+  private boolean isTimeUp(boolean asked) {
+    if (asked && variation.timeUpNanos() == Variation.NEVER) {
+      variation = variation.timeUpAt(machine.timeline.now());
+    }
+    return machine.timeline.now() >= variation.timeUpNanos();
   }
 
   private void branchOff(Runner runner, Seed seed) {
@@ -211,7 +222,7 @@ final class VirtualStage implements Stage {
     runner.enough();
   }
 
-  /** The variation, with the names of the operations that were sent. */
+  /** The variation, with the names of the operations that were sent, and any early end. */
   Variation executed() {
     return choice == null ? variation : variation.sending(choice.sent());
   }

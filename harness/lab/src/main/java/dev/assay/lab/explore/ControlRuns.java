@@ -36,9 +36,9 @@ import java.util.stream.Stream;
 /**
  * Two short runs with one seed on virtual time. They pass if their hashes are equal, and if the
  * running cluster is not too slow there. The time of its start does not count against that, because
- * long trials spread it.
+ * long trials spread it. They get at most half of the search's {@code budget}.
  */
-record ControlRuns(Target target) {
+record ControlRuns(Target target, Duration budget) {
   private static final int RUNS = 2;
 
   /** The time before, during and after a node's outage. */
@@ -102,10 +102,10 @@ record ControlRuns(Target target) {
       millis = used.millis() / RUNS;
       startMillis = started ? startMillis : millis;
       slowStart |= !started && used.ofDescendantsMillis() / RUNS > SLOW_START_MILLIS;
-    } while (!ended && !isTooSlow(startMillis, millis) && wall.millis() < LIMIT.toMillis());
+    } while (!ended && !isTooSlow(startMillis, millis) && wall.millis() < limitMillis());
     if (!ended && !isTooSlow(startMillis, millis)) {
       return Result.failed(
-          "the control runs on virtual time did not end within " + LIMIT.toMinutes() + " minutes");
+          "the control runs on virtual time did not end within " + limitMillis() / 1_000 + " s");
     }
     List<Control> controls = new ArrayList<>();
     for (Future<Control> run : ended ? runs : List.<Future<Control>>of()) {
@@ -119,6 +119,10 @@ record ControlRuns(Target target) {
       controls.add(run.resultNow());
     }
     return result(controls, startMillis, millis, slowStart);
+  }
+
+  private long limitMillis() {
+    return Math.min(LIMIT.toMillis(), budget.toMillis() / 2);
   }
 
   /** One node starts a second time, which may take as long as the first start of all. */

@@ -1,19 +1,24 @@
 package dev.assay.lab.explore;
 
 import dev.assay.core.run.OutputException;
+import dev.assay.core.run.PastedCommand;
+import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.RepeatCommand;
+import dev.assay.engine.Variation;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.explore.crash.RecordedDisks;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
 import dev.assay.report.suite.ExplorePage;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.TerminalText;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,6 +40,7 @@ public final class ExploreFiles {
   private final Path folder;
   private final Journal journal;
   private final String again;
+  private final String resume;
   private final List<String> remarks;
   private final Set<String> kept = new TreeSet<>();
   private int unknown;
@@ -42,15 +48,24 @@ public final class ExploreFiles {
 
   /** {@code command} repeats the search, without its seed and budget. */
   public ExploreFiles(Path folder, long seed, String command) {
-    this(folder, seed, command, command, List.of());
+    this(
+        folder,
+        seed,
+        command,
+        command,
+        command + " --resume " + PastedCommand.quoted("" + folder),
+        List.of());
   }
 
   /**
    * @param again {@code command} with the options that may change when the search is resumed
+   * @param resume the command that continues it, to which the user adds a budget
    * @param remarks sentences for the summaries
    */
-  public ExploreFiles(Path folder, long seed, String command, String again, List<String> remarks) {
+  public ExploreFiles(
+      Path folder, long seed, String command, String again, String resume, List<String> remarks) {
     this.again = again + " --seed " + seed;
+    this.resume = resume + " --seed " + seed;
     this.remarks = remarks;
     this.folder = folder;
     this.journal = new Journal(folder, seed, command);
@@ -63,6 +78,21 @@ public final class ExploreFiles {
   /** The command that repeats the search. */
   String again() {
     return again;
+  }
+
+  /** The command that continues the search. */
+  public String resume() {
+    return resume;
+  }
+
+  /** What repeats a run on virtual time besides its trial and its seed. */
+  Variation variation(Outcome outcome) {
+    Path file = new RunFiles(resolve(outcome.folder())).run();
+    if (!outcome.isExact() || !Files.exists(file)) {
+      return Variation.NONE;
+    }
+    RunDescription run = NoInputException.unlessRead(file, () -> RunSpecJson.read(file));
+    return Variation.NONE.timeUpAt(Variation.of(run.hosted()).timeUpNanos());
   }
 
   /** The seed with which a trial on virtual time repeats; empty on real time. */
@@ -121,17 +151,58 @@ public final class ExploreFiles {
     return folder.resolve("explore.html");
   }
 
-  /** Deletes the run that has just ended, and earlier ones, unless they are evidence. */
+  /**
+   * Deletes the run that has just ended, and earlier ones, unless they are evidence. The link to
+   * the latest run points to one that remains, or is absent.
+   */
   void prune(String run, Set<String> evidence, Status status) {
     if (!run.isEmpty() && (status != Status.UNKNOWN || ++unknown > MOST_UNKNOWN)) {
       kept.add(run);
     }
-    for (String each : List.copyOf(kept)) {
-      if (!evidence.contains(each) && kept.remove(each)) {
-        OutputException.unlessWritten(
-            folder.resolve(each), () -> RunFiles.delete(folder.resolve(each)));
+    List<String> doomed = kept.stream().filter(each -> !evidence.contains(each)).toList();
+    if (resolve(run).startsWith(runs()) && !doomed.contains(run) && Files.exists(resolve(run))) {
+      new RunFiles(resolve(run)).becomeLatest(runs());
+    }
+    OutputException.unlessWritten(runs(), () -> delete(doomed));
+    doomed.forEach(kept::remove);
+  }
+
+  private void delete(List<String> doomed) throws IOException {
+    Path latest = runs().resolve(RunFiles.LATEST);
+    if (Files.isSymbolicLink(latest)
+        && (Files.notExists(latest)
+            || doomed.contains(link(runs().resolve(Files.readSymbolicLink(latest)))))) {
+      Files.delete(latest);
+    }
+    for (String each : doomed) {
+      if (Files.exists(resolve(each))) {
+        RunFiles.delete(resolve(each));
       }
     }
+  }
+
+  /** The first name {@code PREFIX-N} that no file with this ending has. */
+  String unusedName(String prefix, String ending) {
+    int number = 1;
+    while (Files.exists(folder.resolve(prefix + "-" + number + ending))) {
+      number++;
+    }
+    return prefix + "-" + number;
+  }
+
+  /** Writes a trial to {@code NAME.schedule}, and returns the command that runs it. */
+  String runOf(String name, Target target, Trial trial, long seed) {
+    Path file = folder.resolve(name + ".schedule");
+    Target hosting = target.hosting(trial);
+    ResultFiles.write(file, hosting.schedule(trial));
+    return runOf(hosting, file).option("--seed", seed).toString();
+  }
+
+  private static PastedCommand runOf(Target target, Path schedule) {
+    return RepeatCommand.system("run", target.place())
+        .option("--bug", target.place().bug())
+        .settings(target.place().settings())
+        .option("--schedule", schedule);
   }
 
   private Path schedule(int finding) {
@@ -140,11 +211,7 @@ public final class ExploreFiles {
 
   /** The command that runs a finding's schedule. */
   String again(Target target, int finding) {
-    return RepeatCommand.system("run", target.place())
-        .option("--bug", target.place().bug())
-        .settings(target.place().settings())
-        .option("--schedule", schedule(finding))
-        .toString();
+    return runOf(target, schedule(finding)).toString();
   }
 
   /** Sentences for the summaries. */

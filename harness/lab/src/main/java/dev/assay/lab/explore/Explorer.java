@@ -2,11 +2,14 @@ package dev.assay.lab.explore;
 
 import dev.assay.core.run.Seed;
 import dev.assay.engine.InterruptedRunException;
+import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.Run;
 import dev.assay.engine.Stopwatch;
+import dev.assay.engine.Variation;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
+import dev.assay.lab.explore.TrialRunner.Task;
 import dev.assay.lab.explore.budget.Parallelism;
 import dev.assay.lab.explore.budget.TimeBudget;
 import dev.assay.lab.explore.finding.Finding;
@@ -23,11 +26,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -35,10 +42,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The search loop. It runs trials until the budget is spent or there are enough findings, then
- * shrinks the findings on all cores, and tries those from virtual time on real time.
+ * shrinks the findings on all cores, and tries those from virtual time on real time. All of that
+ * keeps to the {@link TimeBudget}, and what finds no time is listed.
  */
 public final class Explorer {
-  /** The search ends when the cluster fails to start this many times in a row. */
+  /** The search ends when the usual cluster fails to start this many times in a row. */
   private static final int MOST_ERRORS = 3;
 
   private static final int MOST_TRIALS = 100_000;
@@ -54,16 +62,10 @@ public final class Explorer {
   private final Target target;
   private final Seed seed;
   private final ExploreFiles files;
+  private final SearchListener listener;
   private final SearchRecord record;
   private final Findings findings;
-
-  /** {@code shrinking} is null unless that is the job's purpose. */
-  record Task(
-      Job job,
-      long seed,
-      Stopwatch wall,
-      Predicate<String> passedOver,
-      @Nullable ShrinkTrial shrinking) {}
+  private final RunningTrials runs = new RunningTrials();
 
   /**
    * When a search ends, and how much it runs at once.
@@ -75,90 +77,127 @@ public final class Explorer {
   public record Limits(Trials loop, Duration startup, Parallelism parallelism, int mostFindings) {}
 
   /** Resumes the search whose journal is in {@code files}, if there is one. */
-  public Explorer(Target target, Shard shard, ExploreFiles files, Waivers waivers) {
+  public Explorer(
+      Target target, Shard shard, ExploreFiles files, Waivers waivers, SearchListener listener) {
     this.target = target;
     this.seed = new Seed(target.place().seed()).fork(shard.index());
     this.files = files;
-    this.record = new SearchRecord(target, shard, files, waivers);
+    this.listener = listener;
+    this.record = new SearchRecord(target, shard, files, waivers, listener::announce);
     this.findings = record.findings;
   }
 
   /** Searches, and keeps the output folder up to date. */
-  public SearchSummary run(Limits limits, SearchListener listener, TrialRunner.Watcher watcher)
+  public SearchSummary run(Limits limits, TrialRunner.Watcher watcher)
       throws IOException, InterruptedException {
-
     var runner =
-        new TrialRunner(target, files, record.generators.states, record.waivers, listener, watcher);
-    Search search = new Search(limits, listener, runner::abandon);
-    try {
-      search.run(task ->
-          task.shrinking == null
-              ? runner.run(task.job, task.seed, task.wall, task.passedOver)
-              : Optional.of(new TrialRunner.Result(task.shrinking.run(task.job, runner), null)));
-      new RealTimeCheck(runner)
-          .tryAll(findings.byImportance(), limits.loop, listener, record::triedOnRealTime);
+        new TrialRunner(
+            target, files, record.generators.states, record.waivers, listener, watcher, runs);
+    Search search = new Search(limits);
+    try (Interruption interruption = Interruption.watch()) {
+      interruption.then(search::interrupt);
+      search.run(runner::run);
+      search.tryOnRealTime(new RealTimeCheck(runner));
+      return search.finish();
     } finally {
       listener.progress("");
     }
-    return record.write();
   }
 
   /** Like {@link #run}, with any way to execute a trial, and without the runs on real time. */
-  SearchSummary search(
-      Limits limits,
-      SearchListener listener,
-      Trials.Trial<Task, Optional<TrialRunner.Result>> runner)
+  SearchSummary search(Limits limits, Trials.Trial<Task, Optional<TrialRunner.Result>> runner)
       throws IOException, InterruptedException {
-    new Search(limits, listener, () -> {}).run(runner);
-    return record.write();
+    Search search = new Search(limits);
+    search.run(runner);
+    return search.finish();
   }
 
   /** The part of a search that one command runs. */
   private final class Search {
     private final Limits limits;
     private final Trials loop;
-    private final SearchListener listener;
     private final TimeBudget budget;
     private final long beforeMillis = record.endMillis();
     private final Set<Integer> announced = new HashSet<>();
+    private final UndoneWork undone = new UndoneWork(target, files);
 
     /** The findings that were shrunk after the search. */
     private final Set<Integer> finished = new HashSet<>();
 
-    /** Ends the running trials, once there are enough findings. */
-    private final Runnable abandon;
+    /** The running trials, oldest first. */
+    private final List<Task> running = new ArrayList<>();
 
     private long started = record.size();
-    private int errors;
-
-    /** The running trials, oldest first. */
-    private final List<Job> running = new ArrayList<>();
-
+    private int failedStarts;
+    private String obstacle = "";
+    private volatile boolean interrupted;
     private Stopwatch written = new Stopwatch();
 
     /** Runs since the last trial ended. */
     private Stopwatch between = new Stopwatch();
 
-    Search(Limits limits, SearchListener listener, Runnable abandon) {
-      this.abandon = abandon;
+    Search(Limits limits) {
       this.limits = limits;
       this.loop = limits.loop;
-      this.listener = listener;
-      this.budget =
-          new TimeBudget(loop, limits.startup, record.scheduler.durations, listener::announce);
+      this.budget = new TimeBudget(loop, limits.startup, record.scheduler.durations);
+    }
+
+    void interrupt() {
+      interrupted = true;
+      loop.cancel();
     }
 
     void run(Trials.Trial<Task, Optional<TrialRunner.Result>> runner)
         throws IOException, InterruptedException {
       try {
         loop.run(this::next, runner, this::ended, this::tick);
-        budget.finished();
-
+        if (budget.endedEarly()) {
+          listener.announce("stopping early: the next trial would not end within the time budget");
+        }
         loop.nested(1, Trials.UNLIMITED)
             .run(this::nextAfterSearch, runner, this::ended, this::tick);
       } catch (InterruptedRunException _) {
-        loop.cancel();
+        interrupt();
       }
+    }
+
+    void tryOnRealTime(RealTimeCheck check) throws IOException, InterruptedException {
+      List<Finding> exact =
+          findings.byImportance().stream().filter(it -> it.smallest().isExact()).toList();
+      Queue<Finding> left = new ArrayDeque<>(exact);
+      Map<Finding, RealTimeCheck.Result> results = new HashMap<>();
+      try {
+        loop.nested(1, Trials.UNLIMITED)
+            .run(
+                left::poll,
+                each -> check.of(each, budget.graceMillis(), listener::announce),
+                results::put,
+                this::tick);
+      } catch (InterruptedRunException _) {
+        interrupt();
+      }
+      for (Finding each : exact) {
+        RealTimeCheck.Result result = results.get(each);
+        if (result == null) {
+          result = interrupted ? RealTimeCheck.INTERRUPTED : check.of(each, 0, _ -> {});
+        }
+        record.triedOnRealTime(each, result.onRealTime());
+        Optional.ofNullable(result.undone()).ifPresent(undone::add);
+      }
+    }
+
+    SearchSummary finish() {
+      running.forEach(this::stopped);
+      undone.addFindings(findings.leads());
+      record.generators.states.nextAlone().ifPresent(undone::addCheck);
+      if (record.errors.nearlyAllFailed()) {
+        obstacle = "Nearly all trials ended in an error.";
+      }
+      return record.write(ending());
+    }
+
+    private SearchSummary.Ending ending() {
+      return new SearchSummary.Ending(interrupted, obstacle, record.errors.all(), undone.all());
     }
 
     private boolean hasEnough() {
@@ -166,7 +205,11 @@ public final class Explorer {
     }
 
     private @Nullable Task next() {
-      if (started >= MOST_TRIALS || record.generators.gaps.preventSearch() || hasEnough()) {
+      boolean prevented =
+          record.generators.gaps.preventSearch()
+              || record.errors.preventSearch()
+              || !obstacle.isEmpty();
+      if (started >= MOST_TRIALS || prevented || hasEnough()) {
         return null;
       }
       budget.reserve(findings.leads().stream().anyMatch(Finding::needsShrinking));
@@ -176,11 +219,11 @@ public final class Explorer {
     }
 
     /**
-     * Replays are exempt from the budget, except those that only repeat a known cause exactly. The
-     * findings that lead their groups share the time that is left for shrinking.
+     * Replays that decide whether a violation counts come first. The findings that lead their
+     * groups then share the time that is left for shrinking.
      */
     private @Nullable Task nextAfterSearch() {
-      Job check = record.generators.nextCheck().orElse(null);
+      Job check = record.generators.nextCheck().filter(budget::admitsCheck).orElse(null);
       if (check != null && (check.finding() > 0 || !hasEnough())) {
         return start(check, 1, 0, false);
       }
@@ -199,75 +242,117 @@ public final class Explorer {
       }
       return leads.stream()
           .filter(Finding::needsReplay)
+          .map(Finding::replay)
+          .filter(budget::admitsCheck)
           .findFirst()
-          .map(it -> start(it.replay(), 1, 0, false))
+          .map(it -> start(it, 1, 0, false))
           .orElse(null);
     }
 
     /** The last three arguments matter only for shrinking. */
     private Task start(Job job, int threads, long mostMillis, boolean findsMoment) {
-      long drawn = seed.fork(started++).fork("run").random().nextInt(Integer.MAX_VALUE);
       record.scheduler.started(job);
-      budget.started(job);
-      running.add(job);
+      budget.started();
+      Task task = task(job, threads, mostMillis, findsMoment);
+      running.add(task);
+      return task;
+    }
+
+    private Task task(Job job, int threads, long mostMillis, boolean findsMoment) {
+      long drawn = seed.fork(started++).fork("run").random().nextInt(Integer.MAX_VALUE);
       Predicate<String> passedOver = findings.passedOver(job);
       if (job.finding() == 0) {
-        return new Task(job, drawn, between, passedOver, null);
+        return new Task(job, drawn, Variation.NONE, between, passedOver, null);
       }
       Finding finding = findings.numbered(job.finding());
       Outcome smallest = finding.smallest();
       if (job.purpose() != Purpose.SHRINK) {
-        return new Task(job, files.exactSeed(smallest).orElse(drawn), between, passedOver, null);
+        long same = files.exactSeed(smallest).orElse(drawn);
+        return new Task(job, same, files.variation(smallest), between, passedOver, null);
       }
       long millis =
           Math.min(mostMillis, smallest.isExact() ? EXACT_SHRINK_MILLIS : REAL_SHRINK_MILLIS);
       Trials own = loop.nested(threads, Duration.ofMillis(millis));
-      return new Task(
-          job,
-          drawn,
-          between,
-          passedOver,
-          new ShrinkTrial(smallest, finding::sameSignature, passedOver, own, findsMoment));
+      var shrinking =
+          new ShrinkTrial(smallest, finding::sameSignature, passedOver, own, findsMoment);
+      return new Task(job, drawn, Variation.NONE, between, passedOver, shrinking);
     }
 
     private void tick() {
-      budget.check();
+      switch (budget.phase()) {
+        case SEARCHING -> {}
+        case ENDING -> runs.endEarly();
+        case STOPPING -> {
+          loop.cancel();
+          runs.abandon();
+        }
+        case OVER -> {
+          runs.abandon();
+          loop.leave();
+        }
+      }
       listener.progress(
           "%d s of %d: %s%s"
               .formatted(
                   budget.elapsedMillis() / 1_000,
                   loop.budget().toSeconds(),
-                  record.counts(),
+                  record.counts(runs.counts()),
                   activity()));
     }
 
-    /** The counts stand still during a long trial, so the progress line names it. */
     private String activity() {
-      for (Job job : running) {
-        if (job.finding() > 0) {
-          String verb = job.purpose() == Purpose.SHRINK ? "shrinking" : "replaying";
-          return "; %s finding %d".formatted(verb, job.finding());
+      for (Task each : running) {
+        if (each.job().finding() > 0) {
+          String verb = each.shrinking() != null ? "shrinking" : "replaying";
+          return "; %s finding %d".formatted(verb, each.job().finding());
         }
       }
-      return running.isEmpty() ? "" : "; running: " + running.getFirst().title();
+      return running.isEmpty() ? "" : "; running: " + running.getFirst().job().title();
     }
 
     private void ended(Task task, Optional<TrialRunner.Result> result) {
       between = new Stopwatch();
-      budget.ended(task.job);
-      running.remove(task.job);
-      result.ifPresentOrElse(this::ended, () -> record.scheduler.abandoned(task.job));
+      running.remove(task);
+      // The signal of Ctrl-C also reaches the programs of a trial.
+      if (result.isEmpty() || (interrupted && result.get().error() != null)) {
+        record.scheduler.abandoned(task.job());
+        stopped(task);
+      } else {
+        requireStart(result.get());
+        guarded(task, result.get());
+      }
       tick();
     }
 
-    private void ended(TrialRunner.Result result) {
-      requireStart(result.outcome());
+    private void stopped(Task task) {
+      if (!interrupted && !hasEnough()) {
+        undone.addTrial(task.job(), task.seed());
+      }
+    }
 
+    /** An error in the use of a trial's result counts like one in its run. */
+    private void guarded(Task task, TrialRunner.Result result) {
+      Throwable error = result.error();
+      try {
+        add(result);
+      } catch (RuntimeException | AssertionError | StackOverflowError later) {
+        TrialErrors.rethrowIfFatal(later);
+        error = error == null ? later : error;
+      }
+      if (error == null) {
+        record.errors.passed(task.job());
+      } else {
+        record.errors.failed(task.job(), task.seed(), error);
+      }
+    }
+
+    private void add(TrialRunner.Result result) {
       int known = findings.all().size();
       long counted = findings.count();
-      Outcome outcome = record.add(result.outcome().endedAt(beforeMillis + budget.elapsedMillis()));
+      Outcome timed = result.outcome().endedAt(beforeMillis + budget.elapsedMillis());
+      Outcome outcome = record.add(timed, result.error() != null);
       if (hasEnough()) {
-        abandon.run();
+        runs.abandon();
       }
       boolean valid = outcome.status() == Status.VALID;
       listener.ended(
@@ -294,16 +379,32 @@ public final class Explorer {
 
     private void publish() {
       written = new Stopwatch();
-      record.write().findings().stream()
+      record.write(ending()).findings().stream()
           .filter(each -> each.status() == Status.INVALID && announced.add(each.number()))
           .forEach(listener::found);
     }
 
-    /** Ends the search if its first cluster does not start, or several in a row. */
-    private void requireStart(Outcome outcome) {
-      errors = outcome.status() == Status.ERROR ? errors + 1 : 0;
+    /**
+     * A search that has no verdict yet fails like a run, if the user's cluster does not start or
+     * the user has made a mistake. Later, several failed starts in a row end it with its summary.
+     */
+    private void requireStart(TrialRunner.Result result) {
+      Outcome outcome = result.outcome();
+      Integer nodes = outcome.job().trial().shape().nodes();
+      if (nodes != null && nodes != target.place().nodes()) {
+        return;
+      }
+      Throwable error = result.error();
+      if (error != null && record.size() == 0 && TrialErrors.isOfUser(error)) {
+        throw error instanceof IOException io
+            ? new UncheckedIOException(io)
+            : (RuntimeException) error;
+      }
+      failedStarts = outcome.status() == Status.ERROR ? failedStarts + 1 : 0;
       boolean first = record.size() == 0 && !UnprovenFaults.failedByClocks(outcome);
-      if (errors >= MOST_ERRORS || (errors > 0 && first)) {
+      if (failedStarts >= MOST_ERRORS && record.hasVerdict()) {
+        obstacle = "The cluster no longer starts: " + outcome.reason().replaceFirst("\\.?$", ".");
+      } else if (failedStarts >= MOST_ERRORS || (failedStarts > 0 && first)) {
         String hint =
             target.watchesDisks() && !target.isDeterministic()
                 ? "; explore puts the server's data on a FUSE file system: if the server cannot run"

@@ -76,13 +76,18 @@ final class Generators {
 
   /** Records a finished trial, and returns as much of its feedback as a resumed search needs. */
   Feedback ended(Outcome outcome) {
+    // The findings come first, so that an error in another generator loses no violation.
+    findings.ended(outcome);
     Feedback news =
         learning.discards(outcome)
             ? outcome.feedback().with(List.of(), List.of(), List.of())
             : corpus.add(outcome);
     gaps.add(outcome);
     unproven.ended(outcome);
-    shares.forEach(each -> each.generator.ended(outcome));
+    shares.stream()
+        .map(Share::generator)
+        .filter(it -> !it.equals(findings))
+        .forEach(it -> it.ended(outcome));
     states.dropRepeats(findings::knows);
     return news;
   }

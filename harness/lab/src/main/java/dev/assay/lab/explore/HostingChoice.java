@@ -42,7 +42,7 @@ public record HostingChoice(Target target, String why) {
     } catch (UsageException | EnvironmentException refused) {
       return stay(real, ErrorText.message(refused));
     }
-    ControlRuns.Result controls = new ControlRuns(virtual).run(out);
+    ControlRuns.Result controls = new ControlRuns(virtual, budget).run(out);
     return controls.passed()
         ? new HostingChoice(
             virtual.sharing(real, controls.slowStart()),

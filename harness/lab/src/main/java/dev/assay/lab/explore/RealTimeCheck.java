@@ -1,6 +1,5 @@
 package dev.assay.lab.explore;
 
-import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.plan.Condition;
 import dev.assay.core.plan.Cue;
@@ -12,98 +11,113 @@ import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.Backend;
-import dev.assay.engine.InterruptedRunException;
-import dev.assay.engine.StalledRunException;
 import dev.assay.engine.Stopwatch;
-import dev.assay.engine.UsageException;
+import dev.assay.engine.Variation;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Descriptions;
-import dev.assay.lab.Trials;
 import dev.assay.lab.explore.finding.Finding;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
+import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SearchSummary.OnRealTime;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the faults of a finding from virtual time once on real time. The result never changes the
  * finding's status, because real time seldom meets the same moment.
  */
-record RealTimeCheck(TrialRunner virtual) {
+final class RealTimeCheck {
   /** No further check starts once those of a search have taken this long. */
   private static final long MOST_MILLIS = 120_000;
 
+  /** A check needs about this long besides its clients' work. */
+  private static final long START_MILLIS = 5_000;
+
   private static final List<Role> OF_EVENT = List.of(Role.ACTOR, Role.PEER, Role.OTHER);
 
-  /** Tries those of the findings that are from virtual time. */
-  void tryAll(
-      List<Finding> findings,
-      Trials loop,
-      SearchListener listener,
-      BiConsumer<Finding, OnRealTime> done)
-      throws IOException, InterruptedException {
-    Stopwatch watch = new Stopwatch();
-    for (Finding each : findings.stream().filter(it -> it.smallest().isExact()).toList()) {
-      OnRealTime result = notTried("the other findings took the time for that");
-      if (!loop.cancelled() && watch.millis() < MOST_MILLIS) {
-        listener.announce(
-            "after the search: trying the faults of finding " + each.number() + " on real time");
-        try {
-          result = of(each);
-        } catch (InterruptedRunException _) {
-          loop.cancel();
-        }
-      }
-      done.accept(each, loop.cancelled() ? notTried("the search was interrupted") : result);
-    }
+  static final Result INTERRUPTED = new Result(notTried("the search was interrupted"), null);
+
+  private final TrialRunner virtual;
+  private final Stopwatch watch = new Stopwatch();
+
+  /**
+   * The result for one finding.
+   *
+   * @param undone null unless time was lacking
+   */
+  record Result(OnRealTime onRealTime, SearchSummary.@Nullable Undone undone) {}
+
+  RealTimeCheck(TrialRunner virtual) {
+    this.virtual = virtual;
   }
 
-  private static OnRealTime notTried(String why) {
-    return new OnRealTime("not-tried", "not tried, because " + why, "");
-  }
-
-  private OnRealTime of(Finding finding) throws IOException, InterruptedException {
+  /** Tries a finding from virtual time, if that should take less than {@code leftMillis}. */
+  Result of(Finding finding, long leftMillis, Consumer<String> announce)
+      throws InterruptedException {
     if (finding.ofState()) {
-      return notTried("its crash state was computed from the disks of virtual time");
+      return new Result(
+          notTried("its crash state was computed from the disks of virtual time"), null);
     }
     Trial found = finding.smallest().job().trial();
     try {
       Target real = realTarget(found);
-      Set<String> lacking = new TreeSet<>(found.kinds());
-      lacking.removeAll(real.kinds());
-      if (!lacking.isEmpty()) {
-        return notTried("it lacks " + String.join(", ", lacking) + " here");
+      String lack = lack(found, real);
+      if (!lack.isEmpty()) {
+        return new Result(notTried(lack), null);
       }
-      if (!real.watchesDisks()
-          && found.faults().stream().anyMatch(it -> it.parameters().containsKey(FaultAction.AT))) {
-        return notTried("disk calls cannot be observed there without FUSE");
-      }
-      TrialRunner runner =
-          new TrialRunner(
-              real,
-              virtual.files(),
-              virtual.states(),
-              virtual.waivers(),
-              virtual.listener(),
-              _ -> {});
       Trial trial = translated(found, real.roles(false));
-      Job job = new Job(Purpose.REPLAY, trial, finding.number(), true, null, null);
-      Predicate<String> others = it -> !it.equals(finding.first().anomaly());
-      var result = runner.run(job, real.place().seed(), new Stopwatch(), others);
-      return result(finding, result.orElseThrow());
-    } catch (UsageException | EnvironmentException | StalledRunException refused) {
-      return notTried(ErrorText.message(refused));
+      if (watch.millis() < MOST_MILLIS && trial.workMillis() + START_MILLIS < leftMillis) {
+        announce.accept("trying the faults of finding " + finding.number() + " on real time");
+        Optional<TrialRunner.Result> ran = virtual.on(real).run(task(finding, trial, real));
+        if (ran.isPresent()) {
+          return new Result(result(finding, ran.get()), null);
+        }
+      }
+      String name = "finding-" + finding.number() + "-real-time";
+      String command = virtual.files().runOf(name, real, trial, real.place().seed());
+      String what = "try the faults of finding " + finding.number() + " on real time";
+      return new Result(notTried("no time was left"), new SearchSummary.Undone(what, command));
+    } catch (IOException | RuntimeException refused) {
+      TrialErrors.rethrowIfFatal(refused);
+      return new Result(notTried(ErrorText.message(refused)), null);
     }
+  }
+
+  private static TrialRunner.Task task(Finding finding, Trial trial, Target real) {
+    Job job = new Job(Purpose.REPLAY, trial, finding.number(), true, null, null);
+    Predicate<String> others = it -> !it.equals(finding.first().anomaly());
+    return new TrialRunner.Task(
+        job, real.place().seed(), Variation.NONE, new Stopwatch(), others, null);
+  }
+
+  /** What real time lacks for a trial; else empty. */
+  private static String lack(Trial found, Target real) {
+    Set<String> lacking = new TreeSet<>(found.kinds());
+    lacking.removeAll(real.kinds());
+    if (!lacking.isEmpty()) {
+      return "it lacks " + String.join(", ", lacking) + " here";
+    }
+    boolean atCalls =
+        found.faults().stream().anyMatch(it -> it.parameters().containsKey(FaultAction.AT));
+    return atCalls && !real.watchesDisks()
+        ? "disk calls cannot be observed there without FUSE"
+        : "";
+  }
+
+  private static OnRealTime notTried(String why) {
+    return new OnRealTime("not-tried", "not tried, because " + why, "");
   }
 
   private Target realTarget(Trial trial) throws IOException {

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** All that a search has learned. It follows from the trials' outcomes, and so from the journal. */
 final class SearchRecord {
@@ -28,6 +29,7 @@ final class SearchRecord {
   final Findings findings;
   final Generators generators;
   final TrialScheduler scheduler;
+  final TrialErrors errors;
 
   private final Target target;
   private final ExploreFiles files;
@@ -38,13 +40,15 @@ final class SearchRecord {
   private Activity activity = Activity.NONE;
 
   /** Reads the journal in {@code files}, if there is one. */
-  SearchRecord(Target target, Shard shard, ExploreFiles files, Waivers waivers) {
+  SearchRecord(
+      Target target, Shard shard, ExploreFiles files, Waivers waivers, Consumer<String> announce) {
     this.target = target;
     this.files = files;
     this.waivers = new WaiverCheck(waivers, target.place().system());
     this.findings = new Findings(this.waivers);
     this.generators = new Generators(target, shard, findings);
-    this.scheduler = new TrialScheduler(target, generators);
+    this.errors = new TrialErrors(target, files, announce);
+    this.scheduler = new TrialScheduler(target, generators, errors);
     this.texts = new FindingTexts(target, files);
     files
         .journal()
@@ -66,14 +70,18 @@ final class SearchRecord {
   }
 
   /**
-   * Adds a finished trial to the journal, deletes the runs that are no evidence, and returns it.
+   * Adds a finished trial to the journal, deletes the runs that are no evidence, and returns it. If
+   * it {@code failed} without a verdict, the journal omits its steps, which may be unreadable.
    */
-  Outcome add(Outcome finished) {
+  Outcome add(Outcome finished, boolean failed) {
     Outcome outcome = vetted(finished);
     if (!files.hasRoom()) {
       outcome = outcome.with(outcome.feedback().with(List.of()));
     }
-    files.journal().append(remember(outcome));
+    Outcome news = remember(outcome);
+    Job job = news.job();
+    boolean bare = failed && news.status() == Status.UNKNOWN;
+    files.journal().append(bare ? news.with(job.with(job.trial().first(0)), null) : news);
     Set<String> evidence = new HashSet<>(generators.states.recordings());
     for (Finding each : findings.all()) {
       evidence.addAll(List.of(each.first().folder(), each.smallest().folder()));
@@ -133,6 +141,12 @@ final class SearchRecord {
     return news;
   }
 
+  /** Whether some trial has been valid or invalid. */
+  boolean hasVerdict() {
+    return trials.stream()
+        .anyMatch(it -> it.status() != Status.UNKNOWN && it.status() != Status.ERROR);
+  }
+
   /** Its status, or that it is waived. */
   Status status(Outcome outcome) {
     boolean waived =
@@ -145,8 +159,8 @@ final class SearchRecord {
     onRealTime.put(finding.number(), result);
   }
 
-  /** The counts for the line of progress. */
-  String counts() {
+  /** The counts for the line of progress, with those of the {@code running} trials. */
+  String counts(TrialListener.Counts running) {
     long undecided =
         trials.stream()
             .filter(it -> it.status() == Status.UNKNOWN || it.status() == Status.ERROR)
@@ -155,14 +169,16 @@ final class SearchRecord {
         .formatted(
             Wording.count(trials.size(), "trial"),
             undecided == 0 ? "" : " (" + undecided + " without a verdict)",
-            Wording.count(activity.elections(), "election"),
+            Wording.count(activity.elections() + running.elections(), "election"),
             Wording.count(
-                activity.provenFaults().values().stream().mapToLong(it -> it).sum(), "fault"),
+                activity.provenFaults().values().stream().mapToLong(it -> it).sum()
+                    + running.faults(),
+                "fault"),
             findings.count() == 0 ? "no finding" : Wording.count(findings.count(), "finding"));
   }
 
   /** Rewrites the summaries in the search's folder. */
-  SearchSummary write() {
+  SearchSummary write(SearchSummary.Ending ending) {
     var reached =
         new SearchSummary.Reached(
             activity,
@@ -172,16 +188,19 @@ final class SearchRecord {
             List.copyOf(sources.values()));
     SearchSummary table =
         SearchSummary.of(
-            target.place().system(),
-            target.place().seed(),
-            files.again(),
-            notes(),
-            findings.all().stream().map(it -> texts.of(it, onRealTime.get(it.number()))).toList(),
-            generators.crashes.table(),
-            generators.corpus.templates(),
-            generators.corpus.roleSequences(),
-            List.copyOf(trials),
-            reached);
+                target.place().system(),
+                target.place().seed(),
+                files.again(),
+                notes(),
+                findings.all().stream()
+                    .map(it -> texts.of(it, onRealTime.get(it.number())))
+                    .toList(),
+                generators.crashes.table(),
+                generators.corpus.templates(),
+                generators.corpus.roleSequences(),
+                List.copyOf(trials),
+                reached)
+            .with(ending);
     files.write(table);
     return table;
   }
@@ -190,6 +209,7 @@ final class SearchRecord {
     List<String> notes = new ArrayList<>(generators.states.notes());
     generators.learning.note().ifPresent(notes::add);
     generators.gaps.note().ifPresent(notes::add);
+    notes.addAll(errors.notes());
     notes.addAll(target.limits());
     notes.addAll(files.notes());
     return notes;

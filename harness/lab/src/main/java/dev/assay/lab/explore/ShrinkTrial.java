@@ -2,6 +2,7 @@ package dev.assay.lab.explore;
 
 import dev.assay.core.run.RunFiles;
 import dev.assay.engine.Run;
+import dev.assay.engine.RunListener;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.lab.Trials;
@@ -38,14 +39,15 @@ record ShrinkTrial(
   /** On real time, a smaller run may need a second attempt to meet the same moment. */
   private static final int ATTEMPTS = 2;
 
-  Outcome run(Job job, TrialRunner runner) throws IOException, InterruptedException {
+  /** Empty if it was ended before the violation had recurred. */
+  Optional<Outcome> run(Job job, TrialRunner runner, RunListener listener)
+      throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
     ExploreFiles files = runner.files();
     Path folder = files.findingFolder(job.finding());
     Path source = files.resolve(from.folder());
     Path earlier = files.runs().resolve("earlier-" + folder.getFileName());
-    Reduction reduction =
-        new Reduction(trials, files.runs(), runner.listenerOfTrial(), _ -> {}, passedOver);
+    Reduction reduction = new Reduction(trials, files.runs(), listener, _ -> {}, passedOver);
     // The result replaces that of an earlier shrinking, or of a search that was killed.
     deleteIfPresent(earlier);
     if (Files.exists(folder)) {
@@ -57,15 +59,17 @@ record ShrinkTrial(
       Optional<Reduction.Result> result =
           reduction.shrink(recorded, ATTEMPTS, run -> isSame(job, run, runner), folder);
       if (result.isEmpty()) {
-        return Outcome.of(
-            job, Status.UNKNOWN, false, "the violation did not recur", watch.millis());
+        String reason = "the violation did not recur";
+        return trials.cancelled()
+            ? Optional.empty()
+            : Optional.of(Outcome.of(job, Status.UNKNOWN, false, reason, watch.millis()));
       }
       boolean minimal = result.get().minimal() || (!from.isExact() && !trials.over());
       if (findsMoment && from.isExact() && minimal && !trials.over()) {
         reduction.findMoment(folder);
       }
-      return outcome(job, result.get(), minimal, runner)
-          .in(files.link(folder), watch.millis(), null);
+      Outcome shrunk = outcome(job, result.get(), minimal, runner);
+      return Optional.of(shrunk.in(files.link(folder), watch.millis(), null));
     } finally {
       if (Files.exists(earlier) && !Files.exists(folder)) {
         Files.move(earlier, folder);

@@ -2,38 +2,102 @@ package dev.assay.lab.explore;
 
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.RunListener;
+import dev.assay.lab.explore.trial.Job;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Passes a trial's messages on to the search's listener, and can end the trial. Thread-safe. */
 final class TrialListener implements RunListener {
   private final RunListener search;
   private final boolean yields;
   private final boolean quiet;
+  private final boolean mayEndEarly;
 
-  private volatile CompletableFuture<Boolean> abandoned = new CompletableFuture<>();
+  /** An action refers to its whole run, so only the latest of each living thread is kept. */
+  private final Map<Thread, Runnable> interruptions = new HashMap<>();
 
-  /** A {@code quiet} one does not report dropped data, since a crash state is always kept. */
-  TrialListener(RunListener search, boolean yields, boolean quiet) {
+  private Runnable earlyEnd = () -> {};
+  private boolean abandoned;
+  private boolean timeIsUp;
+  private volatile Counts counts = Counts.NONE;
+  private volatile @Nullable Path folder;
+
+  /** What running trials have done so far. */
+  record Counts(long elections, long faults) {
+    static final Counts NONE = new Counts(0, 0);
+
+    Counts plus(Counts other) {
+      return new Counts(elections + other.elections, faults + other.faults);
+    }
+  }
+
+  /**
+   * A crash state is always kept, so its dropped data is not reported. A run that repeats a finding
+   * never ends early, since it would then seem to lack the violation.
+   */
+  TrialListener(RunListener search, boolean yields, Job job) {
     this.search = search;
     this.yields = yields;
-    this.quiet = quiet;
+    this.quiet = job.state() != null;
+    this.mayEndEarly = job.finding() == 0;
   }
 
-  /** Interrupts its latest run, and any later one. */
-  void abandon() {
-    abandoned.complete(true);
+  /** Interrupts its runs, and any later ones. */
+  synchronized void abandon() {
+    abandoned = true;
+    interruptions.values().forEach(Runnable::run);
+    interruptions.clear();
   }
 
-  boolean isAbandoned() {
-    return abandoned.isDone();
+  synchronized boolean isAbandoned() {
+    return abandoned;
+  }
+
+  /** Lets its run end with the current stretch. */
+  synchronized void endEarly() {
+    if (mayEndEarly && !timeIsUp) {
+      timeIsUp = true;
+      earlyEnd.run();
+    }
+  }
+
+  Counts counts() {
+    return counts;
+  }
+
+  /** The folder of its latest run; null if none has begun. */
+  @Nullable Path folder() {
+    return folder;
   }
 
   @Override
-  public void offerInterruption(Runnable interrupt) {
-    // An action refers to its whole run, so only the latest is kept.
-    abandoned = abandoned.isDone() ? abandoned : new CompletableFuture<>();
-    var _ = abandoned.thenRun(interrupt);
+  public synchronized void offerInterruption(Runnable interrupt) {
+    interruptions.keySet().removeIf(thread -> !thread.isAlive());
+    interruptions.put(Thread.currentThread(), interrupt);
+    if (abandoned) {
+      abandon();
+    }
+  }
+
+  @Override
+  public synchronized void offerEarlyEnd(Runnable end) {
+    earlyEnd = end;
+    if (timeIsUp) {
+      end.run();
+    }
+  }
+
+  @Override
+  public void reached(long elections, long faults) {
+    counts = mayEndEarly ? new Counts(elections, faults) : Counts.NONE;
+  }
+
+  @Override
+  public Duration statusEvery() {
+    return Duration.ofSeconds(1);
   }
 
   @Override
@@ -60,7 +124,7 @@ final class TrialListener implements RunListener {
 
   @Override
   public void logTo(Path file) {
-
+    folder = file.getParent();
     search.logTo(file);
   }
 

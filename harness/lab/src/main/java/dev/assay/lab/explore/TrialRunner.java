@@ -3,7 +3,6 @@ package dev.assay.lab.explore;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunFiles;
 import dev.assay.engine.CrashState;
-import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.Run;
@@ -12,6 +11,7 @@ import dev.assay.engine.RunResult;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
+import dev.assay.engine.Variation;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.lab.explore.crash.CrashPointReader;
 import dev.assay.lab.explore.crash.RecordedDisks;
@@ -31,16 +31,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Executes single trials, on any thread.
- *
- * @param running the listeners of the trials that are running
- */
+/** Executes single trials, on any thread. An error in a trial becomes a part of its result. */
 public record TrialRunner(
     Target target,
     ExploreFiles files,
@@ -48,71 +42,99 @@ public record TrialRunner(
     WaiverCheck waivers,
     RunListener listener,
     Watcher watcher,
-    Set<TrialListener> running) {
-  TrialRunner(
-      Target target,
-      ExploreFiles files,
-      StateTrials states,
-      WaiverCheck waivers,
-      RunListener listener,
-      Watcher watcher) {
-    this(target, files, states, waivers, listener, watcher, ConcurrentHashMap.newKeySet());
-  }
-
+    RunningTrials running) {
   /** Sees each finished run before its folder may be deleted; called on the trial's thread. */
   public interface Watcher {
     void checked(RunResult run) throws IOException;
   }
 
-  /** {@code run} is null if the cluster did not start, or its reports are written. */
-  record Result(Outcome outcome, Run.@Nullable Checked run) {}
-
-  /** Ends the running trials without their results. */
-  void abandon() {
-    running.forEach(TrialListener::abandon);
+  /**
+   * A finished trial.
+   *
+   * @param run null if the cluster did not start, or its reports are written
+   * @param error null unless that has kept the trial from its verdict or its feedback
+   */
+  record Result(Outcome outcome, Run.@Nullable Checked run, @Nullable Throwable error) {
+    Result(Outcome outcome, Run.@Nullable Checked run) {
+      this(outcome, run, null);
+    }
   }
 
   /**
-   * Empty if it was abandoned. {@code wall} has run since the search began to choose this trial.
+   * A trial with all that its run depends on.
+   *
+   * @param wall has run since the search began to choose this trial
+   * @param shrinking null unless that is the job's purpose
    */
-  Optional<Result> run(Job job, long seed, Stopwatch wall, Predicate<String> passedOver)
-      throws IOException, InterruptedException {
+  record Task(
+      Job job,
+      long seed,
+      Variation variation,
+      Stopwatch wall,
+      Predicate<String> passedOver,
+      @Nullable ShrinkTrial shrinking) {}
+
+  /** The same runner for another hosting, whose runs are not watched. */
+  TrialRunner on(Target other) {
+    return new TrialRunner(other, files, states, waivers, listener, _ -> {}, running);
+  }
+
+  /** Empty if it was abandoned. */
+  Optional<Result> run(Task task) throws InterruptedException {
     Stopwatch watch = new Stopwatch();
-    StateCut state = job.state();
-    var own = new TrialListener(listener, target.hasTwoHostings(), state != null);
+    Job job = task.job;
+    var own = new TrialListener(listener, target.hasTwoHostings(), job);
     running.add(own);
     try {
-      boolean records = job.finding() == 0 && states.isOn() && target.records(job.trial());
-      Run.Checked checked =
-          state != null
-              ? recover(state, own)
-              : Run.trial(
-                  TestSetup.define(target.hosting(job.trial()).run(job.trial(), seed)),
-                  files.runs(),
-                  own,
-                  records);
-      watcher.checked(checked.result());
-      return Optional.of(new Result(outcome(job, checked, wall, passedOver), checked));
+      return task.shrinking == null
+          ? Optional.of(checked(task, execute(task, own)))
+          : task.shrinking.run(job, this, own).map(outcome -> new Result(outcome, null));
     } catch (NotStartedException failed) {
       Outcome error =
           Outcome.of(job, Status.ERROR, false, ErrorText.message(failed), watch.millis());
       return Optional.of(new Result(error, null));
-    } catch (InterruptedRunException interrupted) {
-      if (!own.isAbandoned()) {
-        throw interrupted;
+    } catch (IOException | RuntimeException | Error error) {
+      if (own.isAbandoned()) {
+        return Optional.empty();
       }
-      return Optional.empty();
+      TrialErrors.rethrowIfFatal(error);
+      Outcome outcome = TrialErrors.outcome(job, error, watch.millis());
+      Path left = task.shrinking == null ? own.folder() : null;
+      String folder = left == null ? "" : files.link(left);
+      return Optional.of(new Result(outcome.in(folder, watch.millis(), null), null, error));
     } finally {
       running.remove(own);
     }
   }
 
-  private Outcome outcome(
-      Job job, Run.Checked checked, Stopwatch wall, Predicate<String> passedOver)
+  private Run.Checked execute(Task task, RunListener own) throws IOException, InterruptedException {
+    Job job = task.job;
+    if (job.state() != null) {
+      return recover(job.state(), own);
+    }
+    ScriptedRun script = target.hosting(job.trial()).run(job.trial(), task.seed);
+    TestDefinition test = TestSetup.define(script);
+    boolean records = job.finding() == 0 && states.isOn() && target.records(job.trial());
+    return Run.trial(test.with(task.variation), files.runs(), own, records);
+  }
+
+  /** A violation counts even if the run's feedback cannot be read. */
+  private Result checked(Task task, Run.Checked run) throws IOException {
+    watcher.checked(run.result());
+    Outcome verdict = new TrialVerdict(run, waivers, task.passedOver).of(task.job);
+    try {
+      return new Result(withFeedback(verdict, run, task.wall), run);
+    } catch (IOException | RuntimeException error) {
+      String folder = files.link(run.result().files().folder());
+      return new Result(verdict.in(folder, verdict.millis(), null), run, error);
+    }
+  }
+
+  private Outcome withFeedback(Outcome outcome, Run.Checked checked, Stopwatch wall)
       throws IOException {
+    Job job = outcome.job();
     RunFiles run = checked.result().files();
     String folder = files.link(run.folder());
-    Outcome outcome = new TrialVerdict(checked, waivers, passedOver).of(job);
     Feedback feedback = outcome.feedback();
     if (outcome.status() != Status.INVALID && job.trial().stretches().isEmpty()) {
       var reader = new CrashPointReader(target.hosting(job.trial()), job.trial(), checked);
@@ -123,11 +145,6 @@ public record TrialRunner(
     // On virtual time, the history's times say nothing about the wall time.
     Long own = trace == null ? OwnCost.millis(wall.millis(), checked.history()) : null;
     return outcome.with(feedback.with(trace, activity)).in(folder, outcome.millis(), own);
-  }
-
-  /** For the runs that shrink a finding, which are never abandoned. */
-  RunListener listenerOfTrial() {
-    return new TrialListener(listener, target.hasTwoHostings(), false);
   }
 
   private Run.Checked recover(StateCut cut, RunListener own)

@@ -30,6 +30,7 @@ final class TrialScheduler {
   final TrialDurations durations;
   private final Target target;
   private final Generators generators;
+  private final TrialErrors errors;
   private final Avoidance avoidance;
   private final Map<Purpose, Long> spentMillis = new EnumMap<>(Purpose.class);
 
@@ -38,7 +39,8 @@ final class TrialScheduler {
 
   private record Running(Job job, long chargedMillis) {}
 
-  TrialScheduler(Target target, Generators generators) {
+  TrialScheduler(Target target, Generators generators, TrialErrors errors) {
+    this.errors = errors;
     this.target = target;
     this.generators = generators;
     this.avoidance = new Avoidance(target, generators.findings);
@@ -51,15 +53,14 @@ final class TrialScheduler {
     if (jobs.stream().anyMatch(Job::alone) || jobs.size() >= open(limits, budget, jobs.size())) {
       return null;
     }
-    Job check = generators.nextCheck().orElse(null);
+    Job check = generators.nextCheck().filter(budget::admitsCheck).orElse(null);
     if (check != null) {
       return check.alone() && !jobs.isEmpty() ? null : check;
     }
     Generator.Turn turn = new Generator.Turn(avoidance.next(jobs, random), budget::admits, random);
     for (Generators.Share each :
         generators.shares.stream().sorted(Comparator.comparingDouble(this::usage)).toList()) {
-      Job job = each.generator().next(turn);
-      job = job == null ? null : job.with(target.placed(job.trial(), false));
+      Job job = proposal(each, turn);
       if (job != null && budget.admits(job)) {
         if (hasRoom(job, jobs, limits)) {
           return job;
@@ -70,6 +71,16 @@ final class TrialScheduler {
       }
     }
     return null;
+  }
+
+  private @Nullable Job proposal(Generators.Share share, Generator.Turn turn) {
+    try {
+      Job job = errors.hasGivenUp(share.purpose()) ? null : share.generator().next(turn);
+      return job == null ? null : job.with(target.placed(job.trial(), false));
+    } catch (RuntimeException | AssertionError | StackOverflowError error) {
+      errors.failed(share.purpose(), error);
+      return null;
+    }
   }
 
   private double usage(Generators.Share share) {

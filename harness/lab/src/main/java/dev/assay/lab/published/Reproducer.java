@@ -126,10 +126,14 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
           }
         };
     var _ =
-        new Explorer(target, new Shard(1, 1), new ExploreFiles(folder, seed, command), Waivers.NONE)
+        new Explorer(
+                target,
+                new Shard(1, 1),
+                new ExploreFiles(folder, seed, command),
+                Waivers.NONE,
+                progress)
             .run(
                 new Explorer.Limits(trials, Duration.ZERO, parallelism, Integer.MAX_VALUE),
-                progress,
                 signature);
     return Optional.ofNullable(shown.get());
   }

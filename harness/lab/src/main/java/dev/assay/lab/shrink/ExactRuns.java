@@ -37,9 +37,24 @@ final class ExactRuns implements AutoCloseable {
   private final AtomicBoolean metGap = new AtomicBoolean();
   private final AtomicInteger count = new AtomicInteger();
 
-  private record Quiet(DataLimit dataLimit, boolean yields) implements RunListener {
+  private record Quiet(RunListener outer) implements RunListener {
     @Override
     public void notice(String line) {}
+
+    @Override
+    public DataLimit dataLimit() {
+      return outer.dataLimit();
+    }
+
+    @Override
+    public boolean yields() {
+      return outer.yields();
+    }
+
+    @Override
+    public void offerInterruption(Runnable interrupt) {
+      outer.offerInterruption(interrupt);
+    }
   }
 
   /** The variants get the environment of {@code run}. */
@@ -47,7 +62,7 @@ final class ExactRuns implements AutoCloseable {
     this.hosting = Backends.named(run.spec().cluster()).resembling(run);
     this.outer = outer;
     this.scratch = Files.createTempDirectory(Files.createDirectories(out), ".shrinking");
-    this.listener = new Quiet(outer.dataLimit(), outer.yields());
+    this.listener = new Quiet(outer);
   }
 
   int count() {

@@ -2,7 +2,6 @@ package dev.assay.lab.shrink;
 
 import dev.assay.checker.judge.Judgement;
 import dev.assay.cluster.EnvironmentException;
-import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
@@ -55,8 +54,6 @@ final class RealRuns implements Oracle {
     Run.Checked run;
     try {
       run = Run.trial(candidate.in(TestSetup.of(candidate.spec())), out, listener, false);
-    } catch (InterruptedRunException _) {
-      return Optional.empty();
     } catch (EnvironmentException | NotStartedException | IllegalStateException broken) {
       if (!hasFailed()) {
         throw broken;

@@ -15,6 +15,7 @@ import dev.assay.lab.suite.Waivers;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SearchSummary.Finding;
 import dev.assay.report.suite.SuiteTable.Status;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
@@ -142,7 +143,7 @@ class ExplorerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"60, 0, 75", "60, 20, 75", "180, 0, 198", "180, 30, 198", "600, 5, 660"})
+  @CsvSource({"60, 0, 70", "60, 20, 70", "180, 0, 198", "180, 30, 198", "600, 5, 660"})
   void slowTrialsEndWithinTheToleranceCountedFromTheCommandsStart(
       long budget, long startup, long limit) throws Exception {
     search.startup = ofSeconds(startup);
@@ -155,18 +156,20 @@ class ExplorerTest {
         };
     var _ = search.run(ofSeconds(budget));
     assertThat(startup + search.clockMillis.get() / 1_000).isBetween(limit * 3 / 4, limit);
-    assertThat(search.lines).noneMatch(line -> line.contains("exceed"));
   }
 
   @Test
-  void aReplayMayExceedTheBudgetAndIsAnnouncedButShrinkingDoesNotStart() throws Exception {
+  void aReplayThatWouldExceedTheToleranceIsListedAsUndone() throws Exception {
     search.server = _ -> LOST;
     search.millis = _ -> 55_000;
-    var _ = search.run(ofMinutes(1));
-    assertThat(search.outcomes)
-        .extracting(each -> each.job().purpose())
-        .containsExactly(Purpose.STRETCH, Purpose.REPLAY);
-    assertThat(search.lines.getFirst()).contains("exceed its time budget", "replay finding 1");
+    SearchSummary table = search.run(ofMinutes(1));
+    assertThat(search.outcomes).hasSize(1);
+    assertThat(table.overall()).isEqualTo(Verdict.INVALID);
+    assertThat(table.undone())
+        .singleElement()
+        .matches(it -> it.what().equals("replay finding 1") && it.command().contains("--resume"));
+    assertThat(folder.resolve("explore.html")).content().contains("Left undone");
+    assertThat(search.run(ofMinutes(5)).findings().getFirst().state()).startsWith("confirmed");
   }
 
   @Test
@@ -194,16 +197,26 @@ class ExplorerTest {
   }
 
   @Test
-  void aDeadlineThatWasMissedOnVirtualTimeCountsAndIsReplayedEvenAfterTheBudget() throws Exception {
+  void aDeadlineThatWasMissedOnVirtualTimeCountsWithoutAReplay() throws Exception {
     search.target = Searches.virtual();
     search.server = _ -> "recovers: no-recovery";
     search.millis = _ -> 90_000;
     SearchSummary table = search.run(ofMinutes(1));
     assertThat(table.overall()).isEqualTo(Verdict.INVALID);
     assertThat(search.found).containsExactly("recovers: no-recovery after trial 1");
-    assertThat(search.outcomes.getLast().job())
-        .matches(job -> job.purpose() == Purpose.REPLAY && !job.alone());
-    assertThat(table.findings().getFirst().state()).startsWith("confirmed");
+    assertThat(search.outcomes).hasSize(1);
+  }
+
+  @Test
+  void theLinkToTheLatestRunNeverDangles() throws Exception {
+    Path latest = folder.resolve("runs/latest");
+    search.server =
+        job -> {
+          assertThat(Files.exists(latest)).isEqualTo(Files.isSymbolicLink(latest));
+          return withoutSyncs(job);
+        };
+    assertThat(search.run(ofMinutes(5)).failures()).isEmpty();
+    assertThat(latest).isSymbolicLink().isDirectory();
   }
 
   @Test

@@ -44,13 +44,13 @@ final class FakeMachine {
   void search(Duration length) {
     Trials loop = new Trials(lanes.most(), length, () -> nowMillis * 1_000_000);
     TrialScheduler scheduler = new OneLane(target, new Shard(1, 1)).scheduler;
-    TimeBudget budget = new TimeBudget(loop, Duration.ZERO, scheduler.durations, _ -> {});
+    TimeBudget budget = new TimeBudget(loop, Duration.ZERO, scheduler.durations);
     RandomGenerator random = new SplittableRandom(1);
     while (true) {
       Job job = loop.over() ? null : scheduler.next(budget, lanes, random);
       if (job != null) {
         scheduler.started(job);
-        budget.started(job);
+        budget.started();
         running.add(outcome(job));
       } else if (running.isEmpty()) {
         return;

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** A whole search with one lane, whose trials only advance a clock. */
@@ -40,6 +41,12 @@ final class FakeSearch {
   /** A trial's violation as {@code guarantee: anomaly}; empty if it is valid. */
   Function<Job, String> server = _ -> "";
 
+  /** The error that ends a trial, if any. */
+  Function<Job, Optional<Throwable>> error = _ -> Optional.empty();
+
+  /** Whether a trial's cluster starts. */
+  Predicate<Job> starts = _ -> true;
+
   private final Path folder;
 
   FakeSearch(Path folder) {
@@ -51,11 +58,9 @@ final class FakeSearch {
     clockMillis.set(0);
     ExploreFiles files = new ExploreFiles(folder, 1, target.command().toString());
     Trials loop = new Trials(1, budget, () -> clockMillis.get() * 1_000_000);
-    return new Explorer(target, new Shard(1, 1), files, waivers)
+    return new Explorer(target, new Shard(1, 1), files, waivers, new Lines())
         .search(
-            new Explorer.Limits(loop, startup, Parallelism.exactly(1), mostFindings),
-            new Lines(),
-            this::run);
+            new Explorer.Limits(loop, startup, Parallelism.exactly(1), mostFindings), this::run);
   }
 
   /** Notes the announcements, and for each finding how many trials had ended. */
@@ -80,12 +85,25 @@ final class FakeSearch {
     }
   }
 
-  private Optional<TrialRunner.Result> run(Explorer.Task task) throws IOException {
+  private Optional<TrialRunner.Result> run(TrialRunner.Task task) throws IOException {
     Job job = task.job();
     ShrinkTrial shrinking = task.shrinking();
     long took = millis.applyAsLong(job);
     took = shrinking == null ? took : Math.min(took, shrinking.trials().budget().toMillis());
     clockMillis.addAndGet(took);
+    Throwable thrown = error.apply(job).orElse(null);
+    if (thrown != null || !starts.test(job)) {
+      Outcome failed =
+          thrown == null
+              ? Outcome.of(job, Status.ERROR, false, "n1 exited", took)
+              : TrialErrors.outcome(job, thrown, took);
+      outcomes.add(failed);
+      return Optional.of(new TrialRunner.Result(failed, null, thrown));
+    }
+    return Optional.of(new TrialRunner.Result(outcome(job, shrinking != null, took), null));
+  }
+
+  private Outcome outcome(Job job, boolean shrinks, long took) throws IOException {
     String violation = server.apply(job);
     String run = "runs/" + outcomes.size();
     Files.createDirectories(folder.resolve(run));
@@ -101,7 +119,7 @@ final class FakeSearch {
       outcome =
           outcome.violating(
               violation, "", new Violations(workload, List.of(violation), false, waived));
-      if (shrinking != null) {
+      if (shrinks) {
         outcome =
             outcome.with(
                 job, Searches.shrunk(job.trial(), it -> !server.apply(job.with(it)).isEmpty()));
@@ -109,6 +127,6 @@ final class FakeSearch {
     }
     outcome = target.isDeterministic() ? Searches.exact(outcome) : outcome;
     outcomes.add(outcome);
-    return Optional.of(new TrialRunner.Result(outcome, null));
+    return outcome;
   }
 }

@@ -80,7 +80,7 @@ final class HostingChoiceTest {
     for (Target first : List.of(both, REAL)) {
       Path search = Files.createTempDirectory(folder, "search");
       var files = new ExploreFiles(search, 1, first.command().toString());
-      var _ = new Explorer(first, new Shard(1, 1), files, Waivers.NONE);
+      var _ = new SearchRecord(first, new Shard(1, 1), files, Waivers.NONE, _ -> {});
       assertThat(HostingChoice.resumed(REAL, Searches::virtual, search).target().hasTwoHostings())
           .isEqualTo(first.hasTwoHostings());
     }

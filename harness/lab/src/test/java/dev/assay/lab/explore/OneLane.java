@@ -9,6 +9,7 @@ import dev.assay.lab.explore.finding.WaiverCheck;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -26,9 +27,12 @@ final class OneLane {
   OneLane(Target target, Shard shard) {
     Findings findings = new Findings(WaiverCheck.NONE);
     generators = new Generators(target, shard, findings);
-    scheduler = new TrialScheduler(target, generators);
+    Path nowhere = Path.of("/dev/null");
+    // An error of a generator cannot be recorded there, and so fails the test.
+    var files = new ExploreFiles(nowhere, SEED, target.command().toString());
+    scheduler = new TrialScheduler(target, generators, new TrialErrors(target, files, _ -> {}));
     Trials loop = new Trials(1, Duration.ofDays(1), () -> 0);
-    budget = new TimeBudget(loop, Duration.ZERO, scheduler.durations, _ -> {});
+    budget = new TimeBudget(loop, Duration.ZERO, scheduler.durations);
   }
 
   Job start() {

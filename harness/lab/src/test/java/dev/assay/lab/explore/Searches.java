@@ -33,6 +33,9 @@ import java.util.stream.Stream;
 
 /** Targets and outcomes without a server. */
 final class Searches {
+  /** The faults that virtual time lacks. */
+  static final List<String> REAL_ONLY = List.of("bit-flip", "truncate", "cpu", "memory");
+
   private Searches() {}
 
   static Target target(int nodes, boolean keepsData) {
@@ -58,7 +61,7 @@ final class Searches {
   static Target virtual() {
     Target real = target(3, true);
     List<String> kinds = new ArrayList<>(real.kinds());
-    kinds.removeAll(List.of("bit-flip", "truncate", "cpu", "memory"));
+    kinds.removeAll(REAL_ONLY);
     return new Target(
         real.place().withCluster("virtual"),
         real.workloads(),

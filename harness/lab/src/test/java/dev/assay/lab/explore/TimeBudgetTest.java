@@ -13,12 +13,15 @@ import dev.assay.report.suite.SuiteTable.Status;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TimeBudgetTest {
   @Test
@@ -31,32 +34,38 @@ class TimeBudgetTest {
     assertThat(durations.expectedMillis(job)).isEqualTo(3_000);
   }
 
-  @Test
-  void anOverrunIsAnnouncedOnceWhileItsTrialStillRuns() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"5, 1, 35", "120, 2, 150", "300, 40, 330", "1200, 1, 1320"})
+  void allPhasesHavePassedWithinTheToleranceCountedFromTheCommandsStart(
+      long seconds, long startup, long limit) {
     AtomicLong clock = new AtomicLong();
-    CountDownLatch announced = new CountDownLatch(1);
-    List<String> lines = new ArrayList<>();
-    Trials loop = new Trials(1, Duration.ofMinutes(1), clock::get);
-    TimeBudget budget =
-        new TimeBudget(
-            loop,
-            Duration.ZERO,
-            new TrialDurations(),
-            line -> {
-              lines.add(line);
-              announced.countDown();
-            });
-    Queue<Job> jobs = new ArrayDeque<>(List.of(new Job(Purpose.LEARN, Trial.of("set"))));
-    budget.started(jobs.element());
-    loop.<Job, Boolean>run(
-        jobs::poll,
-        _ -> {
-          clock.set(Duration.ofSeconds(76).toNanos());
-          return announced.await(1, TimeUnit.MINUTES);
-        },
-        (_, inTime) -> assertThat(inTime).isTrue(),
-        budget::check);
-    budget.check();
-    assertThat(lines).singleElement().asString().contains("learn", "claimed recovery");
+    Trials loop = new Trials(1, Duration.ofSeconds(seconds), clock::get);
+    TimeBudget budget = new TimeBudget(loop, Duration.ofSeconds(startup), new TrialDurations());
+    Map<TimeBudget.Phase, Long> began = new LinkedHashMap<>();
+    for (long second = startup; second < limit; second++) {
+      clock.set(Duration.ofSeconds(second - startup).toNanos());
+      began.putIfAbsent(budget.phase(), second);
+    }
+    assertThat(began.keySet()).containsExactly(TimeBudget.Phase.values());
+    assertThat(began.get(TimeBudget.Phase.ENDING)).isBetween(seconds, seconds + 5);
+  }
+
+  @Test
+  void aLoopThatIsLeftDoesNotWaitForATrialThatIgnoresInterrupts() throws Exception {
+    Trials loop = new Trials(1, Duration.ofMinutes(1));
+    Semaphore stuck = new Semaphore(0);
+    Queue<String> inputs = new ArrayDeque<>(List.of("stuck"));
+    List<String> done = new ArrayList<>();
+    loop.nested(1, Trials.UNLIMITED)
+        .<String, String>run(
+            inputs::poll,
+            input -> {
+              stuck.acquireUninterruptibly();
+              return input;
+            },
+            (_, result) -> done.add(result),
+            loop::leave);
+    assertThat(done).isEmpty();
+    stuck.release();
   }
 }

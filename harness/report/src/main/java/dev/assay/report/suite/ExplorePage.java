@@ -69,6 +69,7 @@ public final class ExplorePage {
     }
     open.forEach(this::finding);
     waived.forEach(this::finding);
+    unfinished();
     html.open("section", "id", "search").leaf("h2", "The search");
     html.repeat("Repeat this search", table.command());
     table.notes().forEach(html::note);
@@ -80,6 +81,29 @@ public final class ExplorePage {
       folded("Crash points", this::points);
     }
     return html.close(2).finished();
+  }
+
+  private void unfinished() {
+    if (!table.failures().isEmpty()) {
+      html.open("section", "id", "errors").leaf("h2", "Trials that ended in an error");
+      for (SearchSummary.Failure each : table.failures()) {
+        html.leaf("p", each.text());
+        html.repeat("Repeat the first", each.again());
+        folded("Its stack trace", () -> lines(each.stack().lines().toList()));
+      }
+      html.close();
+    }
+    if (!table.undone().isEmpty()) {
+      html.open("section", "id", "undone").leaf("h2", "Left undone");
+      table.undone().forEach(each -> html.repeat(Wording.capitalized(each.what()), each.command()));
+      html.close();
+    }
+  }
+
+  private void lines(List<String> lines) {
+    html.open("div", "class", "schedule scroll");
+    lines.forEach(line -> html.leaf("div", line));
+    html.close();
   }
 
   private static boolean isWaived(Finding finding) {
@@ -97,7 +121,7 @@ public final class ExplorePage {
     String found = open == 0 ? "no finding" : Wording.count(open, "finding");
     String besides = waived == 0 ? "" : ", besides " + waived + " waived,";
     html.text(" ").leaf("span", found + besides + " in " + lasting(table.millis())).close();
-    if (open == 0) {
+    if (open == 0 || table.interrupted() || !table.failures().isEmpty()) {
       html.leaf("p", table.reason(), "class", "reason");
     }
     html.close(3);
@@ -156,12 +180,7 @@ public final class ExplorePage {
     origin(finding);
     folded(
         live ? "The fault schedule" : "The last disk calls before the crash",
-        () -> {
-          html.open("div", "class", "schedule scroll");
-          (live ? finding.schedule().lines().toList() : finding.lastCalls())
-              .forEach(line -> html.leaf("div", line));
-          html.close();
-        });
+        () -> lines(live ? finding.schedule().lines().toList() : finding.lastCalls()));
   }
 
   private void steps(Finding finding) {

@@ -1,5 +1,7 @@
 package dev.assay.report.suite;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.verdict.Verdict;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +38,46 @@ public record SearchSummary(
     int roleSequences,
     List<Trial> trials,
     @Nullable Long medianOwnMillis,
-    Reached reached) {
-  private static final String MORE_TIME = "; a larger --time-budget may help. The search ran ";
+    Reached reached,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) boolean interrupted,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Failure> failures,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Undone> undone) {
+  private static final String ADVICE = "; a larger --time-budget may help";
+  private static final String MORE_TIME = ADVICE + ". The search ran ";
+
+  /**
+   * An error in {@code trials} trials of the latest command. The other components describe the
+   * first of them. It is {@code internal} unless the user's files or machine have caused it.
+   */
+  public record Failure(
+      String error,
+      boolean internal,
+      int trials,
+      String title,
+      long seed,
+      String stack,
+      String again) {
+    public Failure onceMore() {
+      return new Failure(error, internal, trials + 1, title, seed, stack, again);
+    }
+
+    public String text() {
+      String where = Wording.count(trials, "trial");
+      return (internal ? "Assay itself failed in %s: %s" : "An error ended %s: %s")
+          .formatted(where, error);
+    }
+  }
+
+  /** Work for which no time was left, with the command that does it. */
+  public record Undone(String what, String command) {}
+
+  /**
+   * How the latest command has ended.
+   *
+   * @param obstacle a sentence on why it could not go on; else empty
+   */
+  public record Ending(
+      boolean interrupted, String obstacle, List<Failure> failures, List<Undone> undone) {}
 
   /**
    * A violation, seen in {@code hits} trials. Its status is unknown for a missed deadline that did
@@ -253,7 +294,42 @@ public record SearchSummary(
         roleSequences,
         trials,
         median(trials),
-        reached);
+        reached,
+        false,
+        List.of(),
+        List.of());
+  }
+
+  /** A search that could not go on is not valid. More time helps only one that ran undisturbed. */
+  public SearchSummary with(Ending ending) {
+    long internal =
+        ending.failures.stream().filter(Failure::internal).mapToLong(Failure::trials).sum();
+    boolean stopped = !ending.obstacle.isEmpty();
+    List<String> sentences =
+        List.of(
+            ending.interrupted ? "The search was interrupted." : "",
+            ending.obstacle,
+            ending.interrupted || stopped ? reason.replace(ADVICE, "") : reason,
+            internal == 0
+                ? ""
+                : "Assay itself failed in " + Wording.count(internal, "trial") + ".");
+    return new SearchSummary(
+        system,
+        seed,
+        command,
+        stopped && overall() == Verdict.VALID ? Verdict.UNKNOWN.word() : verdict,
+        sentences.stream().filter(it -> !it.isEmpty()).collect(Collectors.joining(" ")),
+        notes,
+        findings,
+        points,
+        logTemplates,
+        roleSequences,
+        trials,
+        medianOwnMillis,
+        reached,
+        ending.interrupted,
+        ending.failures,
+        ending.undone);
   }
 
   private static @Nullable Long median(List<Trial> trials) {

@@ -4,55 +4,77 @@ import dev.assay.lab.Trials;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Purpose;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
 
 /**
- * Admits the trials that should end within the budget and its tolerance, and announces overruns. A
- * running trial is never cut short for the budget, because that could hide a missed deadline.
+ * The timetable of a search, whose command must end within the budget and its tolerance. It admits
+ * only the trials that should end in time, and tells in which {@link Phase} the search is.
  */
 public final class TimeBudget {
-  /** The tolerance is a tenth of the budget, but at least the time of a short trial. */
-  private static final long LEAST_TOLERANCE_MILLIS = 15_000;
+  /** The tolerance is a tenth of the budget, but at least this. */
+  private static final long MIN_TOLERANCE_MILLIS = 30_000;
+
+  /** Shrinking gets a tenth of the budget too, but at least this. */
+  private static final long MIN_RESERVE_MILLIS = 15_000;
+
+  /** The last trials may go on for this long, so that the search uses all of its budget. */
+  private static final long SLACK_MILLIS = 5_000;
+
+  /** The end of the tolerance is left for stopping the clusters, and then for the summaries. */
+  private static final long STOPPING_MILLIS = 6_000;
+
+  private static final long SUMMARY_MILLIS = 4_000;
 
   private final Trials loop;
-  private final long toleranceMillis;
+  private final long budgetMillis;
   private final long limitMillis;
   private final TrialDurations durations;
-  private final Consumer<String> announce;
-
-  /** The running trials whose overrun has not been announced. */
-  private final List<Job> unannounced = new ArrayList<>();
 
   private boolean reserved;
   private boolean begun;
   private boolean refused;
 
-  /** {@code startup} is the time from the command's start to that of the loop. */
-  public TimeBudget(
-      Trials loop, Duration startup, TrialDurations durations, Consumer<String> announce) {
-    long budget = loop.budget().toMillis();
-    this.loop = loop;
-    this.toleranceMillis = Math.max(budget / 10, LEAST_TOLERANCE_MILLIS);
-    this.limitMillis = budget + toleranceMillis - startup.toMillis();
-    this.durations = durations;
-    this.announce = announce;
+  /** What becomes of the work that is under way. */
+  public enum Phase {
+    /** It goes on. */
+    SEARCHING,
+    /** Trials end their current stretch, and are checked. Replays and shrinking go on. */
+    ENDING,
+    /** All runs are stopped, and get no verdict. */
+    STOPPING,
+    /** The command no longer waits for a run that has not stopped, or for a slow check. */
+    OVER
   }
 
-  /** While this is set, the trials leave the tolerance and as much again for shrinking. */
+  /** {@code startup} is the time from the command's start to that of the loop. */
+  public TimeBudget(Trials loop, Duration startup, TrialDurations durations) {
+    long budget = loop.budget().toMillis();
+    this.loop = loop;
+    this.budgetMillis = budget - startup.toMillis();
+    this.limitMillis = budgetMillis + Math.max(budget / 10, MIN_TOLERANCE_MILLIS);
+    this.durations = durations;
+  }
+
+  /** While this is set, the trials end early enough to leave time for shrinking. */
   public void reserve(boolean forShrinking) {
     reserved = forShrinking;
   }
 
-  /** The time until the trials of the search should have ended. */
-  public long leftMillis() {
-    return graceMillis() - (reserved ? 2 * toleranceMillis : 0);
+  public Phase phase() {
+    if (graceMillis() <= 0) {
+      return graceMillis() <= -STOPPING_MILLIS ? Phase.OVER : Phase.STOPPING;
+    }
+    return leftMillis() <= 0 ? Phase.ENDING : Phase.SEARCHING;
   }
 
-  /** The time until the tolerance is spent too. */
+  /** The time until the trials of the search should have ended. */
+  public long leftMillis() {
+    long reserve = reserved ? Math.max(loop.budget().toMillis() / 10, MIN_RESERVE_MILLIS) : 0;
+    return budgetMillis + SLACK_MILLIS - reserve - elapsedMillis();
+  }
+
+  /** The time until all runs are stopped. */
   public long graceMillis() {
-    return limitMillis - elapsedMillis();
+    return limitMillis - SUMMARY_MILLIS - STOPPING_MILLIS - elapsedMillis();
   }
 
   public long elapsedMillis() {
@@ -61,54 +83,24 @@ public final class TimeBudget {
 
   /** The command's first trial may always start. Shrinking adapts to the time that it gets. */
   public boolean admits(Job job) {
-    boolean admitted =
-        !begun
-            || (job.purpose() == Purpose.SHRINK ? leftMillis() > 0 : expected(job) <= leftMillis());
+    long expected = job.purpose() == Purpose.SHRINK ? 0 : durations.expectedMillis(job);
+    boolean admitted = !begun || expected < leftMillis();
     refused |= !admitted;
     return admitted;
   }
 
-  private long expected(Job job) {
-    return job.purpose() == Purpose.SHRINK ? 0 : durations.expectedMillis(job);
+  /** Whether a run that checks a violation should end in time. It may use the tolerance. */
+  public boolean admitsCheck(Job job) {
+    return durations.expectedMillis(job) < graceMillis();
   }
 
-  public void started(Job job) {
+  public void started() {
     begun = true;
     refused = false;
-    if (expected(job) <= graceMillis()) {
-      unannounced.add(job);
-    } else {
-      announce.accept("the search will probably exceed its time budget: " + why(job));
-    }
   }
 
-  public void ended(Job job) {
-    unannounced.remove(job);
-  }
-
-  /** Call regularly while trials run. */
-  public void check() {
-    if (graceMillis() < 0) {
-      unannounced.forEach(job -> announce.accept("the time budget is exceeded: " + why(job)));
-      unannounced.clear();
-    }
-  }
-
-  /** Call when the loop has ended. */
-  public void finished() {
-    if (refused && !reserved && !loop.over()) {
-      announce.accept("stopping early: the next trial would not end within the time budget");
-    }
-  }
-
-  private static String why(Job job) {
-    String trial = "the trial \"" + job.title() + "\"";
-    if (job.purpose() == Purpose.REPLAY || job.alone()) {
-      return trial + " checks whether a violation recurs";
-    }
-    return job.purpose() == Purpose.SHRINK
-        ? trial + " shrinks a finding"
-        : trial
-            + " runs to its end, and may wait for the server's claimed recovery or failover time";
+  /** Whether the search has ended before its budget, because no further trial would fit. */
+  public boolean endedEarly() {
+    return refused && !reserved && !loop.over();
   }
 }

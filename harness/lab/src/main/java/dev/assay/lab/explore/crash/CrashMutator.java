@@ -153,7 +153,11 @@ public record CrashMutator(Crash crash, CrashPoint point, Target target, RandomG
     // The latest writes are probably near the end of the file.
     long millionths = (long) (999_999 * (1 - Math.pow(random.nextDouble(), 2)));
     Map<String, Object> parameters = new TreeMap<>(FaultSchedule.figures(crash.kind(), random));
-    parameters.putAll(Map.of("named", point.file(), "millionths", millionths));
+    parameters.put("millionths", millionths);
+    // The end of a phase names no file, so the fault draws one.
+    if (!point.file().isEmpty()) {
+      parameters.put("named", point.file());
+    }
     Trial handedOn =
         lagging
             .work(AFFECTED_MILLIS)

@@ -143,7 +143,9 @@ abstract class StretchTrials implements Generator {
     var snapshots = stated > 0 ? new Walks.Snapshots(stated, true) : measured;
     var server = new Walks.Server(target.sized(empty).nodes(), datagrams, mayCompact(), snapshots);
     Draw draw = new Draw(new Walks(kinds, server), random);
-    return filled(opening(empty, draw), draw, turn);
+    Job job = filled(opening(empty, draw), draw, turn);
+    // With few kinds of fault, every stretch may be empty.
+    return job.trial().faults().isEmpty() ? null : job;
   }
 
   /** A reset needs connections. Where restarts are expensive, every second trial has none. */

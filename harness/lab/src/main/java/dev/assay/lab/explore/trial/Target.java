@@ -429,7 +429,12 @@ public record Target(
   public ScriptedRun run(Trial trial, long seed) {
     RunSpec spec =
         sized(trial).withWorkload(trial.workload()).withRate((double) rate(trial)).withSeed(seed);
-    return FaultSchedule.parse("a generated schedule", schedule(trial))
-        .on(spec, Descriptions.nodeGroups(spec));
+    try {
+      return FaultSchedule.parse("a generated schedule", schedule(trial))
+          .on(spec, Descriptions.nodeGroups(spec));
+    } catch (UsageException malformed) {
+      // The user has not written it.
+      throw new IllegalStateException(malformed.getMessage(), malformed);
+    }
   }
 }

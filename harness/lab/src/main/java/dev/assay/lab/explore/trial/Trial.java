@@ -287,7 +287,7 @@ public record Trial(
   }
 
   /** Its faults as a schedule has them. All must have ended. */
-  List<PlannedFault> scheduled() {
+  public List<PlannedFault> scheduled() {
     List<Step> timed = new ArrayList<>();
     boolean paced = stretches().isEmpty();
     long pause = 0;

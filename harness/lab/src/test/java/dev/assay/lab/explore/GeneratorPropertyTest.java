@@ -1,0 +1,229 @@
+package dev.assay.lab.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.cluster.disk.CallLog;
+import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.RunSpec;
+import dev.assay.core.system.Abilities;
+import dev.assay.lab.Shard;
+import dev.assay.lab.explore.crash.CrashPointReader;
+import dev.assay.lab.explore.finding.Findings;
+import dev.assay.lab.explore.finding.WaiverCheck;
+import dev.assay.lab.explore.trial.CrashPoint;
+import dev.assay.lab.explore.trial.FaultFamilies;
+import dev.assay.lab.explore.trial.Feedback;
+import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Omission;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Phases;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Scope;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trace;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.report.suite.Activity;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Whatever the server and its files are like, every generator proposes only trials whose schedule
+ * parses to the trial's own plan, and which a journal gives back. {@code -Dassay.searches=N} tries
+ * more servers.
+ */
+final class GeneratorPropertyTest {
+  private static final int TRIALS = 40;
+  private static final List<String> FILES =
+      List.of(
+          "",
+          " ",
+          "wal 1.log",
+          "10.0.0.1:7000.db",
+          "a/b/c",
+          "données",
+          "日志",
+          "a+b",
+          "#1",
+          "x=y",
+          "true",
+          "-7",
+          "000123",
+          "line\nbreak",
+          "*",
+          "tab\t",
+          "x".repeat(255));
+  private static final List<String> CALLS =
+      List.of("create", "write", "sync", "rename", "truncate", "delete");
+
+  @Test
+  void everyTrialIsAScheduleThatParsesToItsPlan() {
+    long first = Long.getLong("assay.seed", new SecureRandom().nextInt(1_000_000));
+    int searches = Integer.getInteger("assay.searches", 40);
+    // A crash state has no schedule, and a finding's trials repeat those of the others.
+    Set<Purpose> untested =
+        EnumSet.complementOf(
+            EnumSet.of(
+                Purpose.STATE, Purpose.SHRINK, Purpose.VARY, Purpose.DIAGNOSE, Purpose.REPLAY));
+    for (int at = 0; at < searches || (!untested.isEmpty() && at < 1_000); at++) {
+      try {
+        search(new SplittableRandom(first + at), untested);
+      } catch (RuntimeException | AssertionError failure) {
+        throw new AssertionError("-Dassay.seed=" + (first + at), failure);
+      }
+    }
+    assertThat(untested).as("-Dassay.seed=" + first).isEmpty();
+  }
+
+  /** Each generator has its turn, whatever its share. */
+  private static void search(RandomGenerator random, Set<Purpose> untested) {
+    Target target = target(random);
+    var generators = new Generators(target, new Shard(1, 1), new Findings(WaiverCheck.NONE));
+    List<Generators.Share> shares = new ArrayList<>(generators.shares);
+    for (int turn = 0; turn < TRIALS; turn++) {
+      Generator next =
+          switch (random.nextInt(4)) {
+            case 0 -> generators.learning;
+            case 1 -> generators.crashes;
+            default -> any(shares, random).generator();
+          };
+      Job job = next.next(new Generator.Turn(omission(target, random), _ -> true, random));
+      if (job != null) {
+        job = job.with(target.placed(job.trial(), false));
+        check(target.hosting(job.trial()), job.trial());
+        untested.remove(job.purpose());
+        generators.started(job);
+        var _ = generators.ended(outcome(job, target, random));
+      }
+    }
+  }
+
+  private static void check(Target target, Trial trial) {
+    String text = target.schedule(trial);
+    assertThat(target.kinds()).as(text).containsAll(trial.kinds());
+    List<PlannedFault> parsed = target.run(trial, 1).plan();
+    List<PlannedFault> meant = trial.scheduled();
+    assertThat(parsed).as(text).hasSameSizeAs(meant);
+    for (int at = 0; at < meant.size(); at++) {
+      PlannedFault one = meant.get(at);
+      PlannedFault read = parsed.get(at);
+      assertThat(List.of(read.kind(), read.atNanos(), read.durationNanos()))
+          .as(text)
+          .isEqualTo(List.of(one.kind(), one.atNanos(), one.durationNanos()));
+      // Parsing adds defaults, and may remove nothing.
+      for (String name : one.parameters().keySet()) {
+        assertThat(read.texts(name)).as(name + " in " + text).isEqualTo(one.texts(name));
+      }
+    }
+    assertThat(target.schedule(Trial.read(trial.stored()))).isEqualTo(text);
+  }
+
+  private static Target target(RandomGenerator random) {
+    int nodes = 1 + random.nextInt(9);
+    boolean keepsData = random.nextInt(5) > 0;
+    boolean leader = random.nextBoolean();
+    Target all = Searches.target(nodes, keepsData);
+    double share = any(List.of(1.0, 1.0, 0.7, 0.2), random);
+    List<String> kinds =
+        Stream.concat(all.kinds().stream(), Stream.of("action-compact", "action-a-1"))
+            .filter(kind -> leader || !FaultKind.named(kind).hitsLeader())
+            .filter(kind -> random.nextDouble() < share)
+            .toList();
+    int outrun = any(List.of(0, 0, 20, 5_000), random);
+    Abilities.Tunable tunable =
+        new Abilities.Tunable() {
+          @Override
+          public Map<String, List<String>> choices() {
+            return outrun == 0 ? Map.of() : Map.of("snap.count-1", List.of("10", "1.5x"));
+          }
+
+          @Override
+          public int writesToOutrun(Map<String, String> settings) {
+            return outrun;
+          }
+        };
+    long partial = any(List.of(0L, 300L, 60_000L), random);
+    var scope =
+        new Scope(false, partial, nodes < 5 && random.nextBoolean(), true, Map.of(), null, tunable);
+    RunSpec place =
+        all.place().withSeed(random.nextInt(1_000_000)).withConcurrency(1 + random.nextInt(40));
+    List<String> workloads =
+        any(List.of(all.workloads(), List.of("lock"), List.of("revisions", "set")), random);
+    Target real = new Target(place, workloads, kinds, leader, all.states(), all.catalog(), scope);
+    List<String> emulated =
+        kinds.stream().filter(Predicate.not(Searches.REAL_ONLY::contains)).toList();
+    Target virtual =
+        new Target(
+            place.withCluster("virtual"),
+            workloads,
+            emulated,
+            leader,
+            all.states(),
+            all.catalog(),
+            scope);
+    return any(List.of(real, virtual, virtual.sharing(real, random.nextBoolean())), random);
+  }
+
+  private static Omission omission(Target target, RandomGenerator random) {
+    return random.nextInt(4) > 0 || target.kinds().isEmpty()
+        ? Omission.NONE
+        : new Omission(Set.of(FaultFamilies.of(any(target.kinds(), random))), Set.of(), Set.of());
+  }
+
+  /** A valid trial with random crash points in each phase, as {@link CrashPointReader} has them. */
+  private static Outcome outcome(Job job, Target target, RandomGenerator random) {
+    Trial trial = job.trial();
+    Map<Integer, String> phases = new TreeMap<>(trial.phases());
+    phases.put(-1, random.nextBoolean() ? Phases.NORMAL : Phases.FIRST_START);
+    List<CrashPoint> points = new ArrayList<>();
+    if (!trial.plan().runsDuringStart() && trial.steps().size() <= CrashPointReader.MOST_STEPS) {
+      phases.forEach(
+          (step, phase) -> points.add(point(phase, step, target.hosting(trial), random)));
+    }
+    long election = any(List.of(0L, 200L, 90_000L), random);
+    Feedback seen = Feedback.of(points, List.of(), "0", election, null);
+    if (target.isDeterministic() && !trial.realTime()) {
+      long writes = random.nextInt(3_000);
+      var trace =
+          new Trace(random.nextInt(200_000), 3, random.nextBoolean(), writes % 2 == 0, writes);
+      seen = seen.with(trace, Activity.NONE);
+    }
+    return Outcome.of(job, Status.VALID, true, "", random.nextInt(20_000)).with(seen);
+  }
+
+  private static CrashPoint point(String phase, int step, Target target, RandomGenerator random) {
+    String signal = random.nextBoolean() ? "log:Loading*snap-shot" : "role:leader";
+    String event =
+        step >= 0 && random.nextInt(4) == 0 ? "" : target.watchesDisks() ? call(random) : signal;
+    return new CrashPoint(
+        phase,
+        random.nextBoolean() ? "leader" : "follower",
+        any(target.roles(phase.equals(Phases.FIRST_START)), random),
+        event,
+        random.nextBoolean() || !target.watchesDisks() ? "" : call(random),
+        "",
+        random.nextBoolean(),
+        step,
+        random.nextInt(100_000));
+  }
+
+  private static String call(RandomGenerator random) {
+    return any(CALLS, random) + ":" + CallLog.pattern(any(FILES, random));
+  }
+
+  private static <T> T any(List<T> all, RandomGenerator random) {
+    return all.get(random.nextInt(all.size()));
+  }
+}
