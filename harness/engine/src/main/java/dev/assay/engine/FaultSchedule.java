@@ -7,7 +7,6 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Trait;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.fault.QualifiedName;
-import dev.assay.cluster.fault.MembershipFaults;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
@@ -24,17 +23,21 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TextFile;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.run.Variety;
+import dev.assay.workloads.BuiltInWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A schedule file: {@code key=value} lines that describe the run, and one line per fault in the
@@ -44,7 +47,6 @@ public final class FaultSchedule {
   public static final int MOST_BYTES = 1 << 16;
 
   private static final long TAIL_MILLIS = 500;
-  private static final String CALL = "(create|write|sync|rename|truncate|delete):[\\w.*?-]+";
   private static final String OF_STRETCH = "|voter|member|actor|peer|other";
   private static final String ROLE = PlanCodec.ROLE_FORM + OF_STRETCH;
 
@@ -70,30 +72,31 @@ public final class FaultSchedule {
 
   /** The pattern for each parameter that belongs neither to a kind of fault nor to a condition. */
   private static final Map<String, String> PARAMETERS =
-      Map.ofEntries(
-          Map.entry(PlanCodec.ROLES, ROLE),
-          Map.entry(FaultAction.AT, CALL),
-          Map.entry(FaultAction.AFTER, CALL),
-          Map.entry(FaultAction.WAIT_MILLIS, "[1-9]\\d{0,4}"),
-          Map.entry(FaultAction.SUDDEN, "true|false"),
-          Map.entry(FaultAction.LOSE_ALL, "true|false"),
-          Map.entry(FaultAction.ZEROS, "true|false"),
-          Map.entry(Parameters.STRETCH, "[1-9]\\d{0,8}"),
-          Map.entry(PlanCodec.PEERS, "leader|[fn][1-9]" + OF_STRETCH),
-          Map.entry(Traffic.HOLD, "true|false"),
-          Map.entry(Traffic.OVERTAKE, "true|false"),
-          Map.entry("restart", "true|false"),
-          Map.entry(MembershipFaults.KEEP, "true|false"),
-          Map.entry(FaultAction.LINGER, "true|false"),
-          Map.entry(FaultAction.DURING_LEAVE, "true|false"),
-          Map.entry(FaultAction.DURING_JOIN, "true|false"),
-          Map.entry("named", "[\\w.*-]+"),
-          Map.entry(Parameters.FLAP_MILLIS, "[1-9]\\d{1,4}"));
+      Map.of(
+          PlanCodec.ROLES,
+          ROLE,
+          Parameters.STRETCH,
+          "[1-9]\\d{0,8}",
+          PlanCodec.PEERS,
+          "leader|[fn][1-9]" + OF_STRETCH);
+
+  /** More would bury the run's own output. */
+  private static final int MOST_NOTICES = 20;
+
+  private record Line(int number, String text) {}
+
+  private final String name;
+  private final Map<String, Integer> keyLines = new TreeMap<>();
+
+  /** The line of each of the {@link #steps}. */
+  private final List<Line> stepLines = new ArrayList<>();
 
   private final Map<String, String> keys = new TreeMap<>();
   private final List<PlannedFault> steps = new ArrayList<>();
 
-  private FaultSchedule() {}
+  private FaultSchedule(String name) {
+    this.name = name;
+  }
 
   /** Reads a file; throws {@link UsageException} with the line number if it is malformed. */
   public static FaultSchedule read(Path file) {
@@ -120,28 +123,33 @@ public final class FaultSchedule {
   }
 
   private static FaultSchedule parse(String name, TextFile text) {
-    FaultSchedule schedule = new FaultSchedule();
+    FaultSchedule schedule = new FaultSchedule(name);
     List<String> lines = text.plainLines();
     for (int at = 0; at < lines.size(); at++) {
       String line = lines.get(at).replaceFirst("(?s)#.*", "");
       try {
         text.requireDecoded(line);
-        schedule.add(line.strip());
+        schedule.add(at + 1, line.strip());
       } catch (IllegalArgumentException wrong) {
-        throw new UsageException(
-            "%s, line %d: %s%s".formatted(name, at + 1, wrong.getMessage(), TextFile.hint(line)));
+        throw new UsageException(schedule.at(at + 1, wrong.getMessage() + TextFile.hint(line)));
       }
     }
     return schedule;
   }
 
-  private void add(String line) {
+  private String at(int line, @Nullable String message) {
+    return "%s, line %d: %s".formatted(name, line, message);
+  }
+
+  private void add(int number, String line) {
     if (line.matches("\\w+\\s*=.*")) {
       String[] pair = line.split("\\s*=\\s*", 2);
       requireKey(pair[0], pair[1]);
       require(keys.put(pair[0], pair[1]) == null, pair[0] + " is given twice");
+      keyLines.put(pair[0], number);
     } else if (!line.isEmpty()) {
       steps.add(completed(FaultLine.parse(line)));
+      stepLines.add(new Line(number, line));
     }
     require(
         steps.stream().noneMatch(FaultSchedule::inStretch)
@@ -171,6 +179,7 @@ public final class FaultSchedule {
     FaultKind kind = FaultKind.named(step.kind());
     Map<String, Object> all = figures(kind, new SplittableRandom(0));
     Map<String, String> forms = new TreeMap<>(PARAMETERS);
+    ParameterUses.ALL.forEach((name, use) -> forms.put(name, use.form()));
     forms.putAll(Parameters.forms(kind));
     List<String> lists =
         new ArrayList<>(List.of(FaultAction.AFTER, PlanCodec.ROLES, PlanCodec.PEERS));
@@ -302,12 +311,17 @@ public final class FaultSchedule {
    * node that a fault names.
    */
   public ScriptedRun on(RunSpec spec, NodeGroups groups) {
-    List<PlannedFault> plan = new ArrayList<>();
+    List<PlannedFault> placed = new ArrayList<>();
     long end = 0;
-    for (PlannedFault fault : WrittenPlan.stepwise(steps)) {
-      plan.add(UsageException.unlessGiven(() -> placed(fault, groups)));
+    for (PlannedFault fault : steps) {
+      try {
+        placed.add(placed(fault, groups));
+      } catch (IllegalArgumentException wrong) {
+        throw new UsageException(at(stepLines.get(placed.size()).number(), wrong.getMessage()));
+      }
       end = Math.max(end, (fault.atNanos() + fault.durationNanos()) / 1_000_000);
     }
+    List<PlannedFault> plan = WrittenPlan.stepwise(placed);
     long millis = get("millis").map(Long::parseLong).orElse(end + TAIL_MILLIS);
     FaultPolicy unpaced =
         new FaultPolicy(TimeRange.NONE, TimeRange.NONE, spec.faultPolicy().keepsData());
@@ -316,9 +330,86 @@ public final class FaultSchedule {
     return new ScriptedRun(run.withVariety(spec.variety().with(keys).on(spec.cluster())), plan);
   }
 
-  /** A line for the user about the keys that this cluster cannot honour; empty if it has none. */
-  public String notice(String cluster) {
-    return Variety.USUAL.with(keys).notice(cluster);
+  /** This test with the schedule's faults, and with its {@link #notices}. */
+  public TestDefinition in(TestDefinition test) {
+    TestDefinition scripted = test.with(on(test.spec(), test.nodeGroups()));
+    List<String> features =
+        test.workload() instanceof BuiltInWorkload ours ? ours.features() : List.of();
+    // Finding the settings may start the server's program.
+    Set<String> settings = keys.containsKey(Variety.TUNING) ? test.tunable() : Set.of();
+    List<String> notices = notices(test.spec().cluster(), test.nodeGroups(), features, settings);
+    return scripted.withNotice(String.join("\n", notices));
+  }
+
+  /**
+   * The mistakes that do not keep the schedule from running, each with its line. Call {@link #on}
+   * first, which refuses the others.
+   *
+   * @param features those of the workload
+   * @param settings the settings of the nodes that a search may vary
+   */
+  public List<String> notices(
+      String cluster, NodeGroups groups, Collection<String> features, Collection<String> settings) {
+    Map<Integer, List<String>> found = new TreeMap<>();
+    keys.forEach((key, value) ->
+        found.put(keyLines.get(key), ofKey(key, value, cluster, features, settings)));
+    for (int at = 0; at < steps.size(); at++) {
+      Line line = stepLines.get(at);
+      found.put(line.number(), new ArrayList<>(ScheduleNotices.ofFault(line.text(), groups)));
+    }
+    for (LooseEnds.End end : LooseEnds.of(steps)) {
+      found
+          .computeIfAbsent(stepLines.get(end.fault()).number(), _ -> new ArrayList<>())
+          .add(end.text());
+    }
+    List<String> all = new ArrayList<>();
+    found.forEach((line, texts) -> texts.stream().distinct().forEach(it -> all.add(at(line, it))));
+    if (all.size() <= MOST_NOTICES) {
+      return all;
+    }
+    String rest = "%s has %d more such mistakes".formatted(name, all.size() - MOST_NOTICES);
+    return Stream.concat(all.stream().limit(MOST_NOTICES), Stream.of(rest)).toList();
+  }
+
+  private List<String> ofKey(
+      String key,
+      String value,
+      String cluster,
+      Collection<String> features,
+      Collection<String> settings) {
+    String notice = Variety.USUAL.with(Map.of(key, value)).notice(cluster);
+    return switch (key) {
+      case Variety.WITHOUT ->
+          ScheduleNotices.ofNames(key, value, "feature of the workload", features);
+      case Variety.TUNING ->
+          ScheduleNotices.ofNames(
+              key, value, "setting that a search may vary in this server", settings);
+      case PlanCodec.DURING_START ->
+          isSet(key) && steps.isEmpty()
+              ? List.of(key + "= has no effect without faults")
+              : List.of();
+      default -> notice.isEmpty() ? List.of() : List.of(notice);
+    };
+  }
+
+  /**
+   * A refusal of the run, with the line of the first fault or workload that it names. Only the
+   * system knows its actions, groups and workloads.
+   */
+  public UsageException located(UsageException refusal) {
+    List<String> words =
+        List.of(
+            String.valueOf(refusal.getMessage()).split("; expected", 2)[0].split("[^\\w-]+", -1));
+    if (get("workload").filter(words::contains).isPresent() && words.contains("workload")) {
+      return new UsageException(at(keyLines.getOrDefault("workload", 0), refusal.getMessage()));
+    }
+    for (int at = 0; at < steps.size(); at++) {
+      if (kinds(steps.get(at))
+          .anyMatch(it -> words.contains(it.group().isEmpty() ? it.word() : it.group()))) {
+        return new UsageException(at(stepLines.get(at).number(), refusal.getMessage()));
+      }
+    }
+    return refusal;
   }
 
   private boolean isSet(String flag) {

@@ -18,9 +18,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -141,12 +141,7 @@ public record TestDefinition(
   public TestDefinition varied() {
     Map<String, String> settings = new TreeMap<>(spec.variety().tuning());
     if (!settings.isEmpty()) {
-      Optional<Abilities.Tunable> tunable =
-          system
-              .server()
-              .ability(Abilities.Tunable.class)
-              .filter(_ -> spec.own().endpoints().isEmpty());
-      settings.keySet().retainAll(tunable.map(it -> it.choices().keySet()).orElse(Set.of()));
+      settings.keySet().retainAll(tunable());
     }
     RunSpec tuned = spec;
     if (!settings.isEmpty()) {
@@ -158,6 +153,16 @@ public record TestDefinition(
             ? ours.without(spec.variety().without())
             : workload;
     return new TestDefinition(tuned, system, hosting, trimmed, faults, rerun, state);
+  }
+
+  /** The settings of the nodes that a search may vary. */
+  Set<String> tunable() {
+    return system
+        .server()
+        .ability(Abilities.Tunable.class)
+        .filter(_ -> spec.own().endpoints().isEmpty())
+        .<Set<String>>map(it -> new TreeSet<>(it.choices().keySet()))
+        .orElse(Set.of());
   }
 
   /** The same test for a user who named no faults: it reports what the defaults leave out. */

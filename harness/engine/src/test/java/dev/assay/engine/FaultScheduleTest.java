@@ -65,9 +65,13 @@ class FaultScheduleTest {
     assertThat(
             schedule.on(RunRequest.DEFAULTS.withCluster("virtual"), nodes).spec().variety().text())
         .isEqualTo("syncMicros=500-4000, keys=2");
-    assertThat(schedule.notice("virtual")).isEmpty();
+    assertThat(schedule.notices("virtual", nodes, List.of(), List.of())).isEmpty();
     assertThat(schedule.on(RunRequest.DEFAULTS, nodes).spec().variety().text()).isEqualTo("keys=2");
-    assertThat(schedule.notice("process")).contains("syncMicros=500-4000").doesNotContain("keys");
+    assertThat(schedule.notices("process", nodes, List.of(), List.of()))
+        .singleElement()
+        .asString()
+        .contains("syncMicros=500-4000")
+        .doesNotContain("keys");
     assertThatThrownBy(() -> FaultSchedule.parse("s", "keys=1\nlatencyMicros=9-1"))
         .hasMessage("s, line 2: latencyMicros must be LEAST-MOST, within 60-100000, not '9-1'");
   }

@@ -190,14 +190,16 @@ public final class RunCommand extends Subcommand.WithNodeData {
     target.nodes = given(target.nodes, file.get("nodes").map(Integer::valueOf));
     concurrency = given(concurrency, file.get("concurrency").map(Integer::valueOf));
     rate = given(rate, file.get("rate").map(Double::valueOf));
-    List<TestDefinition> tests = requested();
+    List<TestDefinition> tests;
+    try {
+      tests = requested();
+    } catch (UsageException refusal) {
+      throw file.located(refusal);
+    }
     UsageException.refuse(
         !tests.getFirst().hosting().supports(Backend.Feature.SCHEDULES),
         "a schedule needs real nodes, not --cluster " + tests.getFirst().hosting().name());
-    return tests.stream()
-        .map(test -> test.with(file.on(test.spec(), test.nodeGroups())))
-        .map(test -> test.withNotice(file.notice(test.spec().cluster())))
-        .toList();
+    return tests.stream().map(file::in).toList();
   }
 
   private static <T> @Nullable T given(@Nullable T option, Optional<T> inFile) {

@@ -38,8 +38,8 @@ public record Variety(
   private static final String SYNC = "syncMicros";
   private static final String PREEMPTION = "preemption";
   private static final String KEYS = "keys";
-  private static final String WITHOUT = "without";
-  private static final String TUNING = "tuning";
+  public static final String WITHOUT = "without";
+  public static final String TUNING = "tuning";
 
   /** The form of a feature, and of a setting's name or value. */
   public static final String WORD = "[\\w.-]{1,100}";

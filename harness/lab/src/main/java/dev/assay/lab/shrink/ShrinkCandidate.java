@@ -8,6 +8,7 @@ import dev.assay.core.plan.Stretch;
 import dev.assay.core.plan.WithNext;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
+import dev.assay.engine.LooseEnds;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.TestSetup;
 import java.io.IOException;
@@ -46,7 +47,8 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
   /** Only these stretches. They run once, and are then repeated until this time limit. */
   ShrinkCandidate keeping(List<Long> numbers, long millis) {
     List<PlannedFault> kept = inStretches(Plan.of(plan).stored(), numbers::contains);
-    return new ShrinkCandidate(spec.withTimeLimitMillis(millis), kept);
+    return new ShrinkCandidate(
+        spec.withTimeLimitMillis(millis), LooseEnds.tied(kept, spec.nodes()));
   }
 
   ShrinkCandidate withoutStretches(List<Long> numbers) {
@@ -72,7 +74,9 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
     for (int id : removed) {
       rest = rest.without(id);
     }
-    return removed.isEmpty() ? this : new ShrinkCandidate(spec, rest.stored());
+    return removed.isEmpty()
+        ? this
+        : new ShrinkCandidate(spec, LooseEnds.tied(rest.stored(), spec.nodes()));
   }
 
   /** Its test, in this setup. */
