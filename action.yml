@@ -81,11 +81,17 @@ runs:
       with:
         path: ${{ steps.prepare.outputs.state }}
         key: ${{ steps.prepare.outputs.state-key }}${{ github.run_id }}-${{ github.run_attempt }}
-    - name: Upload the reports
+    - name: Collect the reports
+      id: collect
       if: always() && steps.prepare.outputs.out != ''
+      shell: bash
+      env:
+        ACTION: ${{ github.action_path }}
+        INPUT_NAME: ${{ inputs.name }}
+      run: '"$ACTION/.build/action" collect'
+    - name: Upload the reports
+      if: always() && steps.collect.outputs.path != ''
       uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.name }}
-        path: |
-          ${{ steps.prepare.outputs.out }}
-          !${{ steps.prepare.outputs.out }}/latest
+        path: ${{ steps.collect.outputs.path }}

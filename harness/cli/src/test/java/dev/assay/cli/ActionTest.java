@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,8 @@ final class ActionTest {
             System.getProperty("java.home"),
             "RUNNER_ENVIRONMENT",
             runner,
+            "RUNNER_TEMP",
+            folder.toString(),
             "GITHUB_SHA",
             commit));
   }
@@ -95,6 +98,27 @@ final class ActionTest {
     assertThat(test(Map.of("command", "run", "schedules", "0.*", "options", "--seed=1"))).isZero();
     String run = "run" + TARGET + "|--schedule|0.schedule|";
     assertThat(calls()).containsExactly(run + "--cluster|virtual|--seed|7", run + "--seed=1");
+  }
+
+  @Test
+  void filesWhoseNamesWouldStopTheUploadGoIntoAnArchive() throws Exception {
+    Path run = Files.createDirectories(folder.resolve("results/assay-results/run"));
+    Files.createDirectory(run.resolve("a?b"));
+    for (String name : List.of("report.html", "10.0.0.1:7000.log", "a?b/inner", "two\nlines")) {
+      Files.writeString(run.resolve(name), name);
+    }
+    Files.createSymbolicLink(run.resolveSibling("latest"), run);
+    ActionJob job = job("github-hosted", "a");
+    assertThat(job.step("collect", Map.of()).exitCode()).isZero();
+    Path copy = Path.of(job.outputs().getOrDefault("path", ""));
+    try (Stream<Path> files = Files.walk(copy)) {
+      assertThat(files.map(it -> copy.relativize(it).toString()))
+          .containsExactlyInAnyOrder("", "run", "run/report.html", "other-files.tar.gz");
+    }
+    String restore = "tar -xf other-files.tar.gz && diff -r run '" + run + "'";
+    assertThat(Checkout.type(copy, restore, Map.of()).exitCode()).isZero();
+    assertThat(ActionJob.definition().findValuesAsString("path").getLast())
+        .isEqualTo("${{ steps.collect.outputs.path }}");
   }
 
   @Test

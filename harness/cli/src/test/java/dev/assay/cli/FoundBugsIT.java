@@ -43,10 +43,9 @@ final class FoundBugsIT {
   static void fetchTheServers() throws IOException, InterruptedException {
     assumeTrue(Backends.VIRTUAL.unavailable().isEmpty(), Backends.VIRTUAL.unavailable());
     assumeTrue(
-        System.getenv("DEBIAN_MIRROR") != null
-            || (Program.isThere("apt-get")
-                && !Program.run("", List.of("apt-get", "indextargets", "Label: Debian")).isBlank()),
-        "it needs Debian's apt, or a mirror in DEBIAN_MIRROR");
+        Program.isThere("apt-get")
+            && Files.isReadable(Path.of("/usr/share/keyrings/debian-archive-keyring.gpg")),
+        "it needs apt and debian-archive-keyring");
     var _ = Checkout.create(folder);
     String copy =
         """
