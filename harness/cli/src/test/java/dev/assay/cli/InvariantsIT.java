@@ -32,6 +32,10 @@ final class InvariantsIT {
 
   /** {@code asked} counts the queries since the node's start. */
   private void claim(String invariants) throws IOException {
+    claim(invariants, "echo >> {{folder}}/asked; echo asked=$(wc -l < {{folder}}/asked)", ":");
+  }
+
+  private void claim(String invariants, String hook, String atStart) throws IOException {
     for (String name : List.of("store.py", "client.py")) {
       Files.write(
           folder.resolve(name), Files.readAllBytes(ROOT.resolve("examples/tutorial/" + name)));
@@ -41,20 +45,37 @@ final class InvariantsIT {
         """
         name: store
         port: 7000
-        command: ': > {{folder}}/asked; exec python3 store.py {{name}} {{data}}'
+        command: ': > {{folder}}/asked; %s; exec python3 store.py {{name}} {{data}}'
         hooks:
           leader: "true"
-          state: echo >> {{folder}}/asked; echo asked=$(wc -l < {{folder}}/asked)
+          state: %s
         client: {program: python3 client.py}
         claims: {failover: none, invariants: {%s}}
         """
-            .formatted(invariants));
+            .formatted(atStart, hook, invariants));
   }
 
   private String assay(int code, String words) throws IOException, InterruptedException {
     AssayProcess run = AssayProcess.run(folder, words.split(" ", -1));
     assertThat(run.exitCode()).as(run.out() + run.err()).isEqualTo(code);
     return run.out();
+  }
+
+  @Test
+  void aHookThatFailsIsQuotedAndEachFailedAssertionHasItsOwnTestCase() throws Exception {
+    String failure =
+        "{\"antithesis_assert\":{\"assert_type\":\"always\",\"message\":\"%s\",\"hit\":true,"
+            + "\"condition\":false}}";
+    Files.writeString(folder.resolve("two"), failure.formatted("one") + failure.formatted("two"));
+    claim(
+        "monotonic: [term]",
+        "echo term=3; no-such-program",
+        "cat two > $ANTITHESIS_SDK_LOCAL_OUTPUT");
+    assertThat(assay(1, RUN.replace("kill", "none").replace("5s", "1s")))
+        .containsPattern("invariants +unknown .*exited with 127: term=3 .*no-such-program");
+    assertThat(folder.resolve("results/latest/junit.xml"))
+        .content()
+        .contains("name=\"assertions: one\"", "name=\"assertions: two\"");
   }
 
   @Test

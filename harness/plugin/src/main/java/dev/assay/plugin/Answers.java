@@ -2,6 +2,7 @@ package dev.assay.plugin;
 
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.PlainValue;
+import dev.assay.checker.judge.RefusedAnswers;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Collection;
@@ -48,6 +49,6 @@ final class Answers {
 
   static IOException wrong(String expected, @Nullable Object answer) {
     return new IOException(
-        "the client must answer with %s, not %.200s".formatted(expected, answer));
+        RefusedAnswers.WRONG_VALUE + "%s, not %.200s".formatted(expected, answer));
   }
 }

@@ -1,5 +1,7 @@
 package dev.assay.plugin;
 
+import dev.assay.checker.invariant.NodeState;
+import dev.assay.checker.judge.RefusedAnswers;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.HelperMark;
 import java.io.ByteArrayOutputStream;
@@ -25,6 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -72,6 +76,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
   private final CompletableFuture<Boolean> errorsRead = new CompletableFuture<>();
   private final ErrorOutput errorOutput;
   private volatile String answeredBy = "";
+  private volatile String lastLine = "";
   private volatile Map<String, String> state = Map.of();
   private volatile UnaryOperator<String> names = UnaryOperator.identity();
   private @Nullable Open open;
@@ -154,13 +159,13 @@ public final class ProgramClient implements OwnClient, OperationClient {
         line = lines.next();
       }
       while (line != null) {
-        accept(Completion.parse(line));
+        accept(Completion.parse(line), line);
         line = lines.next();
       }
       why = ended();
     } catch (IOException | IllegalArgumentException e) {
       machine.kill(process);
-      why = "the client program wrote " + e.getMessage() + lastError();
+      why = RefusedAnswers.WRONG_LINE + e.getMessage() + lastError();
     }
     fail(why);
   }
@@ -206,16 +211,18 @@ public final class ProgramClient implements OwnClient, OperationClient {
     }
   }
 
-  private synchronized void accept(Completion completion) {
+  private synchronized void accept(Completion completion, String line) {
     Open awaited = open;
     if (awaited == null || completion.id() != awaited.id()) {
       throw new IllegalArgumentException(
-          "a completion of the operation " + completion.id() + ", which is not pending");
+          "a completion of the operation %d, which is not pending: %s"
+              .formatted(completion.id(), Completion.shown(line)));
     }
     open = null;
     answered = true;
     answeredBy = completion.answeredBy();
     state = completion.state();
+    lastLine = line;
     awaited.completion().complete(completion);
   }
 
@@ -348,8 +355,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
     Object answer = callForAnyValue(f, key, value);
     boolean integer = answer instanceof Long || answer instanceof Integer;
     if (answer instanceof Map<?, ?> || (answer instanceof Number && !integer)) {
-      throw distrusted(
-          "wrote a line that is not a completion: its value is %.200s".formatted(answer));
+      throw distrusted("a line that is not a completion: its value is %.200s".formatted(answer));
     }
     return answer;
   }
@@ -359,14 +365,16 @@ public final class ProgramClient implements OwnClient, OperationClient {
       throws IOException, InterruptedException {
     Completion completion = done(ask(f, key, value, timeoutMillis));
     if (!completion.hasValue() && WITH_VALUE.contains(f)) {
-      throw distrusted("completed a " + f + " without a value");
+      throw distrusted(
+          "a line that completed a %s without a value: %s"
+              .formatted(f, Completion.shown(lastLine)));
     }
     return completion.value();
   }
 
   private IOException distrusted(String mistake) {
-    fail("the client program " + mistake);
-    return new IOException("the client program " + mistake);
+    fail(RefusedAnswers.WRONG_LINE + mistake);
+    return new IOException(RefusedAnswers.WRONG_LINE + mistake);
   }
 
   @Override
@@ -402,6 +410,11 @@ public final class ProgramClient implements OwnClient, OperationClient {
   /** The node's named values in the last completion. */
   public Map<String, String> state() {
     return state;
+  }
+
+  /** The line of the last completion. */
+  public String lastAnswer() {
+    return lastLine;
   }
 
   private static Completion done(Completion completion) throws IOException {
@@ -462,12 +475,30 @@ public final class ProgramClient implements OwnClient, OperationClient {
           shown(json.path("error").asString("")),
           json.path("answered").isBoolean() ? json.path("answered").booleanValue() : null,
           json.path("answeredBy").isString() ? shown(json.path("answeredBy").asString()) : "",
-          named(json.path("state")));
+          named(json.path("state"), line));
     }
 
-    private static Map<String, String> named(JsonNode state) {
+    private static Map<String, String> named(JsonNode state, String line) {
       Map<String, String> values = new LinkedHashMap<>();
-      state.properties().forEach(each -> values.put(each.getKey(), each.getValue().asString("")));
+      if (!state.isObject()) {
+        return values;
+      }
+      // A tree has only the last value of a repeated name.
+      try (JsonParser parser = MAPPER.createParser(line)) {
+        for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+          if (token == JsonToken.PROPERTY_NAME
+              && parser.streamReadContext().getNestingDepth() == 2
+              && "state".equals(parser.streamReadContext().getParent().currentName())) {
+            String name = parser.currentName();
+            JsonToken value = parser.nextToken();
+            String text = value == JsonToken.VALUE_NULL ? "" : parser.getString();
+            values.merge(
+                name,
+                value.isScalarValue() ? text : NodeState.UNCLEAR,
+                (one, other) -> one.equals(other) ? one : NodeState.UNCLEAR);
+          }
+        }
+      }
       return values;
     }
 

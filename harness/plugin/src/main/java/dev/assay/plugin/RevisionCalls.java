@@ -148,7 +148,7 @@ final class RevisionCalls implements WorkloadCalls {
         message.put("events", items(field(List.class, sent, "events")));
       }
       Stream.of("cancelled", "closed")
-          .filter(sent::containsKey)
+          .filter(it -> sent.containsKey(it) && !Boolean.FALSE.equals(sent.get(it)))
           .forEach(it -> message.put(it, true));
       boolean named = message.containsKey("watch");
       boolean whole = message.containsKey("closed") || (!named && message.containsKey("progress"));

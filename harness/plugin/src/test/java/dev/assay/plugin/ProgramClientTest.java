@@ -75,6 +75,15 @@ class ProgramClientTest {
   }
 
   @Test
+  void aRepeatedOrNestedValueOfTheStateIsUnclear() throws Exception {
+    String state = "{\"a\":1,\"a\":2,\"b\":{\"c\":9},\"c\":3}";
+    try (ProgramClient client = saying("{\"id\":$id,\"type\":\"ok\",\"state\":" + state + "}")) {
+      client.write("k", 1);
+      assertThat(client.state()).isEqualTo(Map.of("a", "?", "b", "?", "c", "3"));
+    }
+  }
+
+  @Test
   void aMismatchIsAnAnswerAndAnyOtherFailureMeansNoEffect() throws Exception {
     String mismatch = "{\"id\":$id,\"type\":\"fail\",\"error\":\"mismatch\"}";
     try (ProgramClient client = saying(mismatch)) {

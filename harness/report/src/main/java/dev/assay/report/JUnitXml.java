@@ -7,6 +7,7 @@ import dev.assay.report.text.JUnitFile.Kind;
 import dev.assay.report.text.JUnitFile.Problem;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -28,10 +29,22 @@ public final class JUnitXml {
     file.property("faults", String.join(",", input.spec().faults()));
     file.property("repeat", input.repeatCommand());
     input.versions().forEach((part, version) -> file.property("version." + part, version));
-    for (Guarantee guarantee : cases(input)) {
-      file.add(new JUnitFile.Case(name, guarantee.name(), seconds, problem(input, guarantee), ""));
+    List<Guarantee> cases = cases(input);
+    Map<String, Integer> uses = new HashMap<>();
+    for (Guarantee guarantee : cases) {
+      String title = title(guarantee, cases);
+      int use = uses.merge(title, 1, Integer::sum);
+      title += use == 1 ? "" : " (" + use + ")";
+      file.add(new JUnitFile.Case(name, title, seconds, problem(input, guarantee), ""));
     }
     file.write(junitXml, seconds, began);
+  }
+
+  /** CI servers merge cases of the same name, and each failed assertion is a result of its own. */
+  private static String title(Guarantee guarantee, List<Guarantee> all) {
+    boolean shared = all.stream().filter(it -> it.name().equals(guarantee.name())).count() > 1;
+    return guarantee.name()
+        + (shared && !guarantee.anomaly().isEmpty() ? ": " + guarantee.anomaly() : "");
   }
 
   /** The guarantees, and the verdict itself where it is worse than theirs. */

@@ -26,6 +26,11 @@ public record Assertion(
   /** A node's event that counts its malformed {@code lines}; the first is in {@code detail}. */
   public static final String MALFORMED = "assertions-malformed";
 
+  /**
+   * A field of {@link #MALFORMED}: whether one of those lines is a record that the file's end cut.
+   */
+  public static final String UNFINISHED = "unfinished";
+
   /** An optional field of {@link #EVENT}: the kinds of fault that the failure merely reports. */
   public static final String REPORTS = "reports";
 

@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Checks the {@code assertions} guarantee: no assertion of the server has failed. Each failed
@@ -42,11 +44,62 @@ public final class AssertionChecker implements Checker {
         failures.computeIfAbsent(failed.message(), _ -> new ArrayList<>()).add(event);
       }
     }
+    Optional<Guarantee> unread = unread(malformed, history);
     if (failures.isEmpty()) {
-      return List.of(held(all, excused, malformed));
+      return List.of(unread.orElseGet(() -> held(all, excused, malformed)));
     }
     GapExcuses gaps = new GapExcuses(history);
-    return failures.values().stream().map(events -> result(events, gaps)).toList();
+    return Stream.concat(failures.values().stream().map(it -> result(it, gaps)), unread.stream())
+        .toList();
+  }
+
+  /** An SDK writes each failure only once, so any line that was not read may have been one. */
+  private static Optional<Guarantee> unread(List<Entry> malformed, List<Entry> history) {
+    List<Entry> unexplained = malformed.stream().filter(it -> !isCutByExit(it, history)).toList();
+    if (unexplained.isEmpty()) {
+      return Optional.empty();
+    }
+    Entry first = unexplained.getFirst();
+    long lines = lines(unexplained);
+    String reason =
+        "Assay could not read %d %s of assertions, which may hold a failure. The first, on %s, %s."
+            .formatted(
+                lines,
+                lines == 1 ? "line" : "lines",
+                first.actor(),
+                Events.fields(first).get("detail"));
+    boolean unfinished = Boolean.TRUE.equals(Events.fields(first).get(Assertion.UNFINISHED));
+    String advice = unfinished ? " The server must flush the file after each record." : "";
+    return Optional.of(
+        Guarantee.unknown(NAME, reason + advice)
+            .withDetails(Map.of("malformedLines", lines(malformed))));
+  }
+
+  /** Whether the event counts only the last line of a process that has died. */
+  private static boolean isCutByExit(Entry malformed, List<Entry> history) {
+    // Older histories do not have the field.
+    if (lines(List.of(malformed)) > 1
+        || Boolean.FALSE.equals(Events.fields(malformed).get(Assertion.UNFINISHED))) {
+      return false;
+    }
+    boolean died = false;
+    for (Entry event : Events.besideOperations(history).toList()) {
+      boolean own = event.actor().equals(malformed.actor());
+      if (own && event.f().equals(Events.STARTED)) {
+        if (event.index() > malformed.index()) {
+          break;
+        }
+        died = false;
+      }
+      died |= own && event.f().equals(Events.DIED);
+    }
+    return died;
+  }
+
+  private static long lines(List<Entry> malformed) {
+    return malformed.stream()
+        .mapToLong(it -> Events.fields(it).get("lines") instanceof Long count ? count : 0)
+        .sum();
   }
 
   /** Whether the node has had a fault of a kind that this failure is known to report. */
@@ -98,10 +151,7 @@ public final class AssertionChecker implements Checker {
     long held = count(all, it -> !it.isCoverage() && it.passed());
     long marks = count(all, Assertion::isCoverage);
     long reached = count(all, it -> it.isCoverage() && it.passed());
-    long lines =
-        malformed.stream()
-            .mapToLong(it -> Events.fields(it).get("lines") instanceof Long count ? count : 0)
-            .sum();
+    long lines = lines(malformed);
     StringBuilder reason = new StringBuilder();
     if (excused.isEmpty()) {
       reason.append("No assertion of the server failed (%d held).".formatted(held));
@@ -113,10 +163,7 @@ public final class AssertionChecker implements Checker {
       reason.append(" Coverage assertions reached: %d of %d.".formatted(reached, marks));
     }
     if (lines > 0) {
-      Entry first = malformed.getFirst();
-      reason.append(
-          " Malformed lines skipped: %d; the first, on %s, %s."
-              .formatted(lines, first.actor(), Events.fields(first).get("detail")));
+      reason.append(" Records that a node's exit cut short: %d.".formatted(lines));
     }
     Map<String, Object> details =
         Map.of(

@@ -42,6 +42,8 @@ public final class InvariantChecker implements Checker {
     if (rules.isEmpty()) {
       return List.of();
     }
+    UnreadValues unread = new UnreadValues(history);
+    List<Rule> sound = rules.stream().filter(rule -> !unread.spoils(rule)).toList();
     Set<String> nodes = new TreeSet<>();
     Set<Object> erasing = new HashSet<>();
     long states = 0;
@@ -50,7 +52,7 @@ public final class InvariantChecker implements Checker {
         NodeState state = NodeState.of(entry);
         nodes.add(state.node());
         states++;
-        for (Rule rule : rules) {
+        for (Rule rule : sound) {
           Optional<Guarantee> violation = rule.accept(state);
           if (violation.isPresent()) {
             return List.of(violation.get());
@@ -60,7 +62,7 @@ public final class InvariantChecker implements Checker {
         follow(entry, nodes, erasing, rules);
       }
     }
-    return List.of(summary(rules, states, claims.builtIn()));
+    return List.of(summary(rules, states, claims.builtIn(), unread));
   }
 
   /** The restarts of a cluster that Assay did not start are invisible, and so is a loss of data. */
@@ -97,14 +99,21 @@ public final class InvariantChecker implements Checker {
     }
   }
 
-  private static Guarantee summary(List<Rule> rules, long states, boolean builtIn) {
+  private static Guarantee summary(
+      List<Rule> rules, long states, boolean builtIn, UnreadValues unread) {
+    Optional<String> problem = rules.stream().flatMap(rule -> unread.of(rule).stream()).findFirst();
+    if (problem.isPresent() && !builtIn) {
+      return Guarantee.unknown(
+          ClaimedInvariants.NAME, problem.get() + " See docs/invariants.md for the values' form.");
+    }
     List<String> missing =
         rules.stream().filter(rule -> rule.readable == 0).map(Rule::needs).distinct().toList();
     if (!missing.isEmpty() && !builtIn) {
       return Guarantee.unknown(
           ClaimedInvariants.NAME,
           "No serving node reported %s; see docs/invariants.md for where the values come from."
-              .formatted(String.join(", or ", missing)));
+                  .formatted(String.join(", or ", missing))
+              + unread.lastAnswer());
     }
     List<String> untested =
         rules.stream().filter(rule -> rule.compared == 0).map(Rule::claim).toList();

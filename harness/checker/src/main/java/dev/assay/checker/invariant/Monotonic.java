@@ -36,6 +36,16 @@ final class Monotonic extends Rule {
   }
 
   @Override
+  List<String> names() {
+    return List.of(name);
+  }
+
+  @Override
+  Optional<String> problem(NodeState state) {
+    return state.noInteger(name);
+  }
+
+  @Override
   Optional<Guarantee> accept(NodeState state) {
     Optional<BigInteger> now = state.integer(name);
     if (now.isEmpty()) {

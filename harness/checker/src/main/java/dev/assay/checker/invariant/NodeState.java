@@ -2,10 +2,12 @@ package dev.assay.checker.invariant;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.verdict.Words;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,15 @@ public record NodeState(Entry entry, boolean leads, Map<String, String> values) 
 
   /** A value of this length may have been cut short, so that different ones look equal. */
   public static final int LONGEST_VALUE = 24;
+
+  /** Stands for a value that had two readings, or that was malformed. */
+  public static final String UNCLEAR = "?";
+
+  /** A node's event whose {@code detail} quotes an answer that lacked a claimed value. */
+  public static final String REFUSED = "state-refused";
+
+  /** How programs print a value that they do not have yet. */
+  private static final Pattern ABSENT = Pattern.compile("(?i)|null|nil|none");
 
   private static final String LEADS = "leads";
   private static final String VALUES = "values";
@@ -45,9 +56,29 @@ public record NodeState(Entry entry, boolean leads, Map<String, String> values) 
     return entry.actor().toString();
   }
 
-  /** The named value; empty if it is missing. */
+  /** The named value; empty if it is missing or unclear. */
   String text(String name) {
-    return values.getOrDefault(name, "");
+    return isUnclear(name) ? "" : values.getOrDefault(name, "");
+  }
+
+  boolean isUnclear(String name) {
+    return UNCLEAR.equals(values.get(name));
+  }
+
+  /** A clause that quotes the named value, if it is too long to be compared. */
+  Optional<String> tooLong(String name) {
+    return text(name).equals(whole(name))
+        ? Optional.empty()
+        : Optional.of(
+            "%s is longer than %d characters: %s"
+                .formatted(name, LONGEST_VALUE - 1, Words.quoted(text(name) + "…")));
+  }
+
+  /** A clause that quotes the named value, if there is one that is no integer. */
+  Optional<String> noInteger(String name) {
+    return integer(name).isPresent() || ABSENT.matcher(text(name)).matches()
+        ? Optional.empty()
+        : tooLong(name).or(() -> Optional.of(name + " is no integer: " + Words.quoted(text(name))));
   }
 
   /** The named value; empty if it is missing or may be incomplete. */

@@ -33,6 +33,16 @@ final class OneLeader extends Rule {
   }
 
   @Override
+  List<String> names() {
+    return List.of(term);
+  }
+
+  @Override
+  Optional<String> problem(NodeState state) {
+    return state.tooLong(term);
+  }
+
+  @Override
   Optional<Guarantee> accept(NodeState state) {
     String now = state.whole(term);
     if (now.isEmpty()) {

@@ -21,6 +21,12 @@ abstract class Rule {
   /** The values that a state must have, as in "commit as an integer". */
   abstract String needs();
 
+  /** The names of those values. */
+  abstract List<String> names();
+
+  /** A clause about a value of this state that the rule cannot use. */
+  abstract Optional<String> problem(NodeState state);
+
   /** The violation that this state shows, if any. */
   abstract Optional<Guarantee> accept(NodeState state);
 

@@ -28,6 +28,16 @@ final class SameAt extends Rule {
   }
 
   @Override
+  List<String> names() {
+    return List.of(position, digest);
+  }
+
+  @Override
+  Optional<String> problem(NodeState state) {
+    return state.tooLong(position);
+  }
+
+  @Override
   Optional<Guarantee> accept(NodeState state) {
     String at = state.whole(position);
     if (at.isEmpty() || state.text(digest).isEmpty()) {

@@ -62,6 +62,7 @@ public final class Judge {
       guarantees.addFirst(Guarantee.unknown("connected", lost.reason()));
     }
     addLimitsOfEmulation(history, guarantees);
+    RefusedAnswers.addTo(guarantees, history);
     Verdict verdict = Verdict.merge(guarantees.stream().map(Guarantee::verdict).toList());
     List<OperationTally> operations = OperationTally.of(history);
     return new Judgement(

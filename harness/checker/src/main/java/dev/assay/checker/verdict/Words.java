@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Phrases that explanations use to describe operations. */
 public final class Words {
+  private static final int LONGEST_QUOTE = 300;
+
   private Words() {}
 
   /** "process 3 on n2". */
@@ -53,6 +55,18 @@ public final class Words {
     return items.size() < 2
         ? String.join("", items)
         : String.join(", ", items.subList(0, items.size() - 1)) + " and " + items.getLast();
+  }
+
+  /** Another program's output in quotes: on one line, shortened, and with controls escaped. */
+  public static String quoted(String output) {
+    String text = output.strip();
+    StringBuilder quoted = new StringBuilder("“");
+    text.codePoints()
+        .limit(LONGEST_QUOTE)
+        .forEach(c ->
+            quoted.append(
+                c == '\n' ? "\\n" : shows(c) ? Character.toString(c) : "\\u%04x".formatted(c)));
+    return quoted + (text.codePointCount(0, text.length()) > LONGEST_QUOTE ? "…”" : "”");
   }
 
   /** Capitalizes a text and appends a period. */

@@ -65,15 +65,48 @@ final class AssertionCheckerTest {
   }
 
   @Test
-  void coverageAndMalformedLinesAreCountedAndViolateNothing() {
+  void coverageIsCountedAndViolatesNothing() {
     evaluated("n1", Assertion.Type.ALWAYS, "held", true);
     evaluated("n1", Assertion.Type.SOMETIMES, "never", false);
     evaluated("n1", Assertion.Type.SOMETIMES, "once", false);
     evaluated("n2", Assertion.Type.SOMETIMES, "once", true);
-    event("n2", Assertion.MALFORMED, Map.of("lines", 2L, "detail", "is not JSON"));
     assertThat(verdicts()).containsExactly(Verdict.VALID);
-    assertThat(results().getFirst().reason())
-        .contains("1 held", "reached: 1 of 2", "skipped: 2; the first, on n2, is not JSON");
+    assertThat(results().getFirst().reason()).contains("1 held", "reached: 1 of 2");
+  }
+
+  private void malformed(String node, long lines, boolean unfinished) {
+    event(
+        node,
+        Assertion.MALFORMED,
+        Map.of("lines", lines, "detail", "is not JSON: “{”", Assertion.UNFINISHED, unfinished));
+  }
+
+  @Test
+  void aLineThatWasNotReadIsNoPassAndIsQuoted() {
+    event("n1", Events.DIED, Map.of());
+    malformed("n1", 1, false);
+    assertThat(verdicts()).containsExactly(Verdict.UNKNOWN);
+    assertThat(results().getFirst().reason()).contains("on n1, is not JSON: “{”");
+    evaluated("n1", Assertion.Type.ALWAYS, "may be waived", false);
+    assertThat(verdicts()).containsExactly(Verdict.INVALID, Verdict.UNKNOWN);
+  }
+
+  @Test
+  void onlyTheExitOfItsOwnProcessExplainsAnUnfinishedRecord() {
+    event("n1", Events.DIED, Map.of());
+    malformed("n1", 1, true);
+    event("n1", Events.STARTED, Map.of());
+    assertThat(verdicts()).containsExactly(Verdict.VALID);
+    event("n2", Events.DIED, Map.of());
+    malformed("n1", 1, true);
+    assertThat(verdicts()).containsExactly(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void anExitExplainsOnlyTheLastLine() {
+    event("n1", Events.DIED, Map.of());
+    malformed("n1", 2, true);
+    assertThat(verdicts()).containsExactly(Verdict.UNKNOWN);
   }
 
   @Test

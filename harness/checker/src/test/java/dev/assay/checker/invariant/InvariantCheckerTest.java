@@ -56,6 +56,22 @@ final class InvariantCheckerTest {
   }
 
   @Test
+  void aNameThatHadTwoReadingsViolatesNothingButHidesNoOtherRule() {
+    Guarantee result = check("n1 follows 1 9 a", "n1 follows 1 1 b", "n1 follows 1 ? c");
+    assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(result.reason()).contains("On n1, at was reported with different values");
+    assertThat(check("n1 follows 2 ? a", "n1 follows 1 ? a").verdict()).isEqualTo(Verdict.INVALID);
+  }
+
+  @Test
+  void aValueThatCannotBeReadIsNoPassUnlessItIsAbsentOrItsNodeDies() {
+    String sound = "n1 follows 1 1 a";
+    assertThat(check(sound, "n1 follows 1.5 1 a").reason()).contains("term is no integer: “1.5”");
+    assertThat(check(sound, "n1 follows None 1 a").verdict()).isEqualTo(Verdict.VALID);
+    assertThat(check(sound, "n1 follows ? ? ?", "n1 dies").verdict()).isEqualTo(Verdict.VALID);
+  }
+
+  @Test
   void aRunWithoutClaimsGetsNoResult() {
     List<Entry> history = history(ClaimedInvariants.NONE, true, List.of("n1 leads 1 1 a"));
     assertThat(new InvariantChecker().check(history, Limits.DEFAULT)).isEmpty();
@@ -128,14 +144,14 @@ final class InvariantCheckerTest {
     assertThat(
             check("n1 follows 1 1 a", "n1 follows 1 " + cut + " b", "n2 follows 1 " + cut + " c")
                 .reason())
-        .contains("hold in 3 reported states", "Not tested:", "hash is equal wherever at is");
+        .startsWith("On n1, at is longer than 23 characters: “777");
     assertThat(check("n1 follows 1 7 b", "n2 follows 1 7 c").reason())
         .isEqualTo("At at=7, n1 had hash=b, but n2 had c.");
   }
 
   @Test
   void aValueThatIsNeverReportedMakesTheResultUnknown() {
-    Guarantee result = check("n1 follows x 1 a");
+    Guarantee result = check("n1 follows null 1 a");
     assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
     assertThat(result.reason()).startsWith("No serving node reported term as an integer;");
     var builtIn = new ClaimedInvariants("", "", List.of("term"), List.of(), Map.of(), true);

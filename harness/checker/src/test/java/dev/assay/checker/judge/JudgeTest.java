@@ -61,6 +61,19 @@ class JudgeTest {
     assertThat(judgement.kindsProven()).containsExactly("kill");
   }
 
+  @Test
+  void theReasonQuotesTheFirstAnswerOfTheClientThatWasRefused() {
+    String error = RefusedAnswers.WRONG_VALUE + "a number, not \u001b[2J" + "x".repeat(999);
+    List<Entry> history =
+        run().operation("read", null, EntryType.INFO).ending().build().stream()
+            .map(it ->
+                it.f().equals("read") && it.type() == EntryType.INFO ? it.withError(error) : it)
+            .toList();
+    assertThat(judge(history).reason())
+        .contains("Assay refused 1 answer of the client", "a number, not \\u001b[2Jxxx")
+        .hasSizeLessThan(500);
+  }
+
   private static Judgement disconnected(RunHistory history, long silentMillis) {
     String detail = Disconnection.detail("a", "it was closed", silentMillis);
     return judge(history.event(Disconnection.EVENT, Map.of("detail", detail)).build());

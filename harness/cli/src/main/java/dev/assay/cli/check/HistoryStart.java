@@ -11,6 +11,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.ModelCheckers;
+import dev.assay.checker.revision.RevisionChecker;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,7 +63,9 @@ record HistoryStart(List<Entry> entries) {
   String advice(Path file) {
     Set<String> names = functions();
     Optional<String> workload =
-        ofRun("workload").or(() -> Optional.of("bank").filter(_ -> names.contains("transfer")));
+        ofRun("workload")
+            .or(() -> Optional.of("bank").filter(_ -> names.contains("transfer")))
+            .or(() -> Optional.of("revisions").filter(_ -> hasRevisions()));
     if (workload.isPresent() && CheckRegistry.named(workload.get()).isEmpty()) {
       return "no --model or --workload given; for %s, try --workload %s --plugin JAR"
           .formatted(file, workload.get());
@@ -80,6 +83,15 @@ record HistoryStart(List<Entry> entries) {
             .orElse("--model " + String.join("|", models) + (paired() ? " --independent" : ""));
     return "no --model or --workload given; for the operations in %s, try %s"
         .formatted(file, flags);
+  }
+
+  /** Its puts and gets are not those of the model {@code kv}. */
+  private boolean hasRevisions() {
+    return Events.of(entries, RevisionChecker.REQUEST).findAny().isPresent()
+        || functions().contains("txn-if")
+        || ofClients()
+            .filter(entry -> entry.f().matches("put|delete|get|range"))
+            .anyMatch(entry -> Events.fields(entry).containsKey("revision"));
   }
 
   /** The models that have these operations; empty if there is none. */

@@ -163,6 +163,14 @@ final class CheckFolderTest {
   }
 
   @Test
+  void putsThatReturnRevisionsSuggestTheirWorkload() throws IOException {
+    String put = "{\"type\":\"%s\",\"process\":1,\"f\":\"put\",\"key\":\"a\",\"value\":{%s}}\n";
+    Path file = store.resolve("h.jsonl");
+    Files.writeString(file, put.formatted("invoke", "") + put.formatted("ok", "\"revision\":2"));
+    assay("check", file).isOneLine(ExitCode.USAGE, ", try --workload revisions");
+  }
+
+  @Test
   void anAssayRunIsCheckedAsItsWorkload() throws IOException {
     Path run = Files.createDirectories(store.resolve("set-none").resolve("20260101T100000Z-1"));
     Path history = run.resolve("history.jsonl");

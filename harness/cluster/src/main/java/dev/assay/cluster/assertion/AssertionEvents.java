@@ -2,9 +2,11 @@ package dev.assay.cluster.assertion;
 
 import dev.assay.checker.assertion.Assertion;
 import dev.assay.checker.history.Overrun;
+import dev.assay.checker.verdict.Words;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -53,19 +55,23 @@ final class AssertionEvents {
 
   /** Takes what has been read of a line as all of it. */
   void endLine() {
+    List<String> problems = new ArrayList<>();
+    String text = readLine(problems);
+    problems.stream().findFirst().ifPresent(problem -> skip(problem + ": " + Words.quoted(text)));
+  }
+
+  /** Reports the line's assertions, and returns its text. */
+  private String readLine(List<String> problems) {
     boolean tooLong = line.size() > LONGEST_LINE;
     // Also trims the zeros that a writer leaves when another process has truncated the file.
     String text = line.toString(StandardCharsets.UTF_8).trim();
     line.reset();
-    try {
-      if (tooLong) {
-        skip("is longer than 1 MiB");
-      } else if (!text.isEmpty() && !over) {
-        SdkLine.parse(text).ifPresent(this::report);
-      }
-    } catch (IllegalArgumentException wrong) {
-      skip(String.valueOf(wrong.getMessage()));
+    if (!over && tooLong) {
+      problems.add("is longer than 1 MiB");
+    } else if (!over && !text.isEmpty()) {
+      SdkLine.parse(text, this::report, problems::add);
     }
+    return text;
   }
 
   /** Counts a malformed line. */
@@ -75,10 +81,19 @@ final class AssertionEvents {
 
   /** No more lines come from the node's latest start. */
   void endStart() {
-    endLine();
+    List<String> problems = new ArrayList<>();
+    String text = readLine(problems);
+    boolean unfinished = problems.equals(List.of(SdkLine.NOT_JSON)) && text.startsWith("{");
+    if (!problems.isEmpty()) {
+      skip((unfinished ? "ends within a record" : problems.getFirst()) + ": " + Words.quoted(text));
+    }
     failedInStart.clear();
     if (malformed > 0) {
-      send(Assertion.MALFORMED, new TreeMap<>(Map.of("lines", malformed, "detail", firstProblem)));
+      send(
+          Assertion.MALFORMED,
+          new TreeMap<>(
+              Map.of(
+                  "lines", malformed, "detail", firstProblem, Assertion.UNFINISHED, unfinished)));
     }
     malformed = 0;
   }

@@ -38,6 +38,11 @@ public final class AssertionFile {
   private static final Logger LOG = LoggerFactory.getLogger(AssertionFile.class);
   private static final int CHUNK_BYTES = 64 << 10;
 
+  /**
+   * How much more is read of a file that is too large, since its first lines may hold a failure.
+   */
+  private static final int LATE_CHUNKS = 16;
+
   private final String node;
   private final Path file;
   private final AssertionEvents events;
@@ -140,6 +145,7 @@ public final class AssertionFile {
         rewind(identity);
       }
       ByteBuffer chunk = ByteBuffer.allocate(Math.clamp(size - offset, 1, CHUNK_BYTES));
+      int late = 0;
       while (offset < size && !events.isOver()) {
         int length = channel.read(chunk.clear(), offset);
         if (length <= 0) {
@@ -149,7 +155,9 @@ public final class AssertionFile {
         total += length;
         tail = Arrays.copyOfRange(chunk.array(), Math.max(0, length - 256), length);
         events.accept(chunk.array(), length);
-        if (total > MOST_BYTES) {
+        // A node can write much faster than this loop parses.
+        boolean tooLarge = total + Math.max(0, channel.size() - offset) > MOST_BYTES;
+        if (tooLarge && (++late >= LATE_CHUNKS || offset >= size)) {
           events.overrun("wrote more than %d MiB of assertions".formatted(MOST_BYTES >> 20));
         }
       }

@@ -2,12 +2,20 @@ package dev.assay.cluster.assertion;
 
 import dev.assay.checker.assertion.Assertion;
 import dev.assay.core.run.Arguments;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Parses one line of the local output of Antithesis' SDKs. */
 final class SdkLine {
@@ -19,7 +27,15 @@ final class SdkLine {
       JsonMapper.builder()
           .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
           .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
+          .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
+
+  static final String NOT_JSON = "is not JSON";
+
+  /** Where reading resumes after a torn record, up to this many times in a line. */
+  private static final Pattern RECORD = Pattern.compile("\\{\\s*\"antithesis_assert\"");
+
+  private static final int MOST_TORN = 16;
 
   /** What a line of a file of waivers cannot hold, or would not show. */
   private static final Pattern BLANKS = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Z}]+");
@@ -30,22 +46,64 @@ final class SdkLine {
   private SdkLine() {}
 
   /**
-   * Empty for the SDKs' other records, such as their version or an event.
+   * Passes on the assertions of a line, and skips the SDKs' other records, such as their version.
+   * Some SDKs write a record and its line break separately, so threads may put several on one line.
    *
-   * @throws IllegalArgumentException with a clause on what is wrong with the line
+   * @param problems gets a clause for each part that cannot be read
    */
-  static Optional<Assertion> parse(String line) {
-    JsonNode record;
-    try {
-      record = JSON.readTree(line);
-    } catch (JacksonException e) {
-      throw new IllegalArgumentException("is not JSON", e);
+  static void parse(String line, Consumer<Assertion> found, Consumer<String> problems) {
+    int from = 0;
+    for (int tries = 0; from >= 0 && tries < MOST_TORN; tries++) {
+      int torn = parseFrom(line, from, found, problems);
+      Matcher next = RECORD.matcher(line);
+      from = torn >= 0 && next.find(torn + 1) ? next.start() : -1;
     }
-    Arguments.refuse(!record.isObject(), "is not a JSON object");
-    return record
-        .optional("antithesis_assert")
-        .map(SdkLine::assertion)
-        .filter(each -> !each.message().equals(OF_GO_SDK));
+  }
+
+  /** Returns the offset of the first record that is not JSON, or else -1. */
+  private static int parseFrom(
+      String line, int from, Consumer<Assertion> found, Consumer<String> problems) {
+    int start = from;
+    try (JsonParser parser = JSON.createParser(line.substring(from))) {
+      while (parser.nextToken() != null) {
+        start = from + (int) parser.currentTokenLocation().getCharOffset();
+        List<String> repeated = new ArrayList<>();
+        JsonNode record = tree(parser, 2, repeated);
+        try {
+          Arguments.refuse(!record.isObject(), "is not a JSON object");
+          JsonNode fields = record.get("antithesis_assert");
+          if (fields != null) {
+            Arguments.refuse(!repeated.isEmpty(), "repeats " + String.join(" and ", repeated));
+            Optional.of(assertion(fields))
+                .filter(it -> !it.message().equals(OF_GO_SDK))
+                .ifPresent(found);
+          }
+        } catch (IllegalArgumentException wrong) {
+          problems.accept(wrong.getMessage());
+        }
+      }
+      return -1;
+    } catch (JacksonException _) {
+      problems.accept(NOT_JSON);
+      return start;
+    }
+  }
+
+  /** Reads a value, and notes the names that have two values within this many levels. */
+  private static JsonNode tree(JsonParser parser, int levels, List<String> repeated) {
+    if (levels == 0 || parser.currentToken() != JsonToken.START_OBJECT) {
+      return JSON.readTree(parser);
+    }
+    ObjectNode object = JSON.createObjectNode();
+    for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+      var _ = parser.nextToken();
+      JsonNode value = tree(parser, levels - 1, repeated);
+      JsonNode earlier = object.replace(name, value);
+      if (earlier != null && !earlier.equals(value) && repeated.isEmpty()) {
+        repeated.add(cut(name, LONGEST_MESSAGE));
+      }
+    }
+    return object;
   }
 
   private static Assertion assertion(JsonNode fields) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,6 +46,12 @@ final class AssertionFileTest {
             .formatted(message, condition));
   }
 
+  private static List<Assertion> parsed(String line) {
+    List<Assertion> found = new ArrayList<>();
+    SdkLine.parse(line, found::add, Assertions::fail);
+    return found;
+  }
+
   private void append(String text) throws IOException {
     Files.writeString(path, text, CREATE, APPEND);
     file.read();
@@ -70,7 +77,7 @@ final class AssertionFileTest {
     String fields =
         "'assert_type':'%s','message':'m','must_hit':%s,'hit':%s,'condition':%s"
             .formatted(type, mustHit, hit, condition);
-    assertThat(SdkLine.parse(line(fields)).orElseThrow().failed()).isEqualTo(fails);
+    assertThat(parsed(line(fields)).getFirst().failed()).isEqualTo(fails);
   }
 
   @Test
@@ -80,7 +87,7 @@ final class AssertionFileTest {
             + "'location':{'file':'raft.go','begin_line':7,'function':'vote'},"
             + "'details':{'crc':18446744073709551615,'rate':NaN,'stack':'%s'}"
                 .formatted("x".repeat(9_000));
-    Assertion parsed = SdkLine.parse(line(fields)).orElseThrow();
+    Assertion parsed = parsed(line(fields)).getFirst();
     assertThat(parsed.message()).isEqualTo("a/b c");
     assertThat(parsed.source()).isEqualTo("raft.go:7, in vote");
     assertThat(parsed.details())
@@ -90,7 +97,7 @@ final class AssertionFileTest {
 
   @Test
   void theGoSdksComplaintAboutABuildWithoutCgoIsNoAssertionOfTheServer() {
-    assertThat(SdkLine.parse(always("Go application under test compiled with CGO enabled", false)))
+    assertThat(parsed(always("Go application under test compiled with CGO enabled", false)))
         .isEmpty();
   }
 
@@ -131,7 +138,48 @@ final class AssertionFileTest {
     file.finish();
     assertThat(details(Assertion.EVENT)).singleElement().asString().contains("sound");
     assertThat(details(Assertion.MALFORMED))
-        .containsExactly("{\"detail\":\"is not a JSON object\",\"lines\":6}");
+        .containsExactly(
+            "{\"detail\":\"is not a JSON object: “[1]”\",\"lines\":6,\"unfinished\":true}");
+  }
+
+  @Test
+  void recordsThatShareALineAreAllRead() throws IOException {
+    append(always("one", true).strip() + always("two", false).strip() + "\n\n");
+    file.finish();
+    assertThat(events).hasSize(2).last().asString().contains("two", "\"condition\":false");
+  }
+
+  @Test
+  void aRecordAfterATornOneOnTheSameLineIsRead() throws IOException {
+    append(
+        always("one", true).strip()
+            + always("torn", true).substring(0, 40)
+            + always("last", false));
+    file.finish();
+    assertThat(details(Assertion.EVENT)).hasSize(2).last().asString().contains("last");
+    assertThat(details(Assertion.MALFORMED))
+        .singleElement()
+        .asString()
+        .contains("\"unfinished\":false");
+  }
+
+  @Test
+  void aRecordWithTwoConditionsIsMalformedButItsDetailsMayRepeatAName() throws IOException {
+    String fields = "'assert_type':'always','message':'m','hit':true,";
+    append(line(fields + "'condition':true,'condition':false"));
+    file.finish();
+    assertThat(events).singleElement().asString().contains("repeats condition");
+    assertThat(parsed(line(fields + "'condition':false,'details':{'a':1,'a':2}"))).hasSize(1);
+  }
+
+  @Test
+  void theBoundAppliesToTheFilesSizeBeforeItIsParsed() throws IOException {
+    Files.writeString(path, always("m", true).repeat(20_000) + always("beyond", false));
+    try (RandomAccessFile sparse = new RandomAccessFile(path.toFile(), "rw")) {
+      sparse.setLength(AssertionFile.MOST_BYTES + 1);
+    }
+    file.read();
+    assertThat(events).extracting(NodeEvent::kind).containsExactly(Assertion.EVENT, Overrun.EVENT);
   }
 
   @Test

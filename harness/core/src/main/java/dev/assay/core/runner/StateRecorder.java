@@ -6,9 +6,12 @@ import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.invariant.NodeState;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.view.ClusterView;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -17,10 +20,13 @@ import java.util.TreeMap;
  * of the two is not certain.
  */
 final class StateRecorder implements ClusterView.Listener {
+  private static final int MOST_REFUSALS = 5;
+
   private final ClusterView view;
   private final Journal journal;
   private final List<String> names;
   private final Map<String, Recorded> latest = new TreeMap<>();
+  private final Map<List<Object>, Set<String>> refusals = new HashMap<>();
   private int events;
 
   /** {@code repeated} is true if the event before it had the same value. */
@@ -51,6 +57,7 @@ final class StateRecorder implements ClusterView.Listener {
       return;
     }
     Map<String, String> values = claimed(status);
+    recordRefusal(node, status.refused(), values.containsValue(NodeState.UNCLEAR));
     Map<String, Object> value = NodeState.toValue(status.leads(), values);
     boolean same = before != null && before.nanos > died && before.value.equals(value);
     // A node counts as a leader only after its second answer.
@@ -59,6 +66,14 @@ final class StateRecorder implements ClusterView.Listener {
       events++;
       latest.put(node, new Recorded(value, view.driver().now(), same));
       journal.event(new Actor.Node(node), Events.STATE, value);
+    }
+  }
+
+  /** A hook often fails during faults, which must not crowd out the answers that are unclear. */
+  private void recordRefusal(String node, String answer, boolean unclear) {
+    Set<String> earlier = refusals.computeIfAbsent(List.of(node, unclear), _ -> new HashSet<>());
+    if (!answer.isEmpty() && earlier.size() < MOST_REFUSALS && earlier.add(answer)) {
+      journal.event(new Actor.Node(node), NodeState.REFUSED, Map.of("detail", answer));
     }
   }
 

@@ -121,7 +121,12 @@ public interface Cluster extends AutoCloseable {
    * @param detail the node's response, or why the query failed
    */
   record NodeStatus(
-      boolean reachable, String mode, long epoch, String detail, Map<String, String> state) {
+      boolean reachable,
+      String mode,
+      long epoch,
+      String detail,
+      Map<String, String> state,
+      String refused) {
     private static final int MOST_VALUES = 8;
     private static final int LONGEST_WORD = NodeState.LONGEST_VALUE;
 
@@ -132,6 +137,11 @@ public interface Cluster extends AutoCloseable {
           .limit(MOST_VALUES)
           .forEach(each -> kept.put(word(each.getKey()), word(each.getValue())));
       state = Collections.unmodifiableMap(kept);
+    }
+
+    public NodeStatus(
+        boolean reachable, String mode, long epoch, String detail, Map<String, String> state) {
+      this(reachable, mode, epoch, detail, state, "");
     }
 
     public NodeStatus(boolean reachable, String mode, long epoch, String detail) {
@@ -145,6 +155,13 @@ public interface Cluster extends AutoCloseable {
     /** The same status with these named values, such as a term and a commit index. */
     public NodeStatus with(Map<String, String> values) {
       return new NodeStatus(reachable, mode, epoch, detail, values);
+    }
+
+    /**
+     * The same status with a clause that quotes an answer from which a claimed value is missing.
+     */
+    public NodeStatus refusing(String answer) {
+      return new NodeStatus(reachable, mode, epoch, detail, state, answer);
     }
 
     /** Whether the node serves clients. */

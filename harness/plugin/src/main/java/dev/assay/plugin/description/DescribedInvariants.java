@@ -1,6 +1,8 @@
 package dev.assay.plugin.description;
 
 import dev.assay.checker.invariant.ClaimedInvariants;
+import dev.assay.checker.invariant.NodeState;
+import dev.assay.core.spi.Cluster.NodeStatus;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -51,13 +53,24 @@ final class DescribedInvariants {
     return value.text(NAME, FORM);
   }
 
-  /** The same values with the claimed ones in front, so that a status keeps those. */
+  /** Whether a claimed value is missing from a status, or is unclear. */
+  static boolean lacksValue(ClaimedInvariants claims, NodeStatus status) {
+    return claims.names().stream()
+        .map(name -> status.state().getOrDefault(name, ""))
+        .anyMatch(value -> value.isEmpty() || value.equals(NodeState.UNCLEAR));
+  }
+
+  /** The claimed values, so that a status keeps those, and then the others that are clear. */
   static Map<String, String> first(ClaimedInvariants claims, Map<String, String> values) {
     Map<String, String> ordered = new LinkedHashMap<>();
     for (String name : claims.names()) {
       Optional.ofNullable(values.get(name)).ifPresent(value -> ordered.put(name, value));
     }
-    ordered.putAll(values);
+    values.forEach((name, value) -> {
+      if (!value.equals(NodeState.UNCLEAR)) {
+        ordered.put(name, value);
+      }
+    });
     return ordered;
   }
 }

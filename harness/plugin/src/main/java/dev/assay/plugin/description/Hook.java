@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** A shell command with a timeout. */
 record Hook(String name, String script, Duration timeout) {
-  private static final int KEPT_CHARACTERS = 64 << 10;
+  static final int KEPT_CHARACTERS = 64 << 10;
   private static final int SHOWN_CHARACTERS = 300;
 
   /** The other hooks only ask. */

@@ -1,6 +1,7 @@
 package dev.assay.plugin.description;
 
 import dev.assay.checker.invariant.ClaimedInvariants;
+import dev.assay.checker.verdict.Words;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.Cluster.NodeStatus;
@@ -179,12 +180,19 @@ final class NodeProbes implements StatusProbe {
     ProgramClient client = waiting == null ? program.start(hooks.values(node)) : waiting.client;
     try {
       if (!(client.call("leads", "", null) instanceof Boolean leads)) {
-        throw new IOException("the client program's answer to 'leads' is not a boolean");
+        throw new IOException(
+            "the client program's answer to 'leads' is not a boolean: "
+                + Words.quoted(client.lastAnswer()));
       }
       failures.remove(node.name());
       NodeStatus status =
           open(leads ? "leader" : "follower", "leads: " + leads)
               .with(DescribedInvariants.first(claims, client.state()));
+      if (!hooks.has(StateHook.NAME) && DescribedInvariants.lacksValue(claims, status)) {
+        status =
+            status.refusing(
+                "the client program answered leads with " + Words.quoted(client.lastAnswer()));
+      }
       keep(node, client);
       return status;
     } catch (IOException | InterruptedException e) {

@@ -25,14 +25,10 @@ final class DescribedInvariantsTest {
   void theClaimedValuesOfALongAnswerComeFirst() throws IOException {
     ClaimedInvariants claims = read("invariants: {one-leader-per: term, same-at: {at: hash}}");
     assertThat(
-            DescribedInvariants.first(claims, StateHook.values("a=1 hash=2 term=3", true)).keySet())
+            DescribedInvariants.first(
+                    claims, new StateOutput(claims.names()).values("a=1 hash=2 term=3"))
+                .keySet())
         .containsExactly("term", "hash", "a");
-  }
-
-  @Test
-  void theStartOfALongerValueIsNotTakenForAValue() {
-    assertThat(StateHook.values("at=13/17 {\"term\": 3, \"hash\":\"ab\"} commit=5", true))
-        .isEqualTo(Map.of("term", "3", "hash", "ab", "commit", "5"));
   }
 
   @Test
