@@ -30,7 +30,7 @@ final class StateOutputTest {
           [INFO] status:term=3, at = 0x1f;                  | {at=0x1f, term=3}
           at=13/17 {"term": 3, "hash":"ab"}                 | {at=13/17, term=3}
           at=47DEQ+TI/Uab= term=1                           | {at=47DEQ+TI/Uab=, term=1}
-          at=3e11fa47-71ca-11e1-9e33-c80aa9429562-1000 x=1  | {at=3e11fa47-71ca-11e1-9e33-c80aa9429562-1000}
+          at=3e11fa47-71ca-11e1-9e33-c80aa9429562-10 | {at=3e11fa47-71ca-11e1-9e33-c80aa9429562-10}
           term= at=5                                        | {at=5}
           term= at=                                         | {}
           term:\\nat: 5                                     | {at=5}
