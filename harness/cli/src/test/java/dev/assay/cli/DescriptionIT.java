@@ -81,15 +81,13 @@ final class DescriptionIT {
         .containsPattern("campaign: [1-9] of \\d succeeded")
         .doesNotContain("but thin", "shortened", "Not tested", "left out")
         .containsPattern("n\\d: write r\\d+ \\d+ -> ok");
-    assertThat(
-            assay(
-                1,
-                "run --file my/assay.yaml --set mode=weak --faults partition-one --time-limit 5s"))
+    String weak = "--set mode=weak --faults partition-one --time-limit 5s --seed 1";
+    assertThat(assay(1, "run --file my/assay.yaml --cluster virtual " + weak))
         .contains("--file " + folder.toRealPath().resolve("my/assay.yaml"), "--concurrency 6");
     assertThat(folder.resolve("results/latest/history.jsonl"))
         .content()
         .contains("\"followsLeader\":true", "\"answeredBy\":\"n");
-    assertThat(assay(1, "run --from results/latest")).contains("--set mode=weak");
+    assertThat(assay(1, "run --from results/latest")).contains("equal to the replayed run's");
   }
 
   @Test

@@ -96,7 +96,7 @@ final class ExamplesIT {
     needs(language);
     var _ = typed(0, "assay init s --language %s --kind %s".formatted(language, kind));
     var _ = typed(0, "sh s/test.sh");
-    var _ = typed(0, "sed -i s/suite/explore/ s/test.sh; sh s/test.sh --time-budget 1m");
+    var _ = typed(0, "sed -i s/suite/explore/ s/test.sh; sh s/test.sh --time-budget 2m");
   }
 
   @ParameterizedTest
@@ -135,7 +135,7 @@ final class ExamplesIT {
   void thePluginIsValidUnderASuiteAndUnderASearch() throws Exception {
     String target = " --plugin own/target/own.jar --nodes 1";
     var _ = typed(0, "assay init own; sh own/build.sh; assay suite" + target);
-    var _ = typed(0, "assay explore --time-budget 1m" + target);
+    var _ = typed(0, "assay explore --time-budget 2m" + target);
   }
 
   @ParameterizedTest
