@@ -94,7 +94,10 @@ public final class RunSpecJson {
       List<PlannedFault> plan) {
 
     static RunFile of(RunDescription run) {
-      RunSpec spec = run.spec();
+      return of(run, run.spec());
+    }
+
+    private static RunFile of(RunDescription run, RunSpec spec) {
       return new RunFile(
           spec.system(),
           spec.cluster(),
