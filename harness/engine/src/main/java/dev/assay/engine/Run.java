@@ -63,10 +63,7 @@ public final class Run {
     Stopwatch clock = clock(test.state());
     RunDescription run = describe(test, version, clock);
     boolean seeded = isSeeded(test);
-    RunFiles files =
-        reports
-            ? RunFiles.create(out, run.spec(), run.faultWords(), clock.began())
-            : RunFiles.createUnlinked(out, run.spec(), run.faultWords(), clock.began());
+    RunFiles files = folder(out, run, clock, reports);
     try (var _ = new DescriptionFiles(test, files, listener)) {
       RunSpecJson.write(files.run(), run);
       if (records || test.state() != null) {
@@ -93,6 +90,12 @@ public final class Run {
       }
       throw failed;
     }
+  }
+
+  private static RunFiles folder(Path out, RunDescription run, Stopwatch clock, boolean linked) {
+    return linked
+        ? RunFiles.create(out, run.spec(), run.faultWords(), clock.began())
+        : RunFiles.createUnlinked(out, run.spec(), run.faultWords(), clock.began());
   }
 
   /** Whether the run's options and seed lead to its plan, and to stretches only if it has them. */

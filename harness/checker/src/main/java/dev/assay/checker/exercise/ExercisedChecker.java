@@ -54,8 +54,8 @@ public final class ExercisedChecker implements Checker {
     for (FaultTally fault : faults) {
       if (leftOut.containsKey(fault.kind())) {
         notes.add(leftOut(fault.kind()));
-      } else if (fault.asked() == 0 && endedEarly(history, faults)) {
-        notes.add("The run ended before the turn of the fault %s.".formatted(fault.kind()));
+      } else if (isSpare(fault, history, recorded)) {
+        notes.add("The fault %s had no occasion, and was left out.".formatted(fault.kind()));
       } else if (fault.proven() == 0 && askedFor.contains(fault.kind())) {
         gaps.add(neverProven(fault, recorded));
       } else if (!ActionNames.isAction(fault.kind())) {
@@ -77,12 +77,15 @@ public final class ExercisedChecker implements Checker {
         .anyMatch(pace -> Boolean.TRUE.equals(Events.fields(pace).get("stuck")));
   }
 
-  /** Whether a search has ended the stretches, after some fault had been proven. */
-  private static boolean endedEarly(List<Entry> history, List<FaultTally> faults) {
-    return StretchPace.of(history)
-            .filter(it -> it.obstacle().equals(StretchPace.TIME_UP))
-            .isPresent()
-        && faults.stream().anyMatch(it -> it.proven() > 0 && !ActionNames.isAction(it.kind()));
+  /**
+   * A search writes steps that may not come to pass: their event does not occur, their node has
+   * exited, or the time is up. Its trial needs only some proven fault to have a verdict.
+   */
+  private static boolean isSpare(FaultTally kind, List<Entry> history, List<RecordedFault> all) {
+    return Boolean.TRUE.equals(Events.run(history).get(Events.OPTIONAL))
+        && kind.proven() == 0
+        && all.stream().filter(it -> it.kind.equals(kind.kind())).allMatch(RecordedFault::isNothing)
+        && all.stream().anyMatch(it -> it.proven != null && !it.isAction());
   }
 
   private static String leftOut(String kind) {

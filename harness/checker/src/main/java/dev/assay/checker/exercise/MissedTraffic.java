@@ -12,6 +12,9 @@ public final class MissedTraffic {
   /** The field of a guarantee's details that holds the explanation. */
   public static final String DETAIL = "missedTraffic";
 
+  /** Begins the explanation if no fault of the links between nodes can be proven. */
+  public static final String BETWEEN_NODES = "Link faults cannot be proven to take effect: ";
+
   private static final String WAY_OUT =
       " Make the nodes use only the peer addresses that Assay assigns, or test without link faults"
           + " (--faults process).";
@@ -26,8 +29,7 @@ public final class MissedTraffic {
     Map<?, ?> fields = Events.fields(entry);
     if (fields.get(Events.BYPASS) instanceof String path) {
       return Optional.of(
-          "Link faults cannot be proven to take effect: %s, bypassing Assay's proxy.%s"
-              .formatted(path, WAY_OUT));
+          "%s%s, bypassing Assay's proxy.%s".formatted(BETWEEN_NODES, path, WAY_OUT));
     }
     if (!Events.IDLE_ALL.equals(fields.get(Events.IDLE))) {
       return Optional.empty();
@@ -36,7 +38,8 @@ public final class MissedTraffic {
         entry.f().equals(FaultKind.ISOLATE_CLIENTS.word())
             ? "Clients cannot be cut off: no client has sent a byte through Assay's proxy. Make the"
                 + " clients use only the address that Assay gives them."
-            : "Link faults cannot be proven to take effect: no link that Assay can cut has carried"
+            : BETWEEN_NODES
+                + "no link that Assay can cut has carried"
                 + " a byte, so the nodes communicate in another way or not at all."
                 + WAY_OUT);
   }

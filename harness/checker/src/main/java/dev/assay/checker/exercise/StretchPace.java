@@ -21,9 +21,6 @@ public record StretchPace(
     long electionMillis,
     long restartMillis,
     String obstacle) {
-  /** The obstacle of a trial that a search has ended early. */
-  public static final String TIME_UP = "the search's time was up";
-
   /** Empty for a run without stretches. */
   public static Optional<StretchPace> of(List<Entry> history) {
     return Events.of(history, Events.PACE).findFirst().map(StretchPace::of);

@@ -136,6 +136,9 @@ final class MainPhase {
     if (failover != null) {
       failover.describe(event);
     }
+    if (run.spec().faultPolicy().optional() && (isScripted() || plan.hasOnlyStretches())) {
+      event.put(Events.OPTIONAL, true);
+    }
   }
 
   /** Receives every history entry. */

@@ -1,6 +1,5 @@
 package dev.assay.core.steer;
 
-import dev.assay.checker.exercise.StretchPace;
 import dev.assay.core.fault.Traffic;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.view.ClusterView;
@@ -165,7 +164,7 @@ public final class Steering {
   private void tick() {
     if (!over) {
       if (obstacle.isEmpty() && timeIsUp.getAsBoolean()) {
-        giveUp(StretchPace.TIME_UP, false);
+        giveUp("the search's time was up", false);
       }
       elections.poll();
       clients.noteOpening(stage.opening, driver.now());

@@ -184,7 +184,7 @@ public final class Events {
 
   /**
    * True beside {@link #INAPPLICABLE} if the user did not name the fault's kind, so that the run
-   * may do without it.
+   * may do without it. In the event {@link #RUN}, it is true if a search wrote the run's steps.
    */
   public static final String OPTIONAL = "optional";
 

@@ -48,14 +48,14 @@ final class Generators {
     chains = new ChainTrials(target, shard, unproven);
     states = new StateTrials(target, shard);
     corpus = new Corpus(target, states);
-    learning = new LearningTrials(target, states);
+    learning = new LearningTrials(target, states, unproven);
     crashes = new CrashTrials(target, shard, corpus, states, learning);
     shares =
         List.of(
             new Share(Purpose.STRETCH, chains, 25, 20),
             new Share(Purpose.DEVIATE, new WalkTrials(target, shard, unproven), 40, 20),
             new Share(Purpose.MEMBERS, new MemberTrials(target, shard, unproven), 30, 20),
-            new Share(Purpose.START, new StartTrials(target, shard), 8, 5),
+            new Share(Purpose.START, new StartTrials(target, shard, unproven), 8, 5),
             new Share(Purpose.ALONE, new LoneNodeTrials(target, shard, unproven), 15, 5),
             new Share(Purpose.SNAPSHOTS, SnapshotTrials.of(target, shard, unproven), 25, 15),
             new Share(Purpose.LEARN, learning, 10, 15),

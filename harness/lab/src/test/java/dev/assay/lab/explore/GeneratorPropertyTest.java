@@ -141,19 +141,7 @@ final class GeneratorPropertyTest {
             .filter(kind -> leader || !FaultKind.named(kind).hitsLeader())
             .filter(kind -> random.nextDouble() < share)
             .toList();
-    int outrun = any(List.of(0, 0, 20, 5_000), random);
-    Abilities.Tunable tunable =
-        new Abilities.Tunable() {
-          @Override
-          public Map<String, List<String>> choices() {
-            return outrun == 0 ? Map.of() : Map.of("snap.count-1", List.of("10", "1.5x"));
-          }
-
-          @Override
-          public int writesToOutrun(Map<String, String> settings) {
-            return outrun;
-          }
-        };
+    Abilities.Tunable tunable = tunable(any(List.of(0, 0, 20, 5_000), random));
     long partial = any(List.of(0L, 300L, 60_000L), random);
     var scope =
         new Scope(false, partial, nodes < 5 && random.nextBoolean(), true, Map.of(), null, tunable);
@@ -174,6 +162,20 @@ final class GeneratorPropertyTest {
             all.catalog(),
             scope);
     return any(List.of(real, virtual, virtual.sharing(real, random.nextBoolean())), random);
+  }
+
+  private static Abilities.Tunable tunable(int outrun) {
+    return new Abilities.Tunable() {
+      @Override
+      public Map<String, List<String>> choices() {
+        return outrun == 0 ? Map.of() : Map.of("snap.count-1", List.of("10", "1.5x"));
+      }
+
+      @Override
+      public int writesToOutrun(Map<String, String> settings) {
+        return outrun;
+      }
+    };
   }
 
   private static Omission omission(Target target, RandomGenerator random) {

@@ -4,14 +4,21 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.assay.checker.exercise.MissedTraffic;
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.budget.Parallelism;
+import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.report.suite.SuiteTable.Status;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -19,6 +26,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TrialSchedulerTest {
+  @Test
+  void afterOneTrialHasShownThatTheNodesNeverTalkNoOtherCutsTheirLinks() {
+    Target target = Searches.virtual();
+    OneLane lane = new OneLane(target, new Shard(1, 1));
+    Set<Purpose> later = EnumSet.noneOf(Purpose.class);
+    int wasted = 0;
+    for (int trial = 0; trial < 120; trial++) {
+      Job job = lane.start();
+      boolean cuts =
+          job.trial().kinds().stream().anyMatch(kind -> FaultKind.named(kind).cutsPeers());
+      String reason = MissedTraffic.BETWEEN_NODES + "no link has carried a byte.";
+      lane.end(
+          cuts
+              ? Outcome.of(job, Status.UNKNOWN, false, reason, 1_000)
+              : Searches.valid(job, target));
+      wasted += cuts ? 1 : 0;
+      later.add(job.purpose());
+    }
+    assertThat(wasted).isEqualTo(1);
+    assertThat(later).contains(Purpose.DEVIATE, Purpose.START, Purpose.MIX, Purpose.CRASH);
+  }
 
   @Test
   void aLongSearchBeginsLikeAShortOne() {

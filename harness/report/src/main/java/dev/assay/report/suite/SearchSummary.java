@@ -270,10 +270,7 @@ public record SearchSummary(
     List<Trial> passed = trials.stream().filter(Trial::passed).toList();
     String gap = gap(trials, passed, points, reached);
     Verdict verdict = gap.isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
-    List<Finding> leads =
-        CauseGroup.of(findings, Finding::status, Finding::symptom).stream()
-            .map(Finding::leading)
-            .toList();
+    List<Finding> leads = leads(findings);
     long waived = leads.stream().filter(each -> each.status() == Status.WAIVED).count();
     String besides = waived == 0 ? " in " : ", besides " + waived + " waived, in ";
     String reason = gap.isEmpty() ? "No finding" + besides : gap;
@@ -330,6 +327,12 @@ public record SearchSummary(
         ending.interrupted,
         ending.failures,
         ending.undone);
+  }
+
+  private static List<Finding> leads(List<Finding> all) {
+    return CauseGroup.of(all, Finding::status, Finding::symptom).stream()
+        .map(Finding::leading)
+        .toList();
   }
 
   private static @Nullable Long median(List<Trial> trials) {

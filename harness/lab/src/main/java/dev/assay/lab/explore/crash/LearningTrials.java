@@ -6,6 +6,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.lab.explore.trial.Writing;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ public final class LearningTrials implements Generator {
 
   private final Target target;
   private final StateTrials states;
+  private final UnprovenFaults unproven;
   private final List<Trial> unlearned;
   private final Set<Trial> relearned = new HashSet<>();
   private int running;
@@ -34,7 +36,8 @@ public final class LearningTrials implements Generator {
   /** The recording with the most sustained writes. */
   private @Nullable Writing longest;
 
-  public LearningTrials(Target target, StateTrials states) {
+  public LearningTrials(Target target, StateTrials states, UnprovenFaults unproven) {
+    this.unproven = unproven;
     this.target = target;
     this.states = states;
     this.unlearned = new ArrayList<>(Scenarios.basic(target));
@@ -92,12 +95,21 @@ public final class LearningTrials implements Generator {
     return Optional.ofNullable(longest).map(Writing::note);
   }
 
-  /** All states of a scenario depend on one recording, so a failed one gets a second try. */
   @Override
   public void ended(Outcome outcome) {
-    if (outcome.job().purpose() != Purpose.LEARN) {
-      return;
+    boolean learned = outcome.job().purpose() == Purpose.LEARN;
+    if (learned) {
+      running--;
+      learnFrom(outcome);
     }
+    boolean dropped = unlearned.removeIf(unproven::isFutile);
+    if ((learned || dropped) && running == 0 && isDone()) {
+      states.learned();
+    }
+  }
+
+  /** All states of a scenario depend on one recording, so a failed one gets a second try. */
+  private void learnFrom(Outcome outcome) {
     Trial trial = outcome.job().trial();
     boolean failed = !outcome.proven() || outcome.status() == Status.INVALID;
     if (discards(outcome)) {
@@ -109,9 +121,6 @@ public final class LearningTrials implements Generator {
     Writing writing = outcome.feedback().writing();
     if (writing != null && !failed) {
       extend(trial, writing);
-    }
-    if (--running == 0 && isDone()) {
-      states.learned();
     }
   }
 }

@@ -100,7 +100,7 @@ public final class MixedTrials implements Generator {
   public @Nullable Job next(Turn turn) {
     Trial trial =
         partial.stream()
-            .filter(turn.omission()::allows)
+            .filter(cut -> turn.omission().allows(cut) && !unproven.isFutile(cut))
             .findFirst()
             .orElseGet(() -> learned.getAsBoolean() ? mix(turn) : Trial.of(""));
     return trial.faults().isEmpty() ? null : new Job(Purpose.MIX, trial);

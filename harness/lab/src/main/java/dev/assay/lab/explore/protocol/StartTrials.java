@@ -10,6 +10,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,8 @@ public final class StartTrials implements Generator {
   /** A moment is up to this long after the previous step, and most are much earlier. */
   private static final long LATEST_MILLIS = 2_000;
 
+  private static final long MAX_TALK_MILLIS = 16_000;
+
   private static final List<FaultKind> WAYS =
       List.of(
           FaultKind.KILL,
@@ -39,10 +42,16 @@ public final class StartTrials implements Generator {
 
   private final Target target;
   private final Seed seed;
+  private final UnprovenFaults unproven;
   private int started;
+
+  /** A cut is proven only once the nodes have talked, for which they get at least this long. */
+  private long talkMillis = LATEST_MILLIS;
+
   private int failures;
 
-  public StartTrials(Target target, Shard shard) {
+  public StartTrials(Target target, Shard shard, UnprovenFaults unproven) {
+    this.unproven = unproven;
     this.target = target;
     this.seed = new Seed(target.place().seed()).fork(shard.index()).fork(Purpose.START.name());
   }
@@ -52,10 +61,11 @@ public final class StartTrials implements Generator {
     Target allowed = turn.omission().from(target);
     List<FaultKind> ways =
         WAYS.stream()
-            .filter(allowed::can)
+            .filter(kind -> allowed.can(kind) && !unproven.isFutile(kind.word()))
             .filter(kind -> target.keepsData() || !kind.has(FaultKind.Trait.RESTARTS))
             .toList();
-    if (ways.isEmpty() || target.minority() == 0 || failures >= MOST_FAILURES) {
+    List<FaultKind> stops = ways.stream().filter(kind -> !kind.cutsPeers()).toList();
+    if (stops.isEmpty() || target.minority() == 0 || failures >= MOST_FAILURES) {
       return null;
     }
     RandomGenerator random = seed.fork(started).random();
@@ -63,14 +73,20 @@ public final class StartTrials implements Generator {
     // The first fault strikes as the nodes start. The others fall into what follows its end: the
     // forming of the cluster, or the first contact of a node that is late.
     String late = nodes.get(random.nextInt(nodes.size()));
-    FaultKind held = allowed.can(FaultKind.PAUSE) ? FaultKind.PAUSE : ways.getFirst();
+    FaultKind held = allowed.can(FaultKind.PAUSE) ? FaultKind.PAUSE : stops.getFirst();
     Trial trial = strike(Trial.of(allowed.basicWorkload()).duringStart(), held, late);
-    trial = trial.work(random.nextBoolean() ? LATEST_MILLIS : moment(random)).end();
+    long heldMillis = random.nextBoolean() ? talkMillis : moment(random);
+    trial = trial.work(heldMillis).end();
     nodes = Stream.concat(nodes.stream(), Stream.of(late, nodes.getFirst())).toList();
     for (int left = 1 + random.nextInt(2); left > 0; left--) {
       FaultKind way = ways.get(random.nextInt(ways.size()));
       String node = nodes.get(random.nextInt(nodes.size()));
-      trial = strike(trial.work(moment(random)), way, node).work(moment(random)).end();
+      trial = trial.work(moment(random));
+      // A node that was held from its start has not talked yet either.
+      long silence =
+          node.equals(late) ? Math.max(talkMillis, heldMillis + talkMillis / 10) : talkMillis;
+      way = way.cutsPeers() && trial.workMillis() < silence ? stops.getFirst() : way;
+      trial = strike(trial, way, node).work(moment(random)).end();
     }
     return new Job(Purpose.START, trial.work(LATEST_MILLIS));
   }
@@ -94,6 +110,9 @@ public final class StartTrials implements Generator {
   public void ended(Outcome outcome) {
     if (outcome.job().purpose() == Purpose.START) {
       failures = outcome.proven() || outcome.status() == Status.INVALID ? 0 : failures + 1;
+      boolean tooEarly =
+          outcome.feedback().activity().unproven().containsKey(FaultKind.PARTITION_ONE.word());
+      talkMillis = tooEarly ? Math.min(2 * talkMillis, MAX_TALK_MILLIS) : talkMillis;
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.assay.lab.explore.trial;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Variety;
@@ -430,8 +431,11 @@ public record Target(
     RunSpec spec =
         sized(trial).withWorkload(trial.workload()).withRate((double) rate(trial)).withSeed(seed);
     try {
-      return FaultSchedule.parse("a generated schedule", schedule(trial))
-          .on(spec, Descriptions.nodeGroups(spec));
+      ScriptedRun run =
+          FaultSchedule.parse("a generated schedule", schedule(trial))
+              .on(spec, Descriptions.nodeGroups(spec));
+      FaultPolicy chosen = run.spec().faultPolicy().optionalIf(true);
+      return new ScriptedRun(run.spec().withFaultPolicy(chosen), run.plan());
     } catch (UsageException malformed) {
       // The user has not written it.
       throw new IllegalStateException(malformed.getMessage(), malformed);

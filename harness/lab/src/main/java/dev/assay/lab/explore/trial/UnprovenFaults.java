@@ -1,5 +1,6 @@
 package dev.assay.lab.explore.trial;
 
+import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SuiteTable.Status;
@@ -23,6 +24,9 @@ public final class UnprovenFaults {
   private final Set<Use> proven = new HashSet<>();
   private boolean clocksPreventStart;
 
+  /** Whether the nodes of a running cluster have not used the links between them. */
+  private boolean linksUnused;
+
   private record Use(String kind, boolean inStretch) {}
 
   public void ended(Outcome outcome) {
@@ -37,6 +41,24 @@ public final class UnprovenFaults {
     }
     activity.proven().keySet().forEach(kind -> proven.add(new Use(kind, inStretch)));
     clocksPreventStart |= failedByClocks(outcome);
+    linksUnused |=
+        !job.trial().plan().runsDuringStart()
+            && outcome.reason().contains(MissedTraffic.BETWEEN_NODES)
+            && proven.stream().noneMatch(use -> isBetweenNodes(use.kind));
+  }
+
+  private static boolean isBetweenNodes(String kind) {
+    FaultKind known = FaultKind.named(kind);
+    return known.track() == FaultKind.Track.NETWORK && known.leastNodes() > 1;
+  }
+
+  /** Whether a trial has a fault that cannot take effect on this server, whenever it comes. */
+  public boolean isFutile(Trial trial) {
+    return trial.kinds().stream().anyMatch(this::isFutile);
+  }
+
+  public boolean isFutile(String kind) {
+    return (clocksPreventStart && isOfClock(kind)) || (linksUnused && isBetweenNodes(kind));
   }
 
   /** Some servers do not start with the library that fakes their clock. */
@@ -58,7 +80,7 @@ public final class UnprovenFaults {
 
   /** A kind that the stretches have given up gets only one other trial. */
   private boolean isGivenUp(String kind, boolean inStretch) {
-    if (clocksPreventStart && isOfClock(kind)) {
+    if (isFutile(kind)) {
       return true;
     }
     int most = inStretch ? MOST_STRETCH_MISSES : isGivenUp(kind, true) ? 1 : MOST_OTHER_MISSES;
