@@ -1,5 +1,6 @@
 package dev.assay.engine;
 
+import dev.assay.checker.exercise.LeftOutFaults;
 import dev.assay.checker.Limits;
 import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
@@ -55,14 +56,13 @@ public final class Run {
       TestDefinition asked, Path out, RunListener listener, boolean reports, boolean records)
       throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
-
     Backend hosting = asked.hosting();
     requireSupported(asked, hosting, listener);
     String version = UsageException.unlessGiven(() -> hosting.version(asked));
     TestDefinition test = hosting.prepare(asked, out, listener);
     Stopwatch clock = clock(test.state());
     RunDescription run = describe(test, version, clock);
-    boolean seeded = isSeeded(test);
+    boolean drawn = isSeeded(test);
     RunFiles files = folder(out, run, clock, reports);
     try (var _ = new DescriptionFiles(test, files, listener)) {
       RunSpecJson.write(files.run(), run);
@@ -75,6 +75,7 @@ public final class Run {
       Judgement judgement = explained(test, run, history);
       sequel.explain(RunResult.evidence(judgement));
       var pace = StretchPace.of(history);
+      boolean seeded = drawn && !omitsNamedKind(test, judgement);
       RunResult checked =
           new RunResult(run, hosting, seeded, test.rerun(), files, judgement, watch.millis(), pace);
       if (reports) {
@@ -113,6 +114,11 @@ public final class Run {
         && spec.variety().equals(Variety.USUAL)
         && !gainsStretches
         && test.faults().plan().equals(test.hosting().plan(spec, test.nodeGroups()));
+  }
+
+  /** No option makes a kind optional, so only a replay gives such a run its verdict again. */
+  private static boolean omitsNamedKind(TestDefinition test, Judgement judgement) {
+    return test.spec().faultPolicy().optional() && !LeftOutFaults.in(judgement.guarantees()).isEmpty();
   }
 
   /** Checks a history with its workload's checkers. */
