@@ -30,10 +30,28 @@ class Store:
         self.revision = self.oldest = 1
         self.states: dict[int, State] = {1: {}}
         self.events: dict[int, list[Item]] = {1: []}
-        self.log = open(path, "a+b", buffering=0)
+        self.log = open(path, "a+b")
         self.log.seek(0)
-        for line in self.log.read().splitlines():
-            self.apply(json.loads(line))
+        intact = 0
+        for line in self.log.read().split(b"\n")[:-1]:
+            try:
+                self.apply(json.loads(line.decode()))
+            except ValueError:
+                break  # A crash has torn the last record, which was never acknowledged.
+            intact += len(line) + 1
+        self.log.truncate(intact)
+        os.fsync(self.log.fileno())
+        os.fsync(os.open(DATA, os.O_RDONLY))
+
+    def append(self, events: list[Item]) -> None:
+        """After a disk error, the end of the log is unknown until a restart."""
+        try:
+            self.log.write(json.dumps(events).encode() + b"\n")
+            self.log.flush()
+            os.fsync(self.log.fileno())
+        except OSError as error:
+            print("cannot write the log:", error, flush=True)
+            os._exit(1)
 
     def apply(self, events: list[Item]) -> None:
         state = self.states[self.revision] | {event[0]: event for event in events}
@@ -67,7 +85,7 @@ class Store:
                 then = self.states.get(at, state)
                 results.append([item for k, item in sorted(then.items()) if k.startswith(key)])
         if events and (not refused or MISTAKE == "failed-writes"):
-            self.log.write(json.dumps(events).encode() + b"\n")
+            self.append(events)
             self.apply(events)
         return None if refused else results
 

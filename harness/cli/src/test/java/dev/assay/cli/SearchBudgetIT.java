@@ -3,6 +3,7 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.checker.exercise.LeftOutFaults;
 import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
@@ -40,8 +41,9 @@ final class SearchBudgetIT {
 
   @TempDir private Path folder;
 
-  /** Runs the stretches as a trial whose time is up from its start. */
-  private Run.Checked endedEarly(String cluster) throws IOException, InterruptedException {
+  /** Runs a schedule as a trial whose time is up from its start. */
+  private Run.Checked trial(String cluster, String schedule)
+      throws IOException, InterruptedException {
     String lack = Backends.named(cluster).unavailable();
     assumeTrue(lack.isEmpty() && Program.isThere("python3"), "it needs python3. " + lack);
     RunRequest request = new RunRequest();
@@ -49,7 +51,7 @@ final class SearchBudgetIT {
     request.cluster = cluster;
     request.seed = 1L;
     RunSpec spec = request.place().withWorkload("register").withRate(50.0);
-    ScriptedRun run = FaultSchedule.parse("", STRETCHES).on(spec, Descriptions.nodeGroups(spec));
+    ScriptedRun run = FaultSchedule.parse("", schedule).on(spec, Descriptions.nodeGroups(spec));
     RunSpec ofSearch = run.spec().withFaultPolicy(run.spec().faultPolicy().optionalIf(true));
     RunListener late =
         new RunListener() {
@@ -61,8 +63,11 @@ final class SearchBudgetIT {
             end.run();
           }
         };
-    Run.Checked checked =
-        Run.trial(TestSetup.define(new ScriptedRun(ofSearch, run.plan())), folder, late, false);
+    return Run.trial(TestSetup.define(new ScriptedRun(ofSearch, run.plan())), folder, late, false);
+  }
+
+  private Run.Checked endedEarly(String cluster) throws IOException, InterruptedException {
+    Run.Checked checked = trial(cluster, STRETCHES);
     Judgement judgement = checked.result().judgement();
     assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
     assertThat(judgement.kindsProven()).containsExactly("partition-one");
@@ -78,6 +83,15 @@ final class SearchBudgetIT {
     AssayProcess replay = AssayProcess.run(folder, "run", "--replay", run.toString());
     assertThat(replay.err() + replay.out()).contains("equal to the replayed run's", "2 stretches");
     assertThat(replay.exitCode()).isZero();
+  }
+
+  @Test
+  @Tag("slow")
+  void aPowerLossOfANodeThatHasExitedDoesNotCostATrialItsVerdict() throws Exception {
+    String schedule = "disk-error 200 900 roles=f1 at=write:state*\npower-loss 800 10 roles=f1\n";
+    Judgement judgement = trial("virtual", schedule).result().judgement();
+    assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
+    assertThat(LeftOutFaults.in(judgement.guarantees())).containsOnlyKeys("power-loss");
   }
 
   @Test

@@ -1,7 +1,7 @@
 package dev.assay.engine;
 
-import dev.assay.checker.exercise.LeftOutFaults;
 import dev.assay.checker.Limits;
+import dev.assay.checker.exercise.LeftOutFaults;
 import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
@@ -118,7 +118,8 @@ public final class Run {
 
   /** No option makes a kind optional, so only a replay gives such a run its verdict again. */
   private static boolean omitsNamedKind(TestDefinition test, Judgement judgement) {
-    return test.spec().faultPolicy().optional() && !LeftOutFaults.in(judgement.guarantees()).isEmpty();
+    return test.spec().faultPolicy().optional()
+        && !LeftOutFaults.in(judgement.guarantees()).isEmpty();
   }
 
   /** Checks a history with its workload's checkers. */

@@ -3,6 +3,7 @@ package dev.assay.cluster.disk;
 import static dev.assay.cluster.fault.EvidenceText.millis;
 
 import dev.assay.checker.fault.Parameters;
+import dev.assay.checker.history.Events;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.disk.DiskTroubles.Call;
 import dev.assay.cluster.fault.Excuses;
@@ -329,7 +330,12 @@ public final class NodeDisks implements AutoCloseable {
         blockSyncs(action);
         return Evidence.unproven("the syncs are blocked, but the power is still on");
       }
+      boolean allDown = processes.down(action).equals(action.nodes());
       Evidence killed = cutPower(action, sudden || blocked != null);
+      if (allDown && !killed.proven()) {
+        // The nodes have exited by themselves, as they may after a disk error.
+        killed = killed.with(Events.INAPPLICABLE, Events.INAPPLICABLE_ALWAYS);
+      }
       boolean all = sudden || Boolean.TRUE.equals(action.parameters().get(FaultAction.LOSE_ALL));
       RandomGenerator random = new SplittableRandom(action.id());
       List<String> seen = new ArrayList<>();
