@@ -86,6 +86,19 @@ record Call(
     return succeeded ? then : otherwise;
   }
 
+  /** The keys that a branch puts or deletes, in the order of its steps. */
+  List<String> writtenKeys(boolean succeeded) {
+    List<String> keys = new ArrayList<>();
+    for (Step step : branch(succeeded)) {
+      switch (step) {
+        case Put put -> keys.add(put.key());
+        case Delete delete -> keys.add(delete.key());
+        case Range _ -> {}
+      }
+    }
+    return keys;
+  }
+
   /** The line with the result. This method and those below need an acknowledged operation. */
   Entry answer() {
     return Values.completion(operation);

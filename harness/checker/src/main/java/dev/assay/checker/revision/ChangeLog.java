@@ -222,6 +222,13 @@ final class ChangeLog {
         .toList();
   }
 
+  /** Whether the write with their revision has the step of one change before that of the other. */
+  boolean precedes(Change one, Change other) {
+    Placement write = owners.get(one.revision());
+    List<String> keys = write == null ? List.of() : write.call.writtenKeys(write.branch);
+    return keys.contains(one.key()) && keys.indexOf(one.key()) < keys.indexOf(other.key());
+  }
+
   @Nullable Placement placement(Call call) {
     return placed.get(call.operation());
   }

@@ -16,8 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class WatchRules {
   private static final String EARLY_EVENT = "event-before-start";
   private static final String OTHER_KEY = "other-key";
+  private static final String LATE_EVENT = "event-after-end";
+  private static final String RACING_EVENT = "event-during-creation";
   private static final String REPEATED = "repeated-event";
   private static final String REORDERED = "reordered-event";
+  private static final String REORDERED_STEP = "reordered-step";
   private static final String GAP = "gap";
   private static final String PARTIAL = "partial-revision";
   private static final String SPLIT = "split-revision";
@@ -27,8 +30,9 @@ final class WatchRules {
   private static final String UNKEPT = "notice-without-event";
   private static final String EARLY_NOTICE = "notice-before-start";
 
-  private final Tally range = new Tally("watch-range", EARLY_EVENT, OTHER_KEY);
-  private final Tally order = new Tally("watch-ordered", REPEATED, REORDERED);
+  private final Tally range =
+      new Tally("watch-range", EARLY_EVENT, OTHER_KEY, LATE_EVENT, RACING_EVENT);
+  private final Tally order = new Tally("watch-ordered", REPEATED, REORDERED, REORDERED_STEP);
   private final Tally gapless = new Tally("watch-gapless", GAP);
   private final Tally atomic = new Tally("watch-atomic", PARTIAL, SPLIT);
   private final Tally resumable = new Tally("watch-resumable", MISSED_START, REFUSED_START);
@@ -55,36 +59,57 @@ final class WatchRules {
     watches++;
     events += watch.events.size();
     notices += watch.notices.size();
-    fromPast += watch.created != null && watch.start <= watch.created.revision() ? 1 : 0;
+    long created = watch.created == null ? 0 : watch.created.revision();
+    fromPast += watch.start > 0 && watch.start <= created ? 1 : 0;
     Map<Place, Integer> arrived = new HashMap<>();
     NavigableMap<Long, Change> firstOfRevision = new TreeMap<>();
     Watch.Event highest = null;
     for (int at = 0; at < watch.events.size(); at++) {
       Watch.Event event = watch.events.get(at);
       Integer earlier = arrived.putIfAbsent(Place.of(event.change()), at);
-      if (isWanted(watch, event.change())) {
+      if (isWanted(watch, event)) {
         firstOfRevision.putIfAbsent(event.change().revision(), event.change());
-        if (log != null) {
-          checkOrder(watch, event, earlier == null ? null : watch.events.get(earlier), highest);
+        checkOrder(watch, event, earlier == null ? null : watch.events.get(earlier), highest);
+        if (earlier == null && at > 0) {
+          checkSteps(watch, watch.events.get(at - 1), event);
         }
         boolean higher = highest == null || event.change().revision() > highest.change().revision();
         highest = higher ? event : highest;
       }
     }
     checkStart(watch);
-    if (log != null && watch.start > 0) {
+    if (log != null && (watch.start > 0 || !firstOfRevision.isEmpty())) {
       checkComplete(watch, log, arrived, firstOfRevision);
     }
   }
 
-  private boolean isWanted(Watch watch, Change event) {
-    boolean early = event.revision() < watch.start;
-    if (early || !event.key().startsWith(watch.prefix)) {
-      String why = early ? "is older than the watch's start" : "is outside the watch's range";
-      report(range, early ? EARLY_EVENT : OTHER_KEY, watch, event, why, null);
-      return false;
+  private boolean isWanted(Watch watch, Watch.Event event) {
+    Change change = event.change();
+    boolean early = change.revision() < watch.start;
+    boolean inRange = change.key().startsWith(watch.prefix);
+    if (event.late()) {
+      report(range, LATE_EVENT, watch, change, "came after the watch had ended", null);
     }
-    return true;
+    if (early && inRange && watch.racesWith(change)) {
+      String why = "is not after the revision at which the store created the watch";
+      report(range, RACING_EVENT, watch, change, why, null);
+    } else if (early) {
+      report(range, EARLY_EVENT, watch, change, "is older than the watch's start", null);
+    } else if (!inRange) {
+      report(range, OTHER_KEY, watch, change, "is outside the watch's range", null);
+    }
+    return !early && inRange;
+  }
+
+  private void checkSteps(Watch watch, Watch.Event previous, Watch.Event event) {
+    Change change = event.change();
+    if (log != null
+        && previous.message() == event.message()
+        && previous.change().revision() == change.revision()
+        && log.precedes(change, previous.change())) {
+      String why = "came after a later step of its transaction";
+      report(order, REORDERED_STEP, watch, change, why, previous.change());
+    }
   }
 
   private void checkOrder(
@@ -118,7 +143,10 @@ final class WatchRules {
     }
   }
 
-  /** Every known change up to the last event or notice must arrive, before any notice past it. */
+  /**
+   * Every known change up to the last event or notice must arrive, before any notice past it. A
+   * watch with an unknown start owes those from its oldest event on.
+   */
   private void checkComplete(
       Watch watch, ChangeLog known, Map<Place, Integer> arrived, NavigableMap<Long, Change> got) {
     NavigableMap<Long, Watch.Notice> promised = new TreeMap<>();
@@ -129,7 +157,8 @@ final class WatchRules {
     }
     long last =
         Math.max(got.isEmpty() ? 0 : got.lastKey(), promised.isEmpty() ? 0 : promised.lastKey());
-    for (Change due : known.between(watch.prefix, watch.start, last)) {
+    long first = watch.start > 0 ? watch.start : got.firstKey();
+    for (Change due : known.between(watch.prefix, first, last)) {
       Integer at = arrived.get(Place.of(due));
       Map.Entry<Long, Change> next = got.ceilingEntry(due.revision());
       Map.Entry<Long, Watch.Notice> notice = promised.ceilingEntry(due.revision());

@@ -3,6 +3,7 @@ package dev.assay.checker.revision;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.checker.history.Values;
 import java.util.ArrayList;
@@ -10,11 +11,15 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Sorts the messages of each process's stream into their watches. */
 final class WatchStreams {
   private final List<Watch> all = new ArrayList<>();
   private final Map<Actor, WatchStream> streams = new HashMap<>();
+
+  /** By node: the highest revision in its answers so far. */
+  private final Map<String, Long> reached = new HashMap<>();
 
   private static final class WatchStream {
     private final Map<Long, Watch> watches = new HashMap<>();
@@ -37,9 +42,22 @@ final class WatchStreams {
         streams.response(line, Values.map(line));
       } else if (line.type() == EntryType.OK && line.f().equals(RevisionChecker.REPLAY)) {
         streams.replay(line, Values.map(line));
+      } else if (line.type() == EntryType.OK
+          && Events.fields(line).get("revision") instanceof Long revision) {
+        streams.reached.merge(node(line), revision, Math::max);
       }
     }
     return streams.all;
+  }
+
+  private static String node(Entry line) {
+    return Objects.toString(line.answeredBy(), Objects.toString(line.node(), ""));
+  }
+
+  private Watch watch(Entry line, Map<?, ?> fields) {
+    Watch watch = new Watch(line, fields, reached.getOrDefault(node(line), 0L));
+    all.add(watch);
+    return watch;
   }
 
   private WatchStream stream(Entry line) {
@@ -49,8 +67,7 @@ final class WatchStreams {
   private void request(Entry line, Map<?, ?> fields) {
     WatchStream stream = stream(line);
     if (fields.containsKey("watch")) {
-      Watch watch = new Watch(line, fields);
-      all.add(watch);
+      Watch watch = watch(line, fields);
       stream.watches.put(watch.id, watch);
       stream.open.put(watch, stream.requests);
     } else if (fields.containsKey("unwatch")) {
@@ -93,7 +110,8 @@ final class WatchStreams {
     long revision = Parts.number(line, message.get("progress"));
     stream.open.forEach((watch, earlier) -> {
       Watch.Notice created = watch.created;
-      if (created != null && (earlier <= stream.notices || created.revision() < revision)) {
+      boolean lower = created != null && created.revision() > 0 && created.revision() < revision;
+      if (created != null && (earlier <= stream.notices || lower)) {
         watch.receive(line, message);
       }
     });
@@ -101,8 +119,7 @@ final class WatchStreams {
   }
 
   private void replay(Entry line, Map<?, ?> fields) {
-    Watch watch = new Watch(line, fields);
-    all.add(watch);
+    Watch watch = watch(line, fields);
     for (Object message : Parts.list(line, fields.get("messages"))) {
       watch.receive(line, Parts.map(line, message));
     }

@@ -3,6 +3,7 @@ package dev.assay.checker.revision;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Nil;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class ModelRevisions {
   /** By revision: each present key's item. Revision 0 is empty. */
   private final List<SortedMap<String, List<?>>> states = new ArrayList<>(List.of(new TreeMap<>()));
+
+  /** By revision: the keys of the steps that made it, in their order. */
+  private final Map<Long, List<String>> stepKeys = new TreeMap<>();
 
   static Object field(@Nullable Object map, String name) {
     return Objects.requireNonNull(((Map<?, ?>) Objects.requireNonNull(map)).get(name), name);
@@ -32,7 +36,7 @@ final class ModelRevisions {
     states.subList((int) revision + 1, states.size()).clear();
   }
 
-  /** The events of one revision, sorted by key. */
+  /** The events of one revision, in the order of its steps. */
   List<List<?>> events(String prefix, long revision) {
     SortedMap<String, List<?>> now = states.get((int) revision);
     SortedMap<String, List<?>> events = new TreeMap<>(now);
@@ -40,7 +44,10 @@ final class ModelRevisions {
     states.get((int) revision - 1).keySet().stream()
         .filter(key -> !now.containsKey(key))
         .forEach(key -> events.put(key, List.of(key, Nil.NIL, revision)));
-    return items(events, prefix);
+    List<String> order = stepKeys.getOrDefault(revision, List.of());
+    return items(events, prefix).stream()
+        .sorted(Comparator.comparingInt(item -> order.indexOf(item.getFirst().toString())))
+        .toList();
   }
 
   private static List<List<?>> items(SortedMap<String, List<?>> state, String prefix) {
@@ -83,9 +90,13 @@ final class ModelRevisions {
   private @Nullable List<Object> run(List<?> steps, long oldest) {
     SortedMap<String, List<?>> next = new TreeMap<>(states.getLast());
     List<Object> results = new ArrayList<>();
+    List<String> written = new ArrayList<>();
     for (Object each : steps) {
       List<?> step = (List<?>) each;
       String key = step.get(1).toString();
+      if (!step.getFirst().equals("range")) {
+        written.add(key);
+      }
       if (step.getFirst().equals("put")) {
         next.put(key, List.of(key, step.getLast(), revision() + 1));
         results.add(Nil.NIL);
@@ -101,6 +112,7 @@ final class ModelRevisions {
     }
     if (!next.equals(states.getLast())) {
       states.add(next);
+      stepKeys.put(revision(), written);
     }
     return results;
   }

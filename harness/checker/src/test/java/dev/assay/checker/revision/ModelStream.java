@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A correct watch stream. Like etcd's, it may ignore a request for progress, and the answers to
- * other requests may overtake events and notices.
+ * other requests may overtake events and notices. Some creations state no revision.
  */
 final class ModelStream {
   private final ModelRevisions store;
@@ -55,7 +55,7 @@ final class ModelStream {
     if (request.get("watch") instanceof Long id) {
       long from = (Long) field(request, "from");
       open.put(id, new Position((String) field(request, "prefix"), from == 0 ? now + 1 : from));
-      answers.add(Map.of("watch", id, "created", now));
+      answers.add(Map.of("watch", id, "created", random.nextInt(10) == 0 ? 0 : now));
     } else if (request.get("unwatch") instanceof Long id) {
       if (open.remove(id) != null) {
         data.add(Map.of("watch", id, "cancelled", true));

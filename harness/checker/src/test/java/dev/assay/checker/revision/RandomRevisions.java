@@ -6,6 +6,7 @@ import dev.assay.checker.play.Recording;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -126,6 +127,7 @@ final class RandomRevisions {
         default -> {}
       }
     }
+    Collections.shuffle(steps, random);
     if (random.nextInt(3) == 0) {
       steps.add(random.nextInt(steps.size() + 1), List.of("range", any(PREFIXES), anyRevision()));
     }

@@ -200,6 +200,58 @@ class RevisionCheckerTest {
   }
 
   @Test
+  void aChangeThatRacesWithTheCreationOfAWatchFromNowHasItsOwnAnomaly() {
+    String asked = ONE + request("{'watch':1,'prefix':'','from':0}") + put("a0", 2, 6);
+    String created = asked + message("'watch':1,'created':6");
+    shows(
+        created + events("['a0',2,6]"),
+        "watch-range event-during-creation",
+        "is not after the revision at which the store created the watch");
+    shows(created + events("['a0',1,5]"), "watch-range event-before-start", "is older than");
+  }
+
+  @Test
+  void aCreationAtRevisionZeroLeavesTheStartOpenUntilTheFirstEvent() {
+    String begun = ONE + watch("", 0, 0) + put("a0", 2, 6) + put("b0", 3, 7) + put("b0", 4, 8);
+    assertThat(violations(begun + message("'watch':1,'progress':5") + events("['a0',2,6]")))
+        .isEmpty();
+    shows(begun + events("['a0',2,6],['b0',4,8]"), "watch-gapless gap", "the put of 3");
+    assertThat(violations(ONE + ASK + watch("", 5, 0) + message("'progress':5"))).isEmpty();
+  }
+
+  @Test
+  void noEventFollowsTheEndOfItsWatch() {
+    String sent = TWO + watch("", 5, 6);
+    String last = events("['a0',1,5]");
+    for (String end : List.of("'cancelled':true", "'compacted':6")) {
+      shows(
+          sent + message("'watch':1," + end) + last,
+          "watch-range event-after-end",
+          "came after the watch had ended");
+    }
+    assertThat(violations(sent + request("{'unwatch':1}") + last)).isEmpty();
+  }
+
+  @Test
+  void theEventsOfATransactionFollowItsSteps() {
+    String sent = PAIR + watch("", 5, 5);
+    assertThat(violations(sent + events("['a0',1,5],['b0',2,5]"))).isEmpty();
+    shows(
+        sent + events("['b0',2,5],['a0',1,5]"),
+        "watch-ordered reordered-step",
+        "came after a later step of its transaction");
+  }
+
+  @Test
+  void aFailedWriteDoesNotHideARepeatedEvent() {
+    String repeated = ONE + watch("", 5, 5) + events("['a0',1,5]") + events("['a0',1,5]");
+    String failed = call("fail", "put b0", "{'value':2}", "{'value':2}");
+    assertThat(violations(repeated + failed + read(0, 6, "['a0',1,5],['b0',2,6]")))
+        .map(Guarantee::anomaly)
+        .containsExactly("failed-write", "repeated-event");
+  }
+
+  @Test
   void eventsArriveOnceAndInOrder() {
     String sent = TWO + watch("", 5, 6);
     shows(

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the checker with {@link SlowRevisions} on random histories. */
 @Tag("judges")
 class RevisionDifferentialTest {
-  private static final int ANOMALIES = 19;
+  private static final int ANOMALIES = 22;
 
   /** The anomalies that the checker shows. */
   private static Set<String> anomalies(List<Entry> history) {
@@ -111,13 +111,15 @@ class RevisionDifferentialTest {
                   Values.number(line, "watch"),
                   "progress",
                   ((List<?>) events.getLast()).getLast()));
+      Entry end = line.withValue(Map.of("watch", Values.number(line, "watch"), "cancelled", true));
       return List.of(
+              List.of(first, end, second),
               List.of(first),
               List.of(second),
               List.of(first, second),
               List.of(second, first),
               List.of(first, notice, second))
-          .get(random.nextInt(5));
+          .get(random.nextInt(6));
     }
     fields.keySet().removeAll(Set.of("watch", "succeeded"));
     Object name = List.copyOf(fields.keySet()).get(random.nextInt(fields.size()));

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * The obvious checker. It gives each revision to the write that states it, or else tries every
@@ -114,32 +115,46 @@ final class SlowRevisions {
   private boolean isServed(Entry request) {
     List<Map<?, ?>> messages = messages(request);
     long from = Values.number(request, "from");
-    long start = from > 0 ? from : created(messages).orElse(last) + 1;
+    long created = created(messages).orElse(0);
+    boolean known = from > 0 || created > 0;
+    long start = from > 0 ? from : known ? created + 1 : oldestEvent(messages);
+    boolean ended = false;
     Deque<List<List<?>>> due = new ArrayDeque<>();
     LongStream.rangeClosed(start, last)
         .mapToObj(revision -> store.events((String) field(request.value(), "prefix"), revision))
         .filter(events -> !events.isEmpty())
         .forEach(due::add);
     for (Map<?, ?> message : messages) {
+      ended |= message.containsKey("cancelled") || message.containsKey("compacted");
       if (message.get("events") instanceof List<?> events) {
         for (int at = 0; at < events.size(); ) {
           List<List<?>> next = due.poll();
-          if (next == null
+          if (ended
+              || next == null
               || at + next.size() > events.size()
-              || !events.subList(at, at + next.size()).containsAll(next)) {
+              || !events.subList(at, at + next.size()).equals(next)) {
             return false;
           }
           at += next.size();
         }
       } else if (message.get("progress") instanceof Long upTo) {
-        if (upTo + 1 < start || (!due.isEmpty() && revision(due.getFirst().getFirst()) <= upTo)) {
+        if ((known && upTo + 1 < start)
+            || (!due.isEmpty() && revision(due.getFirst().getFirst()) <= upTo)) {
           return false;
         }
-      } else if (message.get("compacted") instanceof Long oldest && oldest <= start) {
+      } else if (message.get("compacted") instanceof Long oldest && known && oldest <= start) {
         return false;
       }
     }
     return true;
+  }
+
+  private static long oldestEvent(List<Map<?, ?>> messages) {
+    return messages.stream()
+        .flatMap(it -> it.get("events") instanceof List<?> events ? events.stream() : Stream.of())
+        .mapToLong(SlowRevisions::revision)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   private static OptionalLong created(List<Map<?, ?>> messages) {
@@ -169,7 +184,8 @@ final class SlowRevisions {
       } else if (!fields.containsKey("watch")) {
         OptionalLong created = created(messages);
         long upTo = Values.number(line, "progress");
-        if (open && created.isPresent() && (unanswered <= 0 || created.getAsLong() < upTo)) {
+        boolean lower = created.orElse(0) > 0 && created.getAsLong() < upTo;
+        if (open && created.isPresent() && (unanswered <= 0 || lower)) {
           messages.add(fields);
         }
         unanswered--;

@@ -184,7 +184,8 @@ record VerdictSection(PageModel model) {
     return switch (guarantee) {
       case "revisions" -> "revisions respect real time, and each read shows its revision's state";
       case "failed-writes" -> "a write that failed takes effect on no node";
-      case "watch-range" -> "a watch receives only its own keys, and nothing before its start";
+      case "watch-range" ->
+          "a watch receives only its own keys, and nothing before its start or after its end";
       case "watch-ordered" -> "a watch receives each event once, in the order of the revisions";
       case "watch-gapless" -> "a watch skips no change of its keys";
       case "watch-atomic" -> "all events of a revision arrive in one message";
