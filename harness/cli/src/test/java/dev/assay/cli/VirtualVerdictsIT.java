@@ -113,6 +113,44 @@ final class VirtualVerdictsIT {
     }
   }
 
+  /** The store loses a write in a power loss, unless its setting makes it sync. */
+  private Path findingWithSettings() throws IOException, InterruptedException {
+    describe("SYNC={{set.sync}}", "");
+    Path description = folder.resolve("assay.yaml");
+    Files.writeString(
+        description, "settings: {colour: red, sync: never}\n", StandardOpenOption.APPEND);
+    String sync = "        if os.environ['SYNC'] == 'always': os.fsync(file.fileno())\n";
+    String update = "    data.update(changes)\n";
+    Path store = folder.resolve("store.py");
+    Files.writeString(store, Files.readString(store).replace(update, sync + update));
+    Files.writeString(folder.resolve("faults"), "workload=set\npower-loss 300 200 roles=n1\n");
+    assay(1, "run --file assay.yaml --cluster virtual --nodes 1 --seed 1 --schedule faults");
+    return latest();
+  }
+
+  @Test
+  void aFindingRecursWithAnIrrelevantSettingChanged() throws IOException, InterruptedException {
+    AssayProcess again = assay(1, "run --set colour=blue --replay " + findingWithSettings());
+    assertThat(again.err())
+        .startsWith("replay with the recorded faults; changed: --set colour=blue\n");
+    assertThat(again.out()).contains("faults: 1 asked, 1 proven (power-loss)");
+  }
+
+  @Test
+  @Tag("slow")
+  void aSettingThatFixesAFindingIsTestedNearIt() throws IOException, InterruptedException {
+    assertThat(assay(0, "run --set sync=always --replay " + findingWithSettings()).out())
+        .contains("unknown: The replay differs", "has changed: --set sync=always")
+        .containsPattern("valid: No violation in \\d+ runs near the finding");
+  }
+
+  @Test
+  void aChangedReplayOfAValidRunClaimsNoFix() throws IOException, InterruptedException {
+    describe("", "");
+    assay(0, RUN);
+    assertThat(assay(0, "run --rate 20 --replay " + latest()).out()).contains("shows no fix");
+  }
+
   @Test
   @Tag("slow")
   void theClockStartsSoonAfterNowAndThePrintedCommandKeepsThat()

@@ -108,8 +108,9 @@ public interface Backend {
     return false;
   }
 
-  /** This backend, for the repetition of an earlier run with the same settings. */
-  default Backend replaying(RunDescription run, RunFiles files) throws IOException {
+  /** This backend, for a run that is compared with an earlier one, despite these changes. */
+  default Backend replaying(RunDescription run, RunFiles files, List<String> changes)
+      throws IOException {
     return this;
   }
 

@@ -101,6 +101,20 @@ public final class ProgramChecksums {
     return changed;
   }
 
+  /** Whether there is a checksum for this file's name. */
+  public boolean has(Path file) {
+    return byName.containsKey("" + file.getFileName());
+  }
+
+  /** Whether {@code copy}, under any name, has the content that {@code file} had. */
+  public boolean matches(Path file, Path copy) throws IOException {
+    ProgramChecksums now = new ProgramChecksums();
+    now.add(copy);
+    Set<String> sums = now.sha256OfAll("" + copy.getFileName());
+    now.byName.values().forEach(sums::addAll);
+    return byName.getOrDefault("" + file.getFileName(), Set.of()).stream().anyMatch(sums::contains);
+  }
+
   private Set<String> sha256OfAll(String name) throws IOException {
     Set<String> sums = new TreeSet<>();
     for (Path file : files.stream().filter(it -> it.endsWith(name)).toList()) {

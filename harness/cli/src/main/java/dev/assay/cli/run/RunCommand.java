@@ -1,6 +1,5 @@
 package dev.assay.cli.run;
 
-import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
@@ -10,10 +9,13 @@ import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.FaultSchedule;
+import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
+import dev.assay.engine.define.Replay;
 import dev.assay.engine.define.RunRequest;
+import dev.assay.engine.define.RunRequest.Resolved;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.shrink.ArchivedFinding;
 import dev.assay.lab.suite.Waivers;
@@ -81,22 +83,15 @@ public final class RunCommand extends Subcommand.WithNodeData {
   @Option(names = "--waivers")
   private @Nullable Path waiverFile;
 
-  private boolean differs;
-  private boolean wasWaived;
+  private @Nullable ArchivedFinding archive;
 
   @Override
   public Integer call() throws Exception {
-    if (replay == null || !ArchivedFinding.isArchive(replay)) {
-      return run();
+    if (replay != null && ArchivedFinding.isArchive(replay)) {
+      archive = ArchivedFinding.unpack(replay, target.own().file(), out);
+      replay = archive.files().folder();
     }
-    ArchivedFinding finding = ArchivedFinding.unpack(replay, target.own().file(), out);
-    var archive = new ArchiveReplay(finding, new TerminalListener(dataLimit()));
-    archive.announce();
-    replay = finding.files().folder();
-    int code = run();
-    return code == ExitCode.INVALID || stopAt != null || wasWaived
-        ? code
-        : archive.searchNearby(differs, out, json, text());
+    return run();
   }
 
   private TestDefinition stopping(TestDefinition test) {
@@ -112,29 +107,53 @@ public final class RunCommand extends Subcommand.WithNodeData {
 
   private int run() throws IOException, InterruptedException {
     List<Integer> codes = new ArrayList<>();
-    List<TestDefinition> all = tests().stream().map(this::stopping).toList();
-    all.forEach(this::requireStoppable);
+    List<Resolved> all =
+        resolved().stream().map(it -> new Resolved(stopping(it.test()), it.replay())).toList();
+    all.forEach(each -> requireStoppable(each.test()));
     Waivers waivers =
         waiverFile == null
             ? Waivers.NONE
             : Waivers.read(
-                waiverFile, WorkloadCatalog.of(all.getFirst().spec().own().plugin()).names());
-    waivers.expiredNotes(waiverFile).forEach(System.err::println);
-    for (TestDefinition test : all) {
-      RunResult checked = test.run(out, new TerminalListener(dataLimit(), keep, stopEarly));
+                waiverFile,
+                WorkloadCatalog.of(all.getFirst().test().spec().own().plugin()).names());
+    for (Resolved each : all) {
+      RunListener listener = new TerminalListener(dataLimit(), keep, stopEarly);
+      announce(each.replay(), listener);
+      if (codes.isEmpty()) {
+        waivers.expiredNotes(waiverFile).forEach(System.err::println);
+      }
+      RunResult checked = each.test().run(out, listener);
       refreshIndex(out);
       VerdictText.print(checked, json);
       new GitHubActions(System.getenv()).summarize(Files.readString(checked.files().summary()));
-      codes.add(
-          ExitCode.of(waived(checked, waivers) ? Verdict.VALID : checked.judgement().verdict()));
-      differs |=
-          checked.judgement().guarantees().stream()
-              .anyMatch(it -> it.name().equals(Events.REPEATS));
+      codes.add(waived(checked, waivers) ? ExitCode.VALID : exitCode(each, checked));
       if (checked.healFailed()) {
         break;
       }
     }
     return ExitCode.gravest(codes);
+  }
+
+  private void announce(@Nullable Replay repeated, RunListener listener) {
+    if (repeated != null && !repeated.heading().isEmpty()) {
+      listener.notice(repeated.heading());
+    }
+    if (archive != null) {
+      listener.notice(archive.notice());
+    }
+  }
+
+  private int exitCode(Resolved run, RunResult checked) throws IOException, InterruptedException {
+    Replay repeated = run.replay();
+    Verdict verdict = checked.judgement().verdict();
+    if (repeated == null
+        || !repeated.keepsFaults()
+        || verdict == Verdict.INVALID
+        || stopAt != null) {
+      return ExitCode.of(verdict);
+    }
+    return new FixCheck(repeated, run.test(), checked, archive, new TerminalListener(dataLimit()))
+        .conclude(out, json, text());
   }
 
   /** Prints the waivers that cover a run, or else those that its failed assertions would need. */
@@ -148,7 +167,6 @@ public final class RunCommand extends Subcommand.WithNodeData {
     waivers
         .linesFor(checked.spec(), checked.judgement())
         .forEach(line -> text().println("  waive:  " + line));
-    wasWaived |= !covering.isEmpty();
     return !covering.isEmpty() && !checked.healFailed();
   }
 
@@ -170,6 +188,10 @@ public final class RunCommand extends Subcommand.WithNodeData {
 
   /** One run per workload. Throws {@link UsageException} for an unknown name. */
   public List<TestDefinition> tests() throws IOException {
+    return resolved().stream().map(Resolved::test).toList();
+  }
+
+  private List<Resolved> resolved() throws IOException {
     if (schedule == null) {
       return requested();
     }
@@ -192,21 +214,21 @@ public final class RunCommand extends Subcommand.WithNodeData {
     rate = given(rate, file.get("rate").map(Double::valueOf));
     List<TestDefinition> tests;
     try {
-      tests = requested();
+      tests = requested().stream().map(Resolved::test).toList();
     } catch (UsageException refusal) {
       throw file.located(refusal);
     }
     UsageException.refuse(
         !tests.getFirst().hosting().supports(Backend.Feature.SCHEDULES),
         "a schedule needs real nodes, not --cluster " + tests.getFirst().hosting().name());
-    return tests.stream().map(file::in).toList();
+    return tests.stream().map(test -> new Resolved(file.in(test), null)).toList();
   }
 
   private static <T> @Nullable T given(@Nullable T option, Optional<T> inFile) {
     return option == null ? inFile.orElse(null) : option;
   }
 
-  private List<TestDefinition> requested() throws IOException {
+  private List<Resolved> requested() throws IOException {
     RunRequest request = target.request(system);
     request.settings = RingRuns.with(target.settings, ensembles);
     request.workloads = workloads;
@@ -217,6 +239,6 @@ public final class RunCommand extends Subcommand.WithNodeData {
     request.timeLimit = timeLimit;
     request.seed = seed;
     request.from = replay;
-    return request.tests();
+    return request.resolved();
   }
 }

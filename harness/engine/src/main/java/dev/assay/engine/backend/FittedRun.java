@@ -35,16 +35,11 @@ public record FittedRun(RunSpec spec, StretchDecision stretches) {
     return with(fitted.withFaults(ActionNames.added(fitted.faults(), asked.faults())), stretches);
   }
 
-  /**
-   * A run that repeats an earlier one, perhaps with other options. Without any, it keeps even
-   * stretches that were shrunk to kinds from which none could be drawn.
-   */
+  /** A new run with the fault timing of an earlier one, and its time for stretches. */
   public static FittedRun repeating(
       Backend hosting, Workload workload, RunSpec spec, RunSpec earlier) {
     List<String> kinds = earlier.faultPolicy().swarm();
-    boolean same = spec.withFaultPolicy(spec.faultPolicy().withSwarm(kinds)).equals(earlier);
-    Origin origin = same ? Origin.WRITTEN : Origin.RESERVED;
-    return with(spec, StretchDecision.of(origin, hosting, workload, spec, kinds));
+    return with(spec, StretchDecision.of(Origin.RESERVED, hosting, workload, spec, kinds));
   }
 
   private static FittedRun with(RunSpec spec, StretchDecision stretches) {

@@ -11,20 +11,26 @@ import java.util.Optional;
 
 /** The run that a replay on virtual time is compared with. */
 record ReplayedRun(
-    String hash, String emulation, byte[] trail, Optional<ProgramChecksums> programs) {
+    String hash,
+    String emulation,
+    byte[] trail,
+    Optional<ProgramChecksums> programs,
+    List<String> changes) {
   static final String PRESENT_EMULATION = Integer.toString(Fingerprint.EMULATION_VERSION);
 
   private static final int NAMED_PROGRAMS = 5;
 
   /** Empty if the run has no hash, as after an interrupt. */
-  static Optional<ReplayedRun> of(RunDescription run, RunFiles files) throws IOException {
+  static Optional<ReplayedRun> of(RunDescription run, RunFiles files, List<String> changes)
+      throws IOException {
     String hash = run.hosted().get(RunDescription.HASH);
     if (hash == null) {
       return Optional.empty();
     }
     byte[] trail = Files.exists(files.trail()) ? Files.readAllBytes(files.trail()) : new byte[0];
     return Optional.of(
-        new ReplayedRun(hash, emulation(run), trail, ProgramChecksums.read(files.checksums())));
+        new ReplayedRun(
+            hash, emulation(run), trail, ProgramChecksums.read(files.checksums()), changes));
   }
 
   static String emulation(RunDescription run) {
@@ -44,6 +50,9 @@ record ReplayedRun(
 
   /** A sentence on why a replay with these programs may differ. */
   String cause(ProgramChecksums now) throws IOException {
+    if (!changes.isEmpty()) {
+      return "This replay has changed: " + String.join(", ", changes) + ".";
+    }
     String uncontrolled =
         "something that virtual time does not control, such as a file that a program reads or the"
             + " processor's random numbers (RDRAND; docs/virtual-time.md).";

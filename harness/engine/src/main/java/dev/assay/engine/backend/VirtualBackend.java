@@ -165,9 +165,10 @@ final class VirtualBackend extends RealBackend {
   }
 
   @Override
-  public Backend replaying(RunDescription run, RunFiles files) throws IOException {
-    return ReplayedRun.of(run, files)
-        .<Backend>map(it -> new VirtualBackend(environment(run), it, Variation.of(run.hosted())))
+  public Backend replaying(RunDescription run, RunFiles files, List<String> changes)
+      throws IOException {
+    return ReplayedRun.of(run, files, changes)
+        .<Backend>map(it -> new VirtualBackend(environment(run), it, variation))
         .orElse(this);
   }
 

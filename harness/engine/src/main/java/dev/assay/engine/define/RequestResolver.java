@@ -5,11 +5,10 @@ import static dev.assay.engine.UsageException.unlessGiven;
 import static dev.assay.engine.UsageException.within;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
-import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
-import dev.assay.core.run.Secrets;
 import dev.assay.core.run.StartDate;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.SystemAdapter;
@@ -20,10 +19,12 @@ import dev.assay.engine.Sharding;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
+import dev.assay.engine.Variation;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.BorrowedBackend;
 import dev.assay.engine.backend.ComposeBackend;
 import dev.assay.engine.backend.FittedRun;
+import dev.assay.engine.define.RunRequest.Resolved;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.system.SystemExtension;
 import dev.assay.engine.system.Systems;
@@ -36,8 +37,6 @@ import dev.assay.plugin.ProtocolSystem;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.plugin.description.Description;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,58 +73,83 @@ final class RequestResolver {
     this.file = Descriptions.of(request.own);
   }
 
-  List<TestDefinition> tests() throws IOException {
-    long seed = request.seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : request.seed;
-    RunSpec base = defaults().withSeed(seed);
-    List<String> words = file.map(each -> each.defaults().faults()).orElse(List.of());
-    List<String> workloads = Descriptions.workloads(request.workloads, request.own);
-    RunDescription earlier = null;
+  List<Resolved> tests() throws IOException {
     if (request.from != null) {
-      earlier = RecordedRun.forReplay(request.from, request.own.plugin());
-      base = earlier.spec();
-      words = earlier.faultWords();
-      workloads = request.workloads;
-
-    } else if (request.bug != null) {
-      base = exposing(request.bug, seed);
-      words = base.faults();
+      return replays(ReplayComparison.of(request, request.from));
     }
-    List<String> listed = or(request.faults, words);
-    boolean byDefault = request.faults.isEmpty() && request.from == null && request.bug == null;
-    Optional<CrashState> state = Optional.ofNullable(request.from).flatMap(CrashState::in);
-    List<TestDefinition> all = new ArrayList<>();
+    long seed = request.seed == null ? new SecureRandom().nextInt(Integer.MAX_VALUE) : request.seed;
+    RunSpec base = request.bug == null ? defaults().withSeed(seed) : exposing(request.bug, seed);
+    List<String> words =
+        request.bug == null
+            ? file.map(each -> each.defaults().faults()).orElse(List.of())
+            : base.faults();
+    List<String> workloads = Descriptions.workloads(request.workloads, request.own);
+    List<Resolved> all = new ArrayList<>();
     for (String workload : or(workloads, List.of(base.workload()))) {
-      Placed placed = placed(base);
-      TestSetup setup = placed.setup();
-      List<String> named = byDefault ? placed.defaultFaults(listed) : listed;
-      words = Sharding.of(setup.system()).map(shards -> shards.faultWords(named)).orElse(named);
-      FittedRun fitted = completed(placed, workload, sameCluster() ? base.faults() : words);
-      RunSpec spec = fitted.spec();
-      setup.requireReady(spec);
-      TestDefinition test = test(setup, spec, words, earlier);
-      String dropped = base.variety().notice(spec.cluster());
-      test = test.withNotice((fitted.stretches().notice() + "\n" + dropped).strip());
-      all.add(byDefault ? test.withOmissionsReported() : state.map(test::on).orElse(test));
+      all.add(new Resolved(drawn(base, placed(base), workload, words), null));
     }
     return all;
   }
 
-  private TestDefinition test(
-      TestSetup setup, RunSpec spec, List<String> words, @Nullable RunDescription earlier)
+  /** A run whose faults are drawn from its seed; the {@code usual} ones unless others are given. */
+  private TestDefinition drawn(RunSpec base, Placed placed, String workload, List<String> usual)
       throws IOException {
-    Path from = request.from;
-    if (from == null || earlier == null || !spec.equals(masked(earlier.spec()))) {
-      return setup.test(spec, words, null);
-    }
-    RunFiles files = new RunFiles(Files.isDirectory(from) ? from : from.resolveSibling(""));
-    Backend hosting = setup.hosting().replaying(earlier, files);
-    return new TestSetup(setup.system(), hosting, setup.workloads(), setup.rerun())
-        .test(spec, words, hosting.drawsAgain(earlier) ? null : earlier.plan());
+    boolean byDefault = request.faults.isEmpty() && request.from == null && request.bug == null;
+    TestSetup setup = placed.setup();
+    List<String> listed = or(request.faults, usual);
+    List<String> named = byDefault ? placed.defaultFaults(listed) : listed;
+    List<String> words =
+        Sharding.of(setup.system()).map(shards -> shards.faultWords(named)).orElse(named);
+    FittedRun fitted = completed(placed, workload, sameCluster() ? base.faults() : words);
+    RunSpec spec = fitted.spec();
+    setup.requireReady(spec);
+    String dropped = base.variety().notice(spec.cluster());
+    TestDefinition test =
+        setup
+            .test(spec, words, null)
+            .withNotice((fitted.stretches().notice() + "\n" + dropped).strip());
+    return byDefault ? test.withOmissionsReported() : test;
   }
 
-  /** An earlier version may have stored a setting that is a secret today. */
-  private static RunSpec masked(RunSpec stored) {
-    return stored.withSettings(Secrets.shown(stored.settings()));
+  private List<Resolved> replays(ReplayComparison comparison) throws IOException {
+    RunDescription earlier = comparison.earlier();
+    RunSpec base = earlier.spec();
+    Optional<CrashState> state = CrashState.in(comparison.files().folder());
+    List<Resolved> all = new ArrayList<>();
+    for (String workload : or(request.workloads, List.of(base.workload()))) {
+      Placed placed = placed(base);
+      RunSpec asked = withLoad(placed, workload, placed.spec().cluster().equals(base.cluster()));
+      Replay replay = comparison.with(asked, placed.setup());
+      // A crash state refuses other faults, which only a drawn run would have.
+      TestDefinition test =
+          replay.keepsFaults() && (state.isEmpty() || request.faults.isEmpty())
+              ? repeated(earlier, replay, asked, placed.setup())
+              : drawn(base, placed, workload, earlier.faultWords());
+      all.add(new Resolved(state.map(test::on).orElse(test), replay));
+    }
+    return all;
+  }
+
+  /** A run with the faults and the conditions of an earlier one. */
+  private static TestDefinition repeated(
+      RunDescription earlier, Replay replay, RunSpec spec, TestSetup setup) throws IOException {
+    setup.requireReady(spec);
+    boolean changed = !replay.changes().isEmpty();
+    // A changed run may take another course. Only if that could hide a violation is it unknown.
+    Backend hosting =
+        changed && replay.verdict() == Verdict.VALID
+            ? setup.hosting().resembling(earlier)
+            : setup.hosting().replaying(earlier, replay.earlier(), replay.changes());
+    boolean draws = !changed && hosting.drawsAgain(earlier);
+    TestDefinition test =
+        new TestSetup(setup.system(), hosting, setup.workloads(), setup.rerun())
+            .test(spec, earlier.faultWords(), draws ? null : earlier.plan());
+    Variation variation =
+        spec.cluster().equals(StartDate.CLUSTER) ? Variation.of(earlier.hosted()) : Variation.NONE;
+    // Under another load, the names of the chosen operations stand for other ones.
+    boolean sameLoad =
+        spec.concurrency() == earlier.spec().concurrency() && spec.rate() == earlier.spec().rate();
+    return test.with(sameLoad ? variation : variation.sending(null));
   }
 
   RunSpec place() throws IOException {
@@ -243,24 +267,31 @@ final class RequestResolver {
     return setup;
   }
 
+  /** Adds the workload, the clients and the seed. A new hosting may limit the usual rate. */
+  private RunSpec withLoad(Placed placed, String workload, boolean sameHosting) {
+    RunSpec base = placed.spec();
+    int clients = requireNonNullElse(request.concurrency, base.concurrency());
+    double usual = sameHosting ? base.rate() : placed.setup().hosting().rate(base.rate());
+    double rate = requireNonNullElse(request.rate, usual);
+    refuse(!(rate >= 0 && rate <= 1e6), "--rate must be between 0 and 1000000, not " + rate);
+    Duration limit = request.timeLimit;
+    long millis = limit == null ? base.timeLimitMillis() : limit.toMillis();
+    return base.withWorkload(placed.setup().workloads().named(workload).name())
+        .withClients(within("--concurrency", clients, 1, MOST_CLIENTS), rate, millis)
+        .withSeed(requireNonNullElse(request.seed, base.seed()));
+  }
+
   /** Adds the workload, the clients and the faults. */
   private FittedRun completed(Placed placed, String name, List<String> words) {
     RunSpec base = placed.spec();
     FaultKinds.Means means = placed.setup().means(base);
     List<String> exact = sameCluster() ? means.naming(words) : words;
-    int clients = requireNonNullElse(request.concurrency, base.concurrency());
     Backend hosting = placed.setup().hosting();
-    double rate =
-        requireNonNullElse(request.rate, sameCluster() ? base.rate() : hosting.rate(base.rate()));
-    refuse(!(rate >= 0 && rate <= 1e6), "--rate must be between 0 and 1000000, not " + rate);
     Duration limit = request.timeLimit;
-    long millis = limit == null ? base.timeLimitMillis() : limit.toMillis();
     Workload workload = placed.setup().workloads().named(name);
     RunSpec spec =
-        base.withWorkload(workload.name())
-            .withFaults(unlessGiven(() -> FaultKinds.expand(exact, base.nodes(), means)))
-            .withClients(within("--concurrency", clients, 1, MOST_CLIENTS), rate, millis)
-            .withSeed(requireNonNullElse(request.seed, base.seed()));
+        withLoad(placed, name, sameCluster())
+            .withFaults(unlessGiven(() -> FaultKinds.expand(exact, base.nodes(), means)));
     FaultPolicy earlier = base.faultPolicy();
     boolean sameTimes = request.from != null && !request.faultTimes.paced();
     if (sameCluster() && sameTimes && limit == null) {

@@ -65,6 +65,14 @@ public final class RunRequest {
 
   /** One test per workload, ready to run here. Throws {@link UsageException} if invalid. */
   public List<TestDefinition> tests() throws IOException {
+    return resolved().stream().map(Resolved::test).toList();
+  }
+
+  /** A test, and its relation to the run of {@link #from}; that is null without such a run. */
+  public record Resolved(TestDefinition test, @Nullable Replay replay) {}
+
+  /** Like {@link #tests}. */
+  public List<Resolved> resolved() throws IOException {
     return new RequestResolver(this).tests();
   }
 

@@ -35,12 +35,12 @@ import tools.jackson.databind.json.JsonMapper;
  * A {@link FindingArchive} that is unpacked as a run of this machine.
  *
  * @param changed the programs whose checksums differ here
- * @param odds a sentence, after a space, on how often other seeds showed the violation; or empty
  */
-public record ArchivedFinding(RunFiles files, List<String> changed, String odds) {
+public record ArchivedFinding(RunFiles files, List<String> changed) {
   static final String TOP = "finding/";
 
   private static final int LARGEST_FILE = 64 << 20;
+  private static final int NAMED_PROGRAMS = 5;
 
   /** Leaves room for the description's neighbours, such as {@code ../client.py}. */
   private static final String HERE = "server/3/2/1/here";
@@ -71,8 +71,12 @@ public record ArchivedFinding(RunFiles files, List<String> changed, String odds)
       RunSpecJson.write(files.run(), local(run, file, list, packed ? List.of() : list.added()));
       List<String> changed =
           changed(list, Path.of(file).toAbsolutePath().resolveSibling(""), files);
-      return new ArchivedFinding(
-          files, changed, NoInputException.unlessRead(archive, () -> odds(zip, files)));
+      if (zip.getEntry(TOP + "moment.json") != null) {
+        Files.write(
+            files.moment(), NoInputException.unlessRead(archive, () -> bytes(zip, "moment.json")));
+        var _ = NoInputException.unlessRead(archive, () -> DecidingMoment.read(files.moment()));
+      }
+      return new ArchivedFinding(files, changed);
     }
   }
 
@@ -99,17 +103,14 @@ public record ArchivedFinding(RunFiles files, List<String> changed, String odds)
     return changed;
   }
 
-  private static String odds(ZipFile zip, RunFiles files) throws IOException {
-    if (zip.getEntry(TOP + "moment.json") != null) {
-      Files.write(files.moment(), bytes(zip, "moment.json"));
-    }
-    return DecidingMoment.read(files.moment())
-        .map(DecidingMoment::otherSeeds)
-        .filter(it -> it.runs() > 0)
-        .map(it ->
-            " With the finding's programs, %d of %d such runs had the violation."
-                .formatted(it.violating(), it.runs()))
-        .orElse("");
+  /** A line on whether this machine has the finding's programs. */
+  public String notice() {
+    int named = Math.min(NAMED_PROGRAMS, changed.size());
+    return changed.isEmpty()
+        ? "all programs have the finding's checksums"
+        : "different from the finding's programs: "
+            + String.join(", ", changed.subList(0, named))
+            + (named < changed.size() ? " and " + (changed.size() - named) + " more" : "");
   }
 
   private static ProgramList programs(ZipFile zip) throws IOException {

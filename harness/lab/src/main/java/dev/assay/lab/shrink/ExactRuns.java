@@ -26,8 +26,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Executes variants of one run on virtual time, in a scratch folder that closing deletes.
- * Thread-safe.
+ * Executes variants of one run, in a scratch folder that closing deletes. Only virtual time has
+ * variations. Thread-safe.
  */
 final class ExactRuns implements AutoCloseable {
   private final Backend hosting;
@@ -74,12 +74,14 @@ final class ExactRuns implements AutoCloseable {
    * sent. Only a run that is invalid or branches keeps its files.
    */
   Optional<Run.Checked> run(Variant variant) throws IOException, InterruptedException {
+    boolean varies = hosting.supports(Backend.Feature.NODE_EVENTS);
     Variation named =
-        variant.omits()
+        variant.omits() || !varies
             ? variant.variation()
             : variant.variation().sending(List.of(OperationChoice.ALL));
     ShrinkCandidate candidate = variant.candidate();
-    TestDefinition test = candidate.in(TestSetup.of(candidate.spec(), hosting.with(named)));
+    TestDefinition test =
+        candidate.in(TestSetup.of(candidate.spec(), varies ? hosting.with(named) : hosting));
     Path out = scratch.resolve("" + count.incrementAndGet());
     Run.Checked run;
     try {

@@ -7,13 +7,14 @@ import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.Step;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
-import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.Seed;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
+import dev.assay.engine.Variation;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.Trials;
+import dev.assay.report.cause.DecidingMoment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,10 +40,11 @@ public final class NearbySearch {
       int runs, int valid, long faults, long operations, @Nullable RunResult found) {}
 
   /** The finding with its Nth seed. */
-  private static Variant variant(ShrinkCandidate finding, int number) {
-    ShrinkCandidate own = new Variant(finding).reseeded(number).candidate();
+  private static Variant variant(Variant finding, int number) {
+    ShrinkCandidate own = finding.reseeded(number).candidate();
+    Variation all = Variation.NONE.timeUpAt(finding.variation().timeUpNanos());
     if (number < SAME_PLANS || number % 2 == 1) {
-      return new Variant(own);
+      return new Variant(own, all);
     }
     RandomGenerator random = new Seed(own.spec().seed()).fork("nearby").random();
     List<Step> steps = new ArrayList<>();
@@ -50,7 +52,8 @@ public final class NearbySearch {
       steps.add(step.when(step.conditions().stream().map(it -> moved(it, random)).toList()));
     }
     return new Variant(
-        new ShrinkCandidate(own.spec(), new Plan(steps, Plan.of(own.plan()).schedule()).stored()));
+        new ShrinkCandidate(own.spec(), new Plan(steps, Plan.of(own.plan()).schedule()).stored()),
+        all);
   }
 
   private static Condition moved(Condition condition, RandomGenerator random) {
@@ -59,18 +62,28 @@ public final class NearbySearch {
         : condition;
   }
 
+  /** A sentence on how often other seeds showed the finding's violation. */
+  public static String odds(RunFiles finding) throws IOException {
+    return DecidingMoment.read(finding.moment())
+        .map(DecidingMoment::otherSeeds)
+        .filter(it -> it.runs() > 0)
+        .map(it ->
+            "Before the change, %d of %d such runs had the violation."
+                .formatted(it.violating(), it.runs()))
+        .orElse("It is not known how often such runs had the violation before the change.");
+  }
+
   /** A run with a violation is moved to {@code out}, with its report. */
-  public static Result around(RunFiles finding, Trials trials, Path out, RunListener listener)
+  public static Result around(RunDescription run, Trials trials, Path out, RunListener listener)
       throws IOException, InterruptedException {
-    RunDescription run = RunSpecJson.read(finding.run());
-    ShrinkCandidate candidate = Variant.of(run).candidate();
+    Variant finding = Variant.of(run);
     List<RunResult> done = new ArrayList<>();
     try (ExactRuns runs = new ExactRuns(run, out, listener)) {
       Optional<Run.Checked> hit =
           trials
               .<Optional<Run.Checked>>first(
                   MOST_RUNS,
-                  at -> runs.run(variant(candidate, at.intValue())),
+                  at -> runs.run(variant(finding, at.intValue())),
                   each -> each.filter(NearbySearch::isInvalid).isPresent(),
                   each -> each.ifPresent(it -> done.add(it.result())))
               .flatMap(each -> each);

@@ -1,0 +1,92 @@
+package dev.assay.testbed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.core.run.FaultPolicy;
+import dev.assay.core.run.RunDescription;
+import dev.assay.core.run.RunSpecJson;
+import dev.assay.engine.TestDefinition;
+import dev.assay.engine.define.RunRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which options keep the faults of a replayed run, and what its first line says. */
+class ChangedReplayTest {
+  @TempDir private Path folder;
+  private RunDescription recorded;
+
+  /** No seed draws its plan, which has only the last of the drawn faults. */
+  @BeforeEach
+  void storeARun() throws IOException {
+    RunRequest request = new RunRequest();
+    request.cluster = "sim";
+    request.seed = 7L;
+    request.faults = List.of("kill");
+    request.timeLimit = Duration.ofSeconds(15);
+    TestDefinition test = request.tests().getFirst();
+    var plan = List.of(test.faults().plan().getLast().at(0, 1_234_000_000));
+    recorded = new RunDescription(test.spec(), request.faults, "", Map.of(), plan, Map.of());
+    RunSpecJson.write(folder.resolve("run.json"), recorded);
+  }
+
+  private String heading(Consumer<RunRequest> change, boolean keeps) {
+    RunRequest request = new RunRequest();
+    request.from = folder;
+    change.accept(request);
+    RunRequest.Resolved run;
+    try {
+      run = request.resolved().getFirst();
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+    assertThat(run.test().faults().fixed()).isEqualTo(keeps);
+    assertThat(run.test().faults().plan().equals(recorded.plan())).isEqualTo(keeps);
+    return Objects.requireNonNull(run.replay()).heading();
+  }
+
+  @Test
+  void settingsTheBugAndTheLoadKeepTheFaults() {
+    Map.<String, Consumer<RunRequest>>of(
+            "--set maxClientCnxns=77", it -> it.settings = Map.of("maxClientCnxns", "77"),
+            "--bug quorum-short", it -> it.bug = "quorum-short",
+            "--rate 20", it -> it.rate = 20.0,
+            "--concurrency 2", it -> it.concurrency = 2)
+        .forEach((named, change) ->
+            assertThat(heading(change, true))
+                .isEqualTo("replay with the recorded faults; changed: " + named));
+  }
+
+  @Test
+  void optionsWithTheRecordedValuesChangeNothing() {
+    Consumer<RunRequest> same =
+        it -> {
+          it.cluster = "sim";
+          it.nodes = 3;
+          it.seed = 7L;
+          it.faults = List.of("kill");
+          it.timeLimit = Duration.ofSeconds(15);
+        };
+    assertThat(heading(same, true)).isEmpty();
+  }
+
+  @Test
+  void anOptionThatTheFaultsDependOnMakesANewRun() {
+    Map.<String, Consumer<RunRequest>>of(
+            "--seed 8", it -> it.seed = 8L,
+            "--nodes 5", it -> it.nodes = 5,
+            "--workload set", it -> it.workloads = List.of("set"),
+            "--faults", it -> it.faults = List.of("pause"),
+            "--time-limit", it -> it.timeLimit = Duration.ofSeconds(16),
+            "--steady-partitions", it -> it.faultTimes = FaultPolicy.DEFAULT.steadyIf(true))
+        .forEach((named, change) ->
+            assertThat(heading(change, false)).startsWith("this is a new run").endsWith(named));
+  }
+}
