@@ -1,12 +1,14 @@
 package dev.assay.testbed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.RunRequest;
+import dev.assay.engine.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,13 +57,22 @@ class ChangedReplayTest {
   @Test
   void settingsTheBugAndTheLoadKeepTheFaults() {
     Map.<String, Consumer<RunRequest>>of(
-            "--set maxClientCnxns=77", it -> it.settings = Map.of("maxClientCnxns", "77"),
+            "--set snapshotEvery=77", it -> it.settings = Map.of("snapshotEvery", "77"),
             "--bug quorum-short", it -> it.bug = "quorum-short",
             "--rate 20", it -> it.rate = 20.0,
             "--concurrency 2", it -> it.concurrency = 2)
         .forEach((named, change) ->
             assertThat(heading(change, true))
                 .isEqualTo("replay with the recorded faults; changed: " + named));
+  }
+
+  @Test
+  void aWrongSettingIsStillAUsageError() {
+    for (String key : List.of("snapshotEvery", "snapshotEvrey")) {
+      assertThatThrownBy(() -> heading(it -> it.settings = Map.of(key, "often"), true))
+          .isInstanceOf(UsageException.class)
+          .hasMessageContaining(key);
+    }
   }
 
   @Test

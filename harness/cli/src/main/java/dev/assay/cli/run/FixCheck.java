@@ -4,6 +4,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.VerdictText;
+import dev.assay.report.text.TerminalText;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.Backend;
@@ -54,15 +55,11 @@ record FixCheck(
     return ExitCode.of(verdict);
   }
 
-  /** On real time, only an option shows that the server has changed. */
+  /** Only virtual time compares the programs. Elsewhere, only an option shows a change. */
   private boolean canSearch() {
     return test.state() == null
         && test.spec().own().endpoints().isEmpty()
-        && (isExact() || !replay.changes().isEmpty());
-  }
-
-  private boolean isExact() {
-    return test.hosting().supports(Backend.Feature.EXACT_REPLAY);
+        && (test.hosting().supports(Backend.Feature.NODE_EVENTS) || !replay.changes().isEmpty());
   }
 
   private String caveat(boolean violated) {
@@ -71,7 +68,7 @@ record FixCheck(
           + " writes them, search again.";
     }
     if (violated) {
-      return "The violation did not recur, but one replay on real time proves little: repeat it,"
+      return "The violation did not recur, but one replay proves little: repeat it,"
           + " or search again.";
     }
     return replay.changes().isEmpty()
@@ -118,7 +115,8 @@ record FixCheck(
         "the replay has no violation; searching near the finding, for up to "
             + BUDGET.toMinutes()
             + " minutes");
-    Trials trials = new Trials(isExact() ? Trials.CORES : 1, BUDGET);
+    boolean exact = test.hosting().supports(Backend.Feature.EXACT_REPLAY);
+    Trials trials = new Trials(exact ? Trials.CORES : 1, BUDGET);
     NearbySearch.Result near;
     try (Interruption _ = trials.cancelOnInterrupt()) {
       near = NearbySearch.around(finding(), trials, out, listener);
@@ -139,8 +137,9 @@ record FixCheck(
             + tried
             + " "
             + NearbySearch.odds(replay.earlier())
-            + unfixed;
-    text.printf("%n%s: %s%n", verdict, reason);
+            + unfixed
+            + (near.doubt().isEmpty() ? "" : " The first run without a verdict: " + near.doubt());
+    text.printf("%n%s: %s%n", verdict, TerminalText.line(reason));
     if (json && found == null) {
       System.out.println(
           JsonText.of(Map.of("verdict", verdict, "reason", reason, "runs", near.runs())));

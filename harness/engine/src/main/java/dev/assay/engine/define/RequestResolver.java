@@ -132,9 +132,10 @@ final class RequestResolver {
 
   /** A run with the faults and the conditions of an earlier one. */
   private static TestDefinition repeated(
-      RunDescription earlier, Replay replay, RunSpec spec, TestSetup setup) throws IOException {
-    setup.requireReady(spec);
+      RunDescription earlier, Replay replay, RunSpec asked, TestSetup setup) throws IOException {
     boolean changed = !replay.changes().isEmpty();
+    RunSpec spec = changed ? unlessGiven(() -> setup.hosting().completed(asked)) : asked;
+    setup.requireReady(spec);
     // A changed run may take another course. Only if that could hide a violation is it unknown.
     Backend hosting =
         changed && replay.verdict() == Verdict.VALID

@@ -35,9 +35,14 @@ public final class NearbySearch {
 
   private NearbySearch() {}
 
-  /** How much was tried; {@code found} is the first run with any violation, or null. */
+  /**
+   * How much was tried.
+   *
+   * @param doubt why the first run with the verdict unknown has it; empty if there is none
+   * @param found the first run with any violation, or null
+   */
   public record Result(
-      int runs, int valid, long faults, long operations, @Nullable RunResult found) {}
+      int runs, int valid, long faults, long operations, String doubt, @Nullable RunResult found) {}
 
   /** The finding with its Nth seed. */
   private static Variant variant(Variant finding, int number) {
@@ -98,6 +103,12 @@ public final class NearbySearch {
           (int) done.stream().filter(it -> it.judgement().verdict() == Verdict.VALID).count(),
           done.stream().mapToLong(it -> it.judgement().faultsProven()).sum(),
           done.stream().mapToLong(it -> it.judgement().operationsInAll().ok()).sum(),
+          done.stream()
+              .map(RunResult::judgement)
+              .filter(it -> it.verdict() == Verdict.UNKNOWN)
+              .map(it -> it.reason())
+              .findFirst()
+              .orElse(""),
           found);
     }
   }
