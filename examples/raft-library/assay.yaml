@@ -33,6 +33,7 @@ claims:
     one-leader-per: term
     monotonic-across-restarts: [term]
     same-at: {applied: digest}
+    catches-up: applied
 defaults:
   nodes: 3
   workloads: [register]

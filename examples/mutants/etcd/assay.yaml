@@ -17,6 +17,7 @@ claims:
     monotonic: [commit, applied]
     monotonic-across-restarts: [term]
     same-at: {applied: digest, last: log}  # State Machine Safety, and Log Matching
+    catches-up: applied
 defaults:
   nodes: 3
   workloads: [register]

@@ -17,5 +17,6 @@ client:
 claims:
   failover: 5s
   recovery: 20s
+  invariants: {catches-up: applied}
 defaults:
   faults: [partition, kill, pause]

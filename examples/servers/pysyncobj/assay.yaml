@@ -10,6 +10,7 @@ client:
 claims:
   failover: 15s  # a connection is dropped after 3.5 s of silence, and retried every 5 s
   recovery: 30s
+  invariants: {catches-up: commit}
 defaults:
   workloads: [register]
   faults: [partition, pause]

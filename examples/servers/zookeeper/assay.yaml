@@ -27,6 +27,7 @@ client:
 claims:
   registers: sequential  # sync is not a quorum operation, so reads may be stale (ZOOKEEPER-1675)
   failover: 20s
+  invariants: {catches-up: zxid}
 defaults:
   workloads: [register-local]
   faults: [partition, kill, pause]

@@ -144,6 +144,12 @@ final class FaultChains {
     steps.await(writes(1));
   }
 
+  /** See {@link NonVoterMoves}. */
+  void leaderWith(List<String> nonVoters) {
+    steps.heal(spare);
+    NonVoterMoves.write(steps, nonVoters, random);
+  }
+
   /** See {@link MemberMoves}. */
   private void changeMembers() {
     steps.heal(spare);

@@ -16,7 +16,13 @@ import java.util.stream.Stream;
  * FaultChains} in a shuffled order, the common ones first, so that each is tried before any is
  * repeated.
  */
-public record Stretches(List<String> kinds, int voters, Seed seed) implements Stretch.Source {
+public record Stretches(List<String> kinds, int voters, List<String> nonVoters, Seed seed)
+    implements Stretch.Source {
+  /** For a cluster in which all nodes vote. */
+  public Stretches(List<String> kinds, int voters, Seed seed) {
+    this(kinds, voters, List.of(), seed);
+  }
+
   /** Those of the allowed kinds that the chains use; none if no kind takes a node out. */
   public static List<String> usable(List<String> allowed) {
     List<FaultKind> used = new ArrayList<>();
@@ -48,7 +54,9 @@ public record Stretches(List<String> kinds, int voters, Seed seed) implements St
     } else {
       steps.actNowAndThen();
       List<Runnable> all = chains.common();
-
+      if (NonVoterMoves.arePossible(steps, nonVoters)) {
+        all.add(() -> chains.leaderWith(nonVoters));
+      }
       int common = all.size();
       all.add(() -> chains.longAbsence(number == common + 2));
       all.add(chains::randomRounds);

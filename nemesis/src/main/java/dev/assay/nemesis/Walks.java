@@ -5,6 +5,7 @@ import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
 import dev.assay.core.plan.Stretch;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -24,10 +25,16 @@ public record Walks(List<String> kinds, Server server) {
   /**
    * What earlier runs have shown of the server.
    *
+   * @param nodes the number of its voters
    * @param datagrams whether its nodes send one another datagrams
    * @param compacts whether it may take a snapshot within some hundred writes
    */
-  public record Server(int nodes, boolean datagrams, boolean compacts, Snapshots snapshots) {
+  public record Server(
+      int nodes, boolean datagrams, boolean compacts, Snapshots snapshots, List<String> nonVoters) {
+    public Server(int nodes, boolean datagrams, boolean compacts, Snapshots snapshots) {
+      this(nodes, datagrams, compacts, snapshots, List.of());
+    }
+
     public Server(int nodes, boolean datagrams, boolean compacts) {
       this(nodes, datagrams, compacts, Snapshots.UNKNOWN);
     }
@@ -95,6 +102,16 @@ public record Walks(List<String> kinds, Server server) {
       LoneNode.amidWrites(steps, exact, random);
     }
     return steps.build();
+  }
+
+  /** Cuts the leader off together with the non-voters; empty if that is not possible. */
+  public Optional<Stretch> withNonVoters(long number, RandomGenerator random) {
+    StretchBuilder steps = builder(number, random);
+    if (!NonVoterMoves.arePossible(steps, server.nonVoters)) {
+      return Optional.empty();
+    }
+    NonVoterMoves.write(steps, server.nonVoters, random);
+    return Optional.of(steps.build());
   }
 
   /** Many brief deviations, each in another write. */

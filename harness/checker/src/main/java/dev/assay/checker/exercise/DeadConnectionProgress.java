@@ -8,6 +8,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.history.Voters;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.ArrayList;
@@ -99,7 +100,7 @@ final class DeadConnectionProgress {
             .filter(it -> !it.equals(dead) && !it.isNothing() && it.asked.index() <= from.index())
             .filter(it -> !it.isOver() || it.activeBetween(from, to.time()))
             .toList();
-    List<String> voters = MajorityWindows.voters(run);
+    List<String> voters = Voters.at(history, from.time());
     List<String> rest = new ArrayList<>(voters);
     others.forEach(other -> rest.removeAll(other.nodes));
     Set<String> needed = new HashSet<>(dead.otherNodes);
@@ -107,6 +108,7 @@ final class DeadConnectionProgress {
     boolean failsOver = run.get(Events.FAILOVER) instanceof Long millis && millis > 0;
     boolean sure =
         2 * rest.size() > voters.size()
+            && !Voters.change(history, from.time(), to.time())
             && (others.isEmpty() || failsOver)
             && others.stream().allMatch(other -> onlyRemoves(other, rest, to))
             && !MajorityWindows.anyDown(history, needed, from, to.time());
@@ -153,7 +155,7 @@ final class DeadConnectionProgress {
   /** Otherwise, the node may be a follower of a system in which only the leader serves. */
   private boolean everyNodeServesAfter(Entry entry) {
     return !run.containsKey(Events.FOLLOWS_LEADER)
-        && MajorityWindows.voters(run).stream()
+        && Voters.at(history, entry.time()).stream()
             .allMatch(node -> answers.first(node, entry).isPresent());
   }
 

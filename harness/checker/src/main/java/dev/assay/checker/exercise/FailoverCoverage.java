@@ -9,6 +9,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.Voters;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class FailoverCoverage {
   private static final int MOST_LEADERS = 64;
 
+  /** Fewer voters cannot lose one. */
+  private static final int LEAST_VOTERS = 3;
+
   private final AskedNode whereabouts = new AskedNode();
   private final Map<Actor, Asked> open = new HashMap<>();
 
@@ -45,6 +49,7 @@ public final class FailoverCoverage {
   private List<String> voters = List.of();
   private List<String> targets = List.of();
   private Set<String> otherNodes = Set.of();
+  private int nodes;
   private boolean registers;
   private boolean leaderTested;
   private boolean crashed;
@@ -106,11 +111,13 @@ public final class FailoverCoverage {
   private void event(Entry entry, Map<?, ?> fields) {
     switch (entry.f()) {
       case Events.RUN -> {
-        voters = MajorityWindows.voters(fields);
+        voters = Voters.atStart(fields);
+        nodes = Events.texts(fields, "nodes").size();
         otherNodes = RecordedFault.otherNodes(fields);
         targets = Events.texts(fields, Events.FAILOVER_TEST);
         registers = AnsweredOperations.ofRegisters(fields);
       }
+      case Events.VOTERS -> voters = Voters.after(entry);
       case Events.LEADER -> {
         leaders.put(entry.time(), String.valueOf(fields.get("node")));
         if (leaders.size() > MOST_LEADERS) {
@@ -215,6 +222,9 @@ public final class FailoverCoverage {
 
   /** The nodes that must still be removed; empty once failover is tested. */
   public List<String> untested() {
+    if (voters.size() < LEAST_VOTERS && voters.size() < nodes) {
+      return List.of();
+    }
     boolean enough = leaderTested || tested.containsAll(voters);
     List<String> wanted = new ArrayList<>(targets);
     if (!enough && leaders.isEmpty()) {

@@ -66,7 +66,7 @@ public final class GapExcuses {
   }
 
   /** The same for a majority's silence. Any client, hook or running node may have caused it. */
-  Guarantee stall(Guarantee violated, long fromNanos, long deadlineNanos) {
+  public Guarantee stall(Guarantee violated, long fromNanos, long deadlineNanos) {
     return excused(violated, until(deadlineNanos, end -> end.time() <= fromNanos));
   }
 

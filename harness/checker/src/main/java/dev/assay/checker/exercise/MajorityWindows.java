@@ -6,6 +6,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.Voters;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -14,10 +15,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * majority counts again once each of its nodes has answered a client. Nothing is examined after a
  * node dies unprovoked.
  *
- * <p>Majorities consist of the main group's nodes, but each needs all nodes of the other groups,
+ * <p>Majorities consist of the main group's voters, but each needs all nodes of the other groups,
  * and its links to them.
  */
 final class MajorityWindows {
@@ -82,6 +84,13 @@ final class MajorityWindows {
   private final Set<String> otherNodes;
   private final Set<String> down = new HashSet<>();
   private final AnsweredOperations answers;
+
+  /** Whether {@link #nodes} are the voters at present. */
+  private boolean voting;
+
+  /** Whether an event has named them. A fault of any other node then leaves the leader alone. */
+  private boolean reported;
+
   private boolean working;
   private boolean late;
   private boolean acting;
@@ -94,13 +103,33 @@ final class MajorityWindows {
     this.answers = answers;
   }
 
-  /** All windows of the voters named in the {@code run} event, ordered by their end. */
+  /** All windows, ordered by their end. Each lies within the time of one set of voters. */
   static Found of(List<Entry> history, List<RecordedFault> faults, AnsweredOperations answers) {
-    List<String> nodes = voters(Events.run(history));
+    Stream<List<String>> later =
+        Events.besideOperations(history).filter(Voters::changeAt).map(Voters::after);
+    List<Found> each =
+        Stream.concat(Stream.of(Voters.atStart(Events.run(history))), later)
+            .distinct()
+            .map(voters -> of(voters, history, faults, answers))
+            .toList();
+    return new Found(
+        each.stream()
+            .flatMap(found -> found.windows.stream())
+            .sorted(Comparator.comparingLong(Window::untilNanos))
+            .toList(),
+        each.stream().mapToLong(Found::unrecoveredNanos).max().orElse(0));
+  }
+
+  private static Found of(
+      List<String> nodes,
+      List<Entry> history,
+      List<RecordedFault> faults,
+      AnsweredOperations answers) {
     if (nodes.size() > MOST_NODES || faults.isEmpty()) {
       return new Found(List.of(), 0);
     }
     MajorityWindows found = new MajorityWindows(nodes, faults.getFirst().otherNodes, answers);
+    found.voting = nodes.equals(Voters.atStart(Events.run(history)));
     List<Entry> stalls = Events.of(history, Events.STALL).toList();
     faults.stream().filter(fault -> !fault.isNothing()).forEach(fault -> found.add(fault, stalls));
     history.forEach(found::add);
@@ -109,11 +138,6 @@ final class MajorityWindows {
             .thenComparingLong(change -> change.entry().index()));
     found.look(history.getLast());
     return new Found(found.windows, found.unrecoveredNanos);
-  }
-
-  /** The voting nodes, from the fields of a {@code run} event. */
-  static List<String> voters(Map<?, ?> run) {
-    return Events.texts(run, run.containsKey(Events.VOTERS) ? Events.VOTERS : "nodes");
   }
 
   /** All minimal majorities of these nodes. */
@@ -154,6 +178,13 @@ final class MajorityWindows {
     }
     switch (entry.f()) {
       case Events.PHASE -> at(entry, () -> working = "main".equals(entry.value()));
+      case Events.VOTERS ->
+          at(
+              entry,
+              () -> {
+                voting = nodes.equals(Voters.after(entry));
+                reported = true;
+              });
       case Events.HEALED, "interrupted" -> at(entry, () -> working = false);
       case Events.STALL -> at(entry, () -> stalled = Boolean.TRUE.equals(entry.value()));
       case Events.DIED -> {
@@ -214,7 +245,13 @@ final class MajorityWindows {
     }
     majority.harmed = harmed;
     boolean heldBack = !stalled && active.stream().anyMatch(now -> now.fault.stretch() > 0);
-    if (harmed || heldBack || !working || late || acting || !isLeftAlone(majority.nodes)) {
+    if (harmed
+        || heldBack
+        || !working
+        || !voting
+        || late
+        || acting
+        || !isLeftAlone(majority.nodes)) {
       close(majority, change.nanos());
     } else if (majority.aloneNanos < 0) {
       majority.aloneNanos = change.nanos();
@@ -259,8 +296,11 @@ final class MajorityWindows {
             .filter(node -> !majority.contains(node))
             .filter(node -> active.stream().anyMatch(now -> now.keepsOut(node, majority)))
             .toList();
+    Predicate<String> mayLead = node -> !reported || nodes.contains(node);
     return active.stream().anyMatch(now -> now.stage != FaultMoment.Stage.BEGINNING)
-        && active.stream().noneMatch(now -> now.isDoubtful(majority, out));
+        && (!reported
+            || active.stream().anyMatch(now -> now.fault.nodes.stream().anyMatch(mayLead)))
+        && active.stream().noneMatch(now -> now.isDoubtful(majority, out, mayLead));
   }
 
   /** A fault at one stage, and its effect on a candidate majority. */
@@ -324,8 +364,10 @@ final class MajorityWindows {
      * another node that no fault keeps {@code out}. That node may be the leader and about to be
      * lost, or still present but degraded.
      */
-    boolean isDoubtful(Collection<String> nodes, Collection<String> out) {
+    boolean isDoubtful(
+        Collection<String> nodes, Collection<String> out, Predicate<String> mayLead) {
       return reached().stream()
+          .filter(mayLead)
           .filter(node -> !nodes.contains(node) && !out.contains(node))
           .anyMatch(node -> stage != Stage.ENDING || !separates(node, nodes));
     }

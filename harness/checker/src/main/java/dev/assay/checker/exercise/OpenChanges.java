@@ -5,6 +5,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
+import dev.assay.checker.history.Voters;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +36,7 @@ final class OpenChanges {
       }
       joinsWork |= change.isProven() && change.isHealed();
     }
-    List<String> voters = MajorityWindows.voters(Events.run(history));
+    List<String> voters = Voters.at(history, healed.time());
     List<String> remaining = voters.stream().filter(node -> !out.contains(node)).toList();
     // A node that was added and never started counts for the quorum.
     boolean quorum = !out.isEmpty() && 2 * remaining.size() > voters.size();

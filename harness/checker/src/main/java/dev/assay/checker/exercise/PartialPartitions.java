@@ -5,6 +5,7 @@ import dev.assay.checker.exercise.MajorityWindows.Window;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.Voters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -47,13 +48,14 @@ final class PartialPartitions {
    */
   static List<Window> windows(
       List<Entry> history, List<RecordedFault> faults, AnsweredOperations answers) {
-    List<String> voters = MajorityWindows.voters(Events.run(history));
     List<Window> windows = new ArrayList<>();
     for (RecordedFault fault : faults) {
+      List<String> voters = Voters.at(history, fault.asked.time());
       Entry from = fault.proven;
       Entry until = fault.ending;
       if (from != null
           && until != null
+          && !Voters.change(history, fault.asked.time(), until.time())
           && is(fault, voters)
           && servedBefore(fault, faults, voters, answers, history.getFirst())) {
         long end = firstDisturbance(history, faults, fault, until.time());

@@ -10,6 +10,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.history.Voters;
 import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Finding;
@@ -227,6 +228,11 @@ public final class ProgressChecker implements Checker {
       }
       if (MajorityWindows.anyDown(history, core.otherNodes, proven, deadline)) {
         return "a node of another group was down";
+      }
+      List<String> voters = Voters.at(history, deadline);
+      if (!voters.isEmpty()
+          && 2 * voters.stream().filter(core.nodes::contains).count() >= voters.size()) {
+        return "no majority of the voters was left";
       }
       long half = (proven.time() + deadline) / 2;
       return asked.stream().anyMatch(operation -> operation.invoke().time() <= half)

@@ -265,7 +265,7 @@ public final class RecordedFault {
   }
 
   /** Whether it was seen to be over, or there was nothing to end. */
-  boolean isOver() {
+  public boolean isOver() {
     return isHealed() || (ended != null && FaultWindows.nothingDone(ended));
   }
 

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  * @param monotonic integers that never fall within one process
  * @param acrossRestarts integers that never fall while the node keeps its data
  * @param sameAt from each position to a digest that is equal wherever the position is
+ * @param catchesUp a position in which every node catches up with the others after the last heal;
+ *     empty for no such claim
  * @param builtIn whether Assay makes these claims for every version of a server, so that a value
  *     which this version does not report leaves the result valid
  */
@@ -29,6 +31,7 @@ public record ClaimedInvariants(
     List<String> monotonic,
     List<String> acrossRestarts,
     Map<String, String> sameAt,
+    String catchesUp,
     boolean builtIn) {
   public static final ClaimedInvariants NONE =
       new ClaimedInvariants("", "", List.of(), List.of(), Map.of(), false);
@@ -40,6 +43,7 @@ public record ClaimedInvariants(
   public static final String MONOTONIC = "monotonic";
   public static final String ACROSS_RESTARTS = "monotonic-across-restarts";
   public static final String SAME_AT = "same-at";
+  public static final String CATCHES_UP = "catches-up";
   private static final String WHILE_CHANGING = "while-changing";
   private static final String BUILT_IN = "built-in";
 
@@ -47,6 +51,23 @@ public record ClaimedInvariants(
     monotonic = List.copyOf(monotonic);
     acrossRestarts = List.copyOf(acrossRestarts);
     sameAt = Collections.unmodifiableMap(new TreeMap<>(sameAt));
+  }
+
+  /** Without a claim on catching up. */
+  public ClaimedInvariants(
+      String oneLeaderPer,
+      String whileChanging,
+      List<String> monotonic,
+      List<String> acrossRestarts,
+      Map<String, String> sameAt,
+      boolean builtIn) {
+    this(oneLeaderPer, whileChanging, monotonic, acrossRestarts, sameAt, "", builtIn);
+  }
+
+  /** A copy with this position as {@link #catchesUp}. */
+  public ClaimedInvariants catchingUp(String position) {
+    return new ClaimedInvariants(
+        oneLeaderPer, whileChanging, monotonic, acrossRestarts, sameAt, position, builtIn);
   }
 
   /** The claims that a run has recorded in its history. */
@@ -60,6 +81,7 @@ public record ClaimedInvariants(
         Events.texts(claims, MONOTONIC),
         Events.texts(claims, ACROSS_RESTARTS),
         NodeState.texts(claims.get(SAME_AT)),
+        Objects.toString(claims.get(CATCHES_UP), ""),
         Boolean.TRUE.equals(claims.get(BUILT_IN)));
   }
 
@@ -71,6 +93,7 @@ public record ClaimedInvariants(
     value.put(MONOTONIC, monotonic);
     value.put(ACROSS_RESTARTS, acrossRestarts);
     value.put(SAME_AT, sameAt);
+    value.put(CATCHES_UP, catchesUp);
     value.put(BUILT_IN, builtIn);
     value.values().removeAll(List.of("", false, List.of(), Map.of()));
     return value;
@@ -83,7 +106,8 @@ public record ClaimedInvariants(
             acrossRestarts,
             monotonic,
             sameAt.keySet(),
-            sameAt.values())
+            sameAt.values(),
+            List.of(catchesUp))
         .flatMap(Collection::stream)
         .filter(name -> !name.isEmpty())
         .distinct()

@@ -62,7 +62,9 @@ public final class InvariantChecker implements Checker {
         follow(entry, nodes, erasing, rules);
       }
     }
-    return List.of(summary(rules, states, claims.builtIn(), unread));
+    Optional<Guarantee> atEnd =
+        sound.stream().flatMap(rule -> rule.finish(history).stream()).findFirst();
+    return List.of(atEnd.isPresent() ? atEnd.get() : summary(rules, states, history, unread));
   }
 
   /** The restarts of a cluster that Assay did not start are invisible, and so is a loss of data. */
@@ -75,6 +77,9 @@ public final class InvariantChecker implements Checker {
     if (ours) {
       claims.acrossRestarts().forEach(name -> rules.add(new Monotonic(name, true)));
       claims.monotonic().forEach(name -> rules.add(new Monotonic(name, false)));
+      if (!claims.catchesUp().isEmpty()) {
+        rules.add(new CatchesUp(claims.catchesUp()));
+      }
     }
     return rules;
   }
@@ -100,7 +105,8 @@ public final class InvariantChecker implements Checker {
   }
 
   private static Guarantee summary(
-      List<Rule> rules, long states, boolean builtIn, UnreadValues unread) {
+      List<Rule> rules, long states, List<Entry> history, UnreadValues unread) {
+    boolean builtIn = ClaimedInvariants.in(history).builtIn();
     Optional<String> problem = rules.stream().flatMap(rule -> unread.of(rule).stream()).findFirst();
     if (problem.isPresent() && !builtIn) {
       return Guarantee.unknown(
@@ -120,7 +126,8 @@ public final class InvariantChecker implements Checker {
     String reason =
         String.format(Locale.ROOT, "The claimed invariants hold in %,d reported states.", states)
             + (untested.isEmpty() ? "" : " Not tested: " + String.join("; ", untested) + ".")
-            + (states < NodeState.MOST_EVENTS ? "" : " Later states were not recorded.");
+            + (states < NodeState.MOST_EVENTS ? "" : " Later states were not recorded.")
+            + CatchesUp.remark(history).map(remark -> " " + remark).orElse("");
     Map<String, Object> compared = new TreeMap<>();
     rules.forEach(rule -> compared.put(rule.claim(), rule.compared));
     return Guarantee.valid(

@@ -25,6 +25,9 @@ public record NodeState(Entry entry, boolean leads, Map<String, String> values) 
   /** A node's event whose {@code detail} quotes an answer that lacked a claimed value. */
   public static final String REFUSED = "state-refused";
 
+  /** The value, true or false, with which a node reports whether it votes. */
+  public static final String VOTER = "voter";
+
   /** How programs print a value that they do not have yet. */
   private static final Pattern ABSENT = Pattern.compile("(?i)|null|nil|none");
 

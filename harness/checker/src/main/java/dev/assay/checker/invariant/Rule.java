@@ -30,6 +30,11 @@ abstract class Rule {
   /** The violation that this state shows, if any. */
   abstract Optional<Guarantee> accept(NodeState state);
 
+  /** The violation, or the doubt, that only the whole history shows. */
+  Optional<Guarantee> finish(List<Entry> history) {
+    return Optional.empty();
+  }
+
   /** The node's next states come from another process, which may have lost its data. */
   void restarted(String node, boolean erased) {}
 

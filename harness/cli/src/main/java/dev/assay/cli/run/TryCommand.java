@@ -8,6 +8,9 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.History;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
+import dev.assay.checker.history.Voters;
+import dev.assay.checker.invariant.ClaimedInvariants;
+import dev.assay.checker.invariant.Positions;
 import dev.assay.checker.judge.LeaderSeen;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
@@ -110,9 +113,30 @@ public final class TryCommand extends Subcommand {
     printHooks(checked.files().folder());
     List<String> leaders = checked.judgement().leaders().stream().map(LeaderSeen::node).toList();
     print("leaders", leaders.isEmpty() ? List.of("no node was seen as leader") : leaders);
-    printOperations(History.read(checked.files().history()).entries());
+    List<Entry> history = History.read(checked.files().history()).entries();
+    printOperations(history);
     printActions(checked.judgement().faults());
+    if (!Voters.othersAtEnd(history).isEmpty()) {
+      print("non-voters", Voters.othersAtEnd(history));
+    }
+    printSuggestion(history);
     VerdictText.printTried(checked);
+  }
+
+  private static void printSuggestion(List<Entry> history) {
+    Positions positions = Positions.in(history).orElse(null);
+    if (positions != null
+        && positions.byNode().size() > 1
+        && ClaimedInvariants.in(history).catchesUp().isEmpty()) {
+      print(
+          "suggestion",
+          List.of(
+              "the nodes report %s. If it is their position in one shared log, this claim finds"
+                  .formatted(positions.name()),
+              "a replica that stays behind (docs/invariants.md):",
+              "claims: {invariants: {%s: %s}}"
+                  .formatted(ClaimedInvariants.CATCHES_UP, positions.name())));
+    }
   }
 
   private static void printActions(List<FaultTally> faults) {

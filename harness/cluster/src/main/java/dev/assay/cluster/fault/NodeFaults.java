@@ -74,6 +74,7 @@ public final class NodeFaults implements FaultFamily {
   private final List<Consumer<String>> killListeners = new ArrayList<>();
   private final List<Consumer<String>> restartListeners = new ArrayList<>();
   private volatile Predicate<String> stalled = _ -> false;
+  private volatile Predicate<String> votes = _ -> true;
   private volatile Function<FaultyNode, Deadline.Condition> majority =
       node -> () -> majorityRuns(node);
 
@@ -394,7 +395,7 @@ public final class NodeFaults implements FaultFamily {
   }
 
   private synchronized boolean pausesTakeQuorum(FaultyNode member) {
-    List<FaultyNode> group = member.groupAmong(nodes.values());
+    List<FaultyNode> group = voters(member);
     long awake =
         group.stream()
             .filter(node -> node.running().isPresent() && faults(paused, node.name()).isEmpty())
@@ -402,8 +403,17 @@ public final class NodeFaults implements FaultFamily {
     return 2 * awake <= group.size() && majorityRuns(member);
   }
 
+  /** Counts only these nodes toward a majority. */
+  public void countOnly(Predicate<String> voting) {
+    votes = voting;
+  }
+
+  private List<FaultyNode> voters(FaultyNode member) {
+    return member.groupAmong(nodes.values()).stream().filter(it -> votes.test(it.name())).toList();
+  }
+
   private boolean majorityRuns(FaultyNode member) {
-    List<FaultyNode> group = member.groupAmong(nodes.values());
+    List<FaultyNode> group = voters(member);
     return 2 * group.stream().filter(node -> node.running().isPresent()).count() > group.size();
   }
 

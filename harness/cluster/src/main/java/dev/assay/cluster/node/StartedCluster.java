@@ -57,6 +57,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
 
   private final Topology topology;
   private final List<String> mainNodes;
+  private final VoterList voters;
 
   /** Null if the faults of the nodes are injected elsewhere. */
   private volatile @Nullable FirstStart firstStart;
@@ -68,6 +69,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     super(proxy);
     this.topology = topology;
     this.mainNodes = List.copyOf(topology.nodes(topology.main()));
+    this.voters = new VoterList(mainNodes, topology.main().server().nonVoters());
     offer(topology.main().server().actions(), this::member);
   }
 
@@ -79,6 +81,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   /** The faults that processes and containers have in common. */
   protected final List<FaultFamily> nodeFaults(
       NodeFaults processes, NodeDevices devices, Optional<ResourceLimiter> limiter) {
+    processes.countOnly(this::votes);
     firstStart = new FirstStart(processes, dispatcher);
     List<FaultFamily> families = new ArrayList<>(List.of(processes));
     families.addAll(devices.disks().faults(processes));
@@ -112,6 +115,21 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   }
 
   @Override
+  public final List<String> voters() {
+    return voters.voters();
+  }
+
+  @Override
+  public final boolean learnsVoters() {
+    return true;
+  }
+
+  /** Whether a node counts toward the majority of its group. */
+  protected final boolean votes(String node) {
+    return !mainNodes.contains(node) || voters().contains(node);
+  }
+
+  @Override
   public final Map<String, List<String>> otherGroups() {
     Map<String, List<String>> groups = new LinkedHashMap<>();
     topology.others().forEach(group -> groups.put(group.name(), topology.nodes(group)));
@@ -128,7 +146,12 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     return () ->
         leaving.test(node)
             ? new NodeStatus(false, "", -1, "it is being removed from the cluster")
-            : NodeHealth.status(asked);
+            : noted(node, NodeHealth.status(asked));
+  }
+
+  private NodeStatus noted(String node, NodeStatus status) {
+    voters.note(node, status);
+    return status;
   }
 
   @Override

@@ -250,7 +250,8 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
   }
 
   private boolean majorityRuns(RemoteNode member) {
-    List<RemoteNode> group = member.groupAmong(nodes.values());
+    List<RemoteNode> group =
+        member.groupAmong(nodes.values()).stream().filter(node -> votes(node.name())).toList();
     long up = group.stream().filter(node -> node.runs() || node.healing.get() > 0).count();
     return 2 * up > group.size();
   }

@@ -22,6 +22,13 @@ public sealed interface FaultTarget {
 
     @Override
     public void locate(Fault fault, Scene scene, Consumer<Aim> found) {
+      asWritten(
+          fault,
+          scene,
+          aim -> found.accept(VoterMinority.of(aim, fault.definition(), scene.view())));
+    }
+
+    private void asWritten(Fault fault, Scene scene, Consumer<Aim> found) {
       scene.center(
           needsLeader(fault), first -> found.accept(new Aim(order, size, first, List.of(), false)));
     }
@@ -44,7 +51,8 @@ public sealed interface FaultTarget {
           leader -> {
             List<String> order =
                 named.order.stream().map(node -> now(node, thenLed, leader, scene)).toList();
-            found.accept(new Aim(order, named.size, "", List.of(), false));
+            Aim aim = new Aim(order, named.size, "", List.of(), false);
+            found.accept(VoterMinority.of(aim, fault.definition(), scene.view()));
           });
     }
 
@@ -68,7 +76,7 @@ public sealed interface FaultTarget {
       List<String> hit = scene.firstRoles().nodes(roles);
       Stream<String> others = scene.view().groups().containing(hit).flatMap(List::stream);
       new Named(Stream.concat(hit.stream(), others).distinct().toList(), hit.size(), false)
-          .locate(fault, scene, found);
+          .asWritten(fault, scene, found);
     }
   }
 

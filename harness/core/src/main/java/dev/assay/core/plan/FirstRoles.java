@@ -2,6 +2,7 @@ package dev.assay.core.plan;
 
 import dev.assay.core.view.ClusterView;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The nodes that had the roles when a schedule's first fault began; followers are in name order.
+ * The nodes that had the roles when a schedule's first fault began; followers are in name order,
+ * the voters first.
  */
 public final class FirstRoles {
   private final ClusterView view;
@@ -52,6 +54,7 @@ public final class FirstRoles {
         /* needed= */ true,
         leader -> {
           List<String> nodes = new ArrayList<>(view.groups().nodes(group));
+          nodes.sort(Comparator.comparing(node -> !view.voters().contains(node)));
           if (nodes.remove(leader)) {
             nodes.addFirst(leader);
             ranked.putIfAbsent(group, nodes);

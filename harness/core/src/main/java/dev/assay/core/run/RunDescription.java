@@ -58,6 +58,9 @@ public record RunDescription(
   /** The entry of {@code hosted} with the version of the emulation; without it, that is 1. */
   public static final String EMULATION = "emulation";
 
+  /** The entry of {@code hosted} for a run that waited for its nodes to catch up: the position. */
+  public static final String CATCHES_UP = "catchesUp";
+
   public RunDescription {
     hosted = new TreeMap<>(hosted);
     faultWords = List.copyOf(faultWords);

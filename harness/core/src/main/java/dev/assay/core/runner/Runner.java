@@ -7,6 +7,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
+import dev.assay.checker.invariant.CatchUp;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
@@ -46,7 +47,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Recovery: nodes are polled until all serve, one leads, all are in the same epoch and a
  *       probe succeeds on each. Event {@code serving} follows, unless the system's guaranteed
  *       recovery time passes first (see {@link RecoveryClock}).
- *   <li>Final phase: event {@code phase final}. New processes read every node; event {@code end}.
+ *   <li>Final phase: event {@code phase final}. New processes read every node. The run waits for
+ *       any node that has yet to {@linkplain CatchUp catch up}; event {@code end}.
  * </ul>
  */
 public final class Runner implements Execution {
@@ -71,6 +73,7 @@ public final class Runner implements Execution {
 
   private final WorkloadTracker tracker;
   private final RecoveryClock recovery;
+  private final CatchUp catchUp;
   private final ErrorCounts probeErrors = new ErrorCounts();
   private final ClusterView view;
   private final Interpreter faults;
@@ -117,7 +120,8 @@ public final class Runner implements Execution {
     this.events = new ClusterEvents(parts.cluster(), turns, journal::event);
     this.view = new ClusterView(turns, parts.cluster());
     this.watch = new StatusWatch(view, journal);
-    StateRecorder.attach(view, journal, settings.invariants());
+    this.catchUp = new CatchUp(settings.invariants().catchesUp(), settings.recoveryNanos());
+    StateRecorder.attach(view, journal, settings.invariants(), catchUp::needsAnswer);
     this.recovery = new RecoveryClock(settings, parts.spec().concurrency());
     this.tracker =
         parts.workload() instanceof WorkloadTracker.Source source
@@ -149,6 +153,11 @@ public final class Runner implements Execution {
     choice = operations;
   }
 
+  /** The nodes that do not vote at present. Call on the driver. */
+  public List<String> nonVoters() {
+    return nodes().stream().filter(node -> !view.voters().contains(node)).toList();
+  }
+
   /** Begins to log the nodes' states. Call before the start. */
   public StateLog logStates() {
     return new StateLog(view);
@@ -160,6 +169,7 @@ public final class Runner implements Execution {
       choice.accept(entry);
     }
     main.accept(entry);
+    catchUp.accept(entry);
     if (stage == Stage.MAIN || stage == Stage.HEALING) {
       recovery.accept(entry);
     }
@@ -215,6 +225,9 @@ public final class Runner implements Execution {
   private void begin() {
     stage = Stage.STARTING;
     journal.event("run", description());
+    if (parts.cluster().learnsVoters() && !nonVoters().isEmpty()) {
+      watch.votersChanged();
+    }
     events.listen(this::nodeEvent);
     main.beforeStart(() -> parts.cluster().start(problem -> turns.post(() -> started(problem))));
     turns.after(settings.startNanos(), () -> tooLate(Stage.STARTING, "launch did not finish"));
@@ -227,8 +240,8 @@ public final class Runner implements Execution {
     value.put("kinds", parts.workload().operations());
     value.put("faults", spec.faults());
     value.put("nodes", parts.cluster().nodes());
-    if (!parts.cluster().voters().equals(parts.cluster().nodes())) {
-      value.put(Events.VOTERS, parts.cluster().voters());
+    if (!parts.cluster().learnsVoters() && !nonVoters().isEmpty()) {
+      value.put(Events.VOTERS, view.voters());
     }
     if (!parts.cluster().otherGroups().isEmpty()) {
       value.put(Events.GROUPS, parts.cluster().otherGroups());
@@ -452,7 +465,7 @@ public final class Runner implements Execution {
                 nodes().size(), firstProcess, nodes(), settings.operationNanos()),
             repeated.orElseGet(() -> parts.workload().finalReads(sample)),
             () -> {},
-            () -> end(new RunCompletion.Completed()));
+            this::awaitCatchUp);
     clients = reads;
     reads.limitTo(choice, _ -> {});
     reads.start();
@@ -461,6 +474,20 @@ public final class Runner implements Execution {
         () -> {
           if (stage == Stage.READING) {
             reads.stop();
+          }
+        });
+  }
+
+  private void awaitCatchUp() {
+    if (!catchUp.isAwaited(turns.now())) {
+      end(new RunCompletion.Completed());
+      return;
+    }
+    turns.after(
+        LOOK_NANOS,
+        () -> {
+          if (stage == Stage.READING) {
+            awaitCatchUp();
           }
         });
   }

@@ -4,8 +4,11 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.invariant.NodeState;
+import dev.assay.checker.invariant.Positions;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.view.ClusterView;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,11 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
- * Records the values that a server's invariants refer to, as {@link Events#STATE} events. It drops
- * an answer whose query began before the node's previous event or its last exit, because the order
- * of the two is not certain.
+ * Records the values that a server's invariants refer to, and its position, as {@link Events#STATE}
+ * events. It drops an answer whose query began before the node's previous event or its last exit,
+ * because the order of the two is not certain.
  */
 final class StateRecorder implements ClusterView.Listener {
   private static final int MOST_REFUSALS = 5;
@@ -27,21 +31,37 @@ final class StateRecorder implements ClusterView.Listener {
   private final List<String> names;
   private final Map<String, Recorded> latest = new TreeMap<>();
   private final Map<List<Object>, Set<String>> refusals = new HashMap<>();
+  private final BiPredicate<String, Long> needed;
   private int events;
 
   /** {@code repeated} is true if the event before it had the same value. */
   private record Recorded(Map<String, Object> value, long nanos, boolean repeated) {}
 
-  private StateRecorder(ClusterView view, Journal journal, List<String> names) {
+  private StateRecorder(
+      ClusterView view, Journal journal, List<String> names, BiPredicate<String, Long> needed) {
+    this.needed = needed;
     this.view = view;
     this.journal = journal;
     this.names = names;
   }
 
   static void attach(ClusterView view, Journal journal, ClaimedInvariants claims) {
-    if (!claims.isEmpty()) {
-      view.listen(new StateRecorder(view, journal, claims.names()));
-    }
+    attach(view, journal, claims, (_, _) -> false);
+  }
+
+  /** A node's unchanged answer is recorded only if it is {@code needed} at its time. */
+  static void attach(
+      ClusterView view,
+      Journal journal,
+      ClaimedInvariants claims,
+      BiPredicate<String, Long> needed) {
+    boolean hasPosition =
+        !claims.catchesUp().isEmpty()
+            || !claims.sameAt().isEmpty()
+            || !Collections.disjoint(claims.names(), Positions.USUAL_NAMES);
+    List<String> names = new ArrayList<>(claims.names());
+    names.addAll(hasPosition ? List.of() : Positions.USUAL_NAMES);
+    view.listen(new StateRecorder(view, journal, names, needed));
   }
 
   @Override
@@ -62,7 +82,7 @@ final class StateRecorder implements ClusterView.Listener {
     boolean same = before != null && before.nanos > died && before.value.equals(value);
     // A node counts as a leader only after its second answer.
     boolean confirms = status.leads() && before != null && !before.repeated;
-    if (!values.isEmpty() && (!same || confirms)) {
+    if (!values.isEmpty() && (!same || confirms || needed.test(node, view.driver().now()))) {
       events++;
       latest.put(node, new Recorded(value, view.driver().now(), same));
       journal.event(new Actor.Node(node), Events.STATE, value);

@@ -68,6 +68,13 @@ final class StatusWatch implements ClusterView.Listener {
     }
   }
 
+  @Override
+  public void votersChanged() {
+    if (!stopped) {
+      journal.event(Events.VOTERS, Map.of("nodes", view.voters()));
+    }
+  }
+
   void start() {
     due = driver.now();
     tick();

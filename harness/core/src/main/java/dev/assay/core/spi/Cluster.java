@@ -27,9 +27,14 @@ public interface Cluster extends AutoCloseable {
     return Map.of();
   }
 
-  /** The nodes that count toward a majority: all but observers. */
+  /** The nodes that count toward a majority: all but learners and observers. */
   default List<String> voters() {
     return nodes();
+  }
+
+  /** Whether {@link #voters} follows the nodes' answers, so that no plan was drawn for them. */
+  default boolean learnsVoters() {
+    return false;
   }
 
   /** Starts all nodes. Passes an empty string to {@code done} once they run, or else the error. */
@@ -136,6 +141,9 @@ public interface Cluster extends AutoCloseable {
       state.entrySet().stream()
           .limit(MOST_VALUES)
           .forEach(each -> kept.put(word(each.getKey()), word(each.getValue())));
+      if (state.containsKey(NodeState.VOTER)) {
+        kept.put(NodeState.VOTER, word(state.get(NodeState.VOTER)));
+      }
       state = Collections.unmodifiableMap(kept);
     }
 

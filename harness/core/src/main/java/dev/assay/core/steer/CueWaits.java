@@ -190,7 +190,7 @@ public final class CueWaits {
     run.events.unwatch();
     run.lag(0);
     run.clients.check(rollCall);
-    run.elections.askSoon(run.view.cluster().voters());
+    run.elections.askSoon(run.view.voters());
     return run.inTurn(
         List.of(
             () -> election(run),
@@ -326,7 +326,7 @@ public final class CueWaits {
   }
 
   private static List<Link> links(Steering run) {
-    List<String> voters = run.view.cluster().voters();
+    List<String> voters = run.view.voters();
     return voters.stream()
         .flatMap(
             from -> voters.stream().filter(to -> !to.equals(from)).map(to -> new Link(from, to)))

@@ -105,7 +105,7 @@ public final class NodeEvents {
 
   /** Returns whether this is the event that is watched for. */
   boolean accept(Activity activity) {
-    if (!view.cluster().voters().contains(activity.node())) {
+    if (!view.voters().contains(activity.node())) {
       return false;
     }
     shapes.add(activity);
@@ -166,7 +166,7 @@ public final class NodeEvents {
    * counted; before any, the actor is the leader.
    */
   public List<String> cast() {
-    List<String> voters = view.cluster().voters();
+    List<String> voters = view.voters();
     return Stream.concat(Stream.of(actor, peer, view.leader()), voters.stream())
         .filter(voters::contains)
         .distinct()

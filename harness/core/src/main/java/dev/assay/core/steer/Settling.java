@@ -68,7 +68,7 @@ final class Settling {
     Reachability reach = run.view.reach();
     boolean claimed =
         (run.limits.failoverNanos() > 0 && run.driver.now() >= run.votesDueNanos)
-            || run.view.cluster().voters().stream().allMatch(reach::reachesQuorum);
+            || run.view.voters().stream().allMatch(reach::reachesQuorum);
     if (!reach.hasDeadConnection() || !reach.hasQuorum() || !claimed || run.isHurried()) {
       return () -> true;
     }
@@ -116,7 +116,7 @@ final class Settling {
   static BooleanSupplier allUp(Steering run, long askedSinceNanos) {
     long deadline = run.driver.now() + run.limits.recoveryNanos();
     return () -> {
-      List<String> down = run.view.down(run.view.cluster().voters(), askedSinceNanos);
+      List<String> down = run.view.down(run.view.voters(), askedSinceNanos);
       if (down.isEmpty() || !run.view.reach().isWhole() || !run.view.reportsRoles()) {
         return true;
       }

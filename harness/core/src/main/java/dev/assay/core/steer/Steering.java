@@ -129,14 +129,14 @@ public final class Steering {
           public void actionsChanged() {
             events.stepCompleted();
             // An action may have moved the leadership.
-            elections.askSoon(view.isActing() ? List.of() : view.cluster().voters());
+            elections.askSoon(view.isActing() ? List.of() : view.voters());
             driver.post(Steering.this::advance);
           }
 
           @Override
           public void faultsChanged() {
             events.stepCompleted();
-            if (view.cluster().voters().stream().anyMatch(view.reach()::isDead)) {
+            if (view.voters().stream().anyMatch(view.reach()::isDead)) {
               clients.distrustSweeps();
             }
             changed();

@@ -84,6 +84,9 @@ public final class Abilities {
     }
   }
 
+  /** Has learners or observers: these nodes do not vote, unless they report that they do. */
+  public record NonVoters(List<String> nodes) {}
+
   /** Keeps running on damaged files, so that healing cannot undo the damage. */
   public record LastingDamage() {}
 

@@ -67,6 +67,11 @@ public record ServerDefinition(
     return ability(Abilities.Actions.class).map(Abilities.Actions::all).orElse(List.of());
   }
 
+  /** The nodes that are declared not to vote. A cluster need not have them all. */
+  public List<String> nonVoters() {
+    return ability(Abilities.NonVoters.class).map(Abilities.NonVoters::nodes).orElse(List.of());
+  }
+
   /** Any server can be upgraded if the user names its older version. */
   public Abilities.Upgrade upgrade() {
     return ability(Abilities.Upgrade.class).orElse(new Abilities.Upgrade(Map.of(), ""));

@@ -42,6 +42,7 @@ public final class ClusterView {
   /** The voters, with the one that was elected last in front. */
   private final List<String> succession;
 
+  private List<String> voters;
   private boolean reportsRoles = true;
   private String member = "";
 
@@ -57,6 +58,9 @@ public final class ClusterView {
     default void elected() {}
 
     default void answered(String node) {}
+
+    /** The {@link ClusterView#voters} are others now. */
+    default void votersChanged() {}
 
     /** A fault has begun or ended. */
     default void faultsChanged() {}
@@ -83,8 +87,9 @@ public final class ClusterView {
     this.driver = driver;
     this.cluster = cluster;
     this.groups = NodeGroups.of(cluster);
-    this.reach = new Reachability(cluster.voters());
-    this.succession = new ArrayList<>(cluster.voters());
+    this.voters = cluster.voters();
+    this.reach = new Reachability(voters);
+    this.succession = new ArrayList<>(voters);
     groups.all().forEach(name -> nodes.put(name, new Node()));
   }
 
@@ -98,6 +103,11 @@ public final class ClusterView {
 
   public NodeGroups groups() {
     return groups;
+  }
+
+  /** The nodes that count toward a majority, as of the latest answer. */
+  public List<String> voters() {
+    return voters;
   }
 
   public Reachability reach() {
@@ -233,11 +243,23 @@ public final class ClusterView {
       return;
     }
     node.last = answer;
+    noteVoters();
     NodeStatus status = answer.status;
     if (status.reachable() && answer.askedNanos >= node.diedNanos) {
       noteRole(name, node, status);
     }
     listeners.forEach(each -> each.answered(name));
+  }
+
+  private void noteVoters() {
+    List<String> now = cluster.voters();
+    if (!now.equals(voters)) {
+      voters = now;
+      succession.retainAll(now);
+      now.stream().filter(name -> !succession.contains(name)).forEach(succession::add);
+      reach.count(now);
+      listeners.forEach(Listener::votersChanged);
+    }
   }
 
   private void noteRole(String name, Node node, NodeStatus status) {

@@ -91,7 +91,12 @@ public final class Elections implements ClusterView.Listener {
     this.traffic = traffic;
     this.reach = view.reach();
     this.newLeader = newLeader;
-    view.cluster().voters().forEach(name -> voters.put(name, new Voter()));
+    followVoters();
+  }
+
+  private void followVoters() {
+    voters.keySet().retainAll(view.voters());
+    view.voters().forEach(name -> voters.computeIfAbsent(name, _ -> new Voter()));
   }
 
   public void start() {
@@ -112,6 +117,7 @@ public final class Elections implements ClusterView.Listener {
 
   /** Asks these nodes for their status at the next {@link #poll}. */
   public void askSoon(List<String> names) {
+    followVoters();
     names.forEach(name -> voter(name).askedNanos = driver.now() - QUIET_CALM_NANOS);
   }
 
@@ -121,6 +127,7 @@ public final class Elections implements ClusterView.Listener {
    */
   public void stirred(String name) {
     seesEvents = true;
+    followVoters();
     voter(name).stirredNanos = driver.now();
   }
 
@@ -212,6 +219,7 @@ public final class Elections implements ClusterView.Listener {
   }
 
   private void update() {
+    followVoters();
     long now = driver.now();
     voters.forEach((name, node) -> {
       long since = node.connectedNanos < 0 ? now : node.connectedNanos;

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 
 /** Which nodes the active faults leave running and connected. */
 public final class Reachability {
-  private final List<String> voters;
+  private List<String> voters;
   private final Map<Integer, Effect> active = new TreeMap<>();
 
   /** The nodes and links of all faults since the cluster last served as a whole. */
@@ -35,6 +35,12 @@ public final class Reachability {
   Reachability(List<String> voters) {
     this.voters = voters;
     this.withQuorum = voters;
+  }
+
+  /** From now on, only these nodes count toward a majority. */
+  void count(List<String> others) {
+    voters = others;
+    derive();
   }
 
   void begun(FaultKind kind, FaultReport report) {

@@ -1,5 +1,6 @@
 package dev.assay.engine.backend;
 
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.engine.ProgramChecksums;
@@ -15,7 +16,8 @@ record ReplayedRun(
     String emulation,
     byte[] trail,
     Optional<ProgramChecksums> programs,
-    List<String> changes) {
+    List<String> changes,
+    boolean catchesUp) {
   static final String PRESENT_EMULATION = Integer.toString(Fingerprint.EMULATION_VERSION);
 
   private static final int NAMED_PROGRAMS = 5;
@@ -30,7 +32,17 @@ record ReplayedRun(
     byte[] trail = Files.exists(files.trail()) ? Files.readAllBytes(files.trail()) : new byte[0];
     return Optional.of(
         new ReplayedRun(
-            hash, emulation(run), trail, ProgramChecksums.read(files.checksums()), changes));
+            hash,
+            emulation(run),
+            trail,
+            ProgramChecksums.read(files.checksums()),
+            changes,
+            run.hosted().containsKey(RunDescription.CATCHES_UP)));
+  }
+
+  /** The claims for a replay. Assay's own claim on catching up may be newer than the run. */
+  ClaimedInvariants repeated(ClaimedInvariants claims) {
+    return claims.builtIn() && !catchesUp ? claims.catchingUp("") : claims;
   }
 
   static String emulation(RunDescription run) {

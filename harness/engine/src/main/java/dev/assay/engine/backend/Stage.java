@@ -81,7 +81,14 @@ public interface Stage extends AutoCloseable {
             parts.steers() ? failover : null);
     List<String> kinds = spec.faultPolicy().swarm();
     if (!replay && !kinds.isEmpty()) {
-      runner.drawFrom(new Stretches(kinds, parts.cluster().voters().size(), new Seed(spec.seed())));
+      runner.drawFrom((number, slowRestarts) -> {
+        List<String> others = runner.nonVoters();
+        int voters = parts.cluster().nodes().size() - others.size();
+        // The simulator's seeds keep their stretches.
+        List<String> cutOff = parts.cluster().learnsVoters() ? others : List.of();
+        return new Stretches(kinds, voters, cutOff, new Seed(spec.seed()))
+            .draw(number, slowRestarts);
+      });
     }
     execute(runner);
     return runner.plan();

@@ -7,6 +7,7 @@ import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.ActionKind;
@@ -43,6 +44,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -219,8 +221,9 @@ final class VirtualBackend extends RealBackend {
     UsageException.refuse(
         recording.listener().keep(), "nothing can reach a virtual cluster: omit --keep");
     VirtualCluster.Setting setting = setting(test, files);
-    VirtualStage stage = VirtualStage.record(recording, setting, variation);
-    store(recording, setting, stage.executed());
+    ClaimedInvariants claims = claims(test);
+    VirtualStage stage = VirtualStage.record(recording, setting, variation, claims);
+    store(recording, setting, stage.executed(), claims);
     if (stage.notStarted().isPresent()) {
       requireExcuse(recording, stage.notStarted().get());
     }
@@ -242,6 +245,11 @@ final class VirtualBackend extends RealBackend {
     };
   }
 
+  private ClaimedInvariants claims(TestDefinition test) {
+    ClaimedInvariants claims = RealStage.settings(test, Duration.ZERO).invariants();
+    return earlier == null ? claims : earlier.repeated(claims);
+  }
+
   private VirtualCluster.Setting setting(TestDefinition test, RunFiles files) throws IOException {
     return new VirtualCluster.Setting(
         files.folder(),
@@ -255,7 +263,11 @@ final class VirtualBackend extends RealBackend {
         new Fingerprint(earlier == null ? new byte[0] : earlier.trail()));
   }
 
-  private static void store(Recording recording, VirtualCluster.Setting setting, Variation executed)
+  private static void store(
+      Recording recording,
+      VirtualCluster.Setting setting,
+      Variation executed,
+      ClaimedInvariants claims)
       throws IOException {
     Fingerprint fingerprint = setting.fingerprint();
     Map<String, String> hosted = executed.stored();
@@ -263,6 +275,9 @@ final class VirtualBackend extends RealBackend {
         .environment()
         .forEach((name, value) -> hosted.put(RunDescription.VARIABLE + name, value));
     hosted.put(RunDescription.EMULATION, ReplayedRun.PRESENT_EMULATION);
+    if (!claims.catchesUp().isEmpty()) {
+      hosted.put(RunDescription.CATCHES_UP, claims.catchesUp());
+    }
     hosted.put(RunDescription.HASH, fingerprint.hash());
     hosted.put(RunDescription.SYSTEM_CALLS, Long.toString(fingerprint.calls()));
     hosted.put(

@@ -2,6 +2,7 @@ package dev.assay.engine.backend;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.HistorySink;
@@ -59,6 +60,7 @@ final class VirtualStage implements Stage {
   private final VirtualCluster cluster;
   private final ProgressLines progress;
   private final BooleanSupplier cancelled;
+  private final ClaimedInvariants claims;
   private Variation variation;
   private final @Nullable OperationChoice choice;
   private @Nullable String notStarted;
@@ -69,10 +71,12 @@ final class VirtualStage implements Stage {
       VirtualMachine machine,
       VirtualCluster.Setting setting,
       Variation variation,
+      ClaimedInvariants claims,
       BooleanSupplier cancelled)
       throws IOException {
     List<String> chosen = variation.operations();
     this.variation = variation;
+    this.claims = claims;
     this.choice =
         chosen == null ? null : new OperationChoice(chosen, recording.test().workload().reads());
     this.recording = recording;
@@ -84,7 +88,10 @@ final class VirtualStage implements Stage {
 
   /** Records the history, and returns the closed stage. */
   static VirtualStage record(
-      Recording recording, VirtualCluster.Setting setting, Variation variation)
+      Recording recording,
+      VirtualCluster.Setting setting,
+      Variation variation,
+      ClaimedInvariants claims)
       throws IOException, InterruptedException {
     AtomicBoolean abandoned = new AtomicBoolean();
     CompletableFuture<VirtualStage> done = new CompletableFuture<>();
@@ -96,7 +103,7 @@ final class VirtualStage implements Stage {
               .name("virtual-driver")
               .daemon()
               .uncaughtExceptionHandler((_, failure) -> done.completeExceptionally(failure))
-              .start(() -> drive(recording, setting, variation, abandoned::get, done));
+              .start(() -> drive(recording, setting, variation, claims, abandoned::get, done));
       try {
         // The kernel's watchdog and the runner's deadlines bound this.
         driver.join();
@@ -120,6 +127,7 @@ final class VirtualStage implements Stage {
       Recording recording,
       VirtualCluster.Setting setting,
       Variation variation,
+      ClaimedInvariants claims,
       BooleanSupplier cancelled,
       CompletableFuture<VirtualStage> done) {
     Stopwatch clock = recording.clock();
@@ -134,7 +142,8 @@ final class VirtualStage implements Stage {
           onMachine(
               recording,
               () -> {
-                opened.add(new VirtualStage(recording, machine, setting, variation, cancelled));
+                opened.add(
+                    new VirtualStage(recording, machine, setting, variation, claims, cancelled));
                 return opened.getFirst();
               });
           done.complete(opened.getFirst());
@@ -175,7 +184,7 @@ final class VirtualStage implements Stage {
         cluster,
         test.workload(),
         clients,
-        RealStage.settings(test, Duration.ZERO),
+        RealStage.settings(test, Duration.ZERO).withInvariants(claims),
         true);
   }
 

@@ -33,7 +33,10 @@ public final class Events {
   /** A field of {@link #RUN}: the nodes of each group that clients do not use, if there are any. */
   public static final String GROUPS = "groups";
 
-  /** A field of {@link #RUN}: the voting nodes, if not all nodes vote. */
+  /**
+   * A field of {@link #RUN}: the voting nodes, if the plan was drawn for them. Also an event: the
+   * voting {@code nodes} from now on, as the description names them and the nodes report them.
+   */
   public static final String VOTERS = "voters";
 
   /**

@@ -33,6 +33,7 @@ final class Generators {
 
   final UnprovenFaults unproven = new UnprovenFaults();
   final GapTrials gaps = new GapTrials();
+  private final Target target;
   final Findings findings;
   final ChainTrials chains;
   final StateTrials states;
@@ -44,6 +45,7 @@ final class Generators {
   final List<Share> shares;
 
   Generators(Target target, Shard shard, Findings findings) {
+    this.target = target;
     this.findings = findings;
     chains = new ChainTrials(target, shard, unproven);
     states = new StateTrials(target, shard);
@@ -78,6 +80,7 @@ final class Generators {
   Feedback ended(Outcome outcome) {
     // The findings come first, so that an error in another generator loses no violation.
     findings.ended(outcome);
+    target.noteNonVoters(outcome.feedback().nonVoters());
     Feedback news =
         learning.discards(outcome)
             ? outcome.feedback().with(List.of(), List.of(), List.of())

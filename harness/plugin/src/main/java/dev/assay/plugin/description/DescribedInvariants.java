@@ -25,7 +25,8 @@ final class DescribedInvariants {
                 ClaimedInvariants.ONE_LEADER_PER,
                 ClaimedInvariants.MONOTONIC,
                 ClaimedInvariants.ACROSS_RESTARTS,
-                ClaimedInvariants.SAME_AT));
+                ClaimedInvariants.SAME_AT,
+                ClaimedInvariants.CATCHES_UP));
     YamlValue lasting = all.get(ClaimedInvariants.ACROSS_RESTARTS);
     YamlValue sameAt = all.get(ClaimedInvariants.SAME_AT);
     ClaimedInvariants claims =
@@ -37,6 +38,7 @@ final class DescribedInvariants {
             all.get(ClaimedInvariants.MONOTONIC).list(DescribedInvariants::name),
             lasting.list(DescribedInvariants::name),
             sameAt.map(NAME, FORM, DescribedInvariants::name),
+            all.get(ClaimedInvariants.CATCHES_UP).optional(DescribedInvariants::name).orElse(""),
             false);
     lasting.require(
         keepsData || claims.acrossRestarts().isEmpty(), "cannot hold with keeps-data: false");

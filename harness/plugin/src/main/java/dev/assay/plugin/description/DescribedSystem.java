@@ -75,6 +75,7 @@ public record DescribedSystem(
             .withActions(description.actions.stream().map(each -> each.runBy(hooks)).toList())
             .with(
                 Abilities.Tunable.class, new Tuning(description.varied, description.snapshotAfter))
+            .with(Abilities.NonVoters.class, new Abilities.NonVoters(description.nonVoters))
             .with(Bounds.class, description.bounds)
             .with(Abilities.User.class, description.user.orElse(null)),
         clients,

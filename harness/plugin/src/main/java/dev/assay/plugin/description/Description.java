@@ -66,6 +66,7 @@ public final class Description {
   /** How many writes a node must miss to need a snapshot; 0 if the file does not say. */
   final int snapshotAfter;
 
+  final List<String> nonVoters;
   final List<DescribedGroup> groups;
 
   final YamlValue top;
@@ -103,7 +104,9 @@ public final class Description {
   }
 
   static Description of(YamlValue top) {
-    var _ = top.withKeys("name " + SERVER_KEYS + " actions vary snapshot-after defaults groups");
+    var _ =
+        top.withKeys(
+            "name " + SERVER_KEYS + " actions vary snapshot-after non-voters defaults groups");
     String name =
         top.get("name").text("[a-z0-9-]{1,40}", "up to 40 lower-case letters, digits, dashes");
     return new Description(top, name, DescribedGroup.names(top.get("groups"), name));
@@ -141,6 +144,7 @@ public final class Description {
     groups = groups(top.get("groups"), groupNames, global);
     varied = placeholders.varied(top.get("vary"));
     snapshotAfter = top.get("snapshot-after").optional(it -> it.integer(1, 20_000)).orElse(0);
+    nonVoters = top.get("non-voters").list(it -> it.text("n[1-9]", "a node's name, such as n4"));
     secrets = new DescribedSecrets(top, this);
     workloads = top.get("defaults").get("workloads");
     var _ = workloads.list(value -> value.text("[a-z0-9-]{1,40}", "a workload's name"));
@@ -333,6 +337,11 @@ public final class Description {
   /** Whether the fault {@code membership} is possible. */
   public boolean changesMembers() {
     return hooks.containsKey("members");
+  }
+
+  /** The nodes that it declares not to vote. */
+  public List<String> nonVoters() {
+    return nonVoters;
   }
 
   /** The names of the maintenance actions. */

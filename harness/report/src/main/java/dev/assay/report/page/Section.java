@@ -7,12 +7,15 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
+import dev.assay.checker.history.Voters;
 import dev.assay.checker.invariant.NodeState;
+import dev.assay.checker.invariant.Positions;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.report.ReportInput;
 import dev.assay.report.cause.Cause;
+import dev.assay.report.drawing.PositionChart;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.Interval;
 import dev.assay.report.history.LogExcerpt;
@@ -57,6 +60,9 @@ public record Section(String id, String title, Consumer<Html> content) {
     all.add(new Section("guarantees", "Guarantees", new GuaranteesSection(run)::write));
     all.add(new Section("exercised", "What was exercised", new ExercisedSection(run)::write));
     all.add(new Section("timeline", "Timeline", new TimelineSection(run)::write));
+    Positions.in(run.input().history())
+        .map(positions -> new PositionsSection(run, positions))
+        .ifPresent(it -> all.add(new Section("positions", "The nodes' positions", it::write)));
     all.add(new Section("latency", "Latency and throughput", new LatencySection(run)::write));
     if (!recorded || !run.history().faults().isEmpty()) {
       all.add(new Section("faults", "Faults and their proofs", new FaultsSection(run)::write));
@@ -98,6 +104,19 @@ public record Section(String id, String title, Consumer<Html> content) {
         html.close(2);
       }
       html.close(2);
+    }
+  }
+
+  /** How far each node had come, over time. */
+  record PositionsSection(PageModel model, Positions positions) {
+    void write(Html html) {
+      List<Interval> faults =
+          model.history().faults().stream().map(it -> it.asked(model.history().end())).toList();
+      new PositionChart(positions, model.history().end()).write(html, faults);
+      html.note(
+          ("The last value of “%s” that each node reported while it served. Faults are shaded."
+                  + " The reported values are spaced evenly, whatever their differences.")
+              .formatted(positions.name()));
     }
   }
 
@@ -277,6 +296,7 @@ public record Section(String id, String title, Consumer<Html> content) {
         case "started" -> "started" + after;
         case Overrun.EVENT, Events.REPLAY_DIFFERS -> detail;
         case Events.NOT_STARTED -> "the cluster did not start" + after;
+        case Events.VOTERS -> "the voters are " + String.join(", ", Voters.after(event));
         case "healed" -> "all faults healed";
         case "serving" -> "serving again" + lasting(event, " after ");
         case Events.NOT_SERVING ->

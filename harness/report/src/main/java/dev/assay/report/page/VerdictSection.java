@@ -1,5 +1,6 @@
 package dev.assay.report.page;
 
+import dev.assay.checker.invariant.CatchesUp;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.StillBroken;
@@ -32,6 +33,8 @@ record VerdictSection(PageModel model) {
       guarantees(html);
     }
     model.input().paceText().ifPresent(text -> html.leaf("p", text, "class", "pace"));
+    CatchesUp.remark(model.input().history())
+        .ifPresent(text -> html.leaf("p", text, "class", "worth"));
     String bug = model.input().spec().bug();
     if (!bug.isEmpty()) {
       html.leaf("p", "The seeded bug “" + bug + "” was enabled.", "class", "seeded");

@@ -125,8 +125,12 @@ public record CrashMutator(Crash crash, CrashPoint point, Target target, RandomG
 
   /** The last of the other nodes, as many as may be down. */
   private List<String> behind() {
-    List<String> others = target.without(victim());
+    List<String> others = otherVoters();
     return others.subList(others.size() - target.minority(), others.size());
+  }
+
+  private List<String> otherVoters() {
+    return target.without(victim()).stream().filter(target.voters()::contains).toList();
   }
 
   private Trial lagging(Trial start) {
@@ -147,7 +151,7 @@ public record CrashMutator(Crash crash, CrashPoint point, Target target, RandomG
    * outlasts the repair of the file. The nodes that are down hold an intact copy of every write.
    */
   private Trial damage(Trial start) {
-    List<String> others = target.without(victim());
+    List<String> others = otherVoters();
     List<String> away = others.subList(0, target.minority());
     Trial lagging = lagging(start);
     // The latest writes are probably near the end of the file.
@@ -201,7 +205,9 @@ public record CrashMutator(Crash crash, CrashPoint point, Target target, RandomG
     Set<String> quorum = new LinkedHashSet<>(victim());
     stopped(trial).forEach(fault -> quorum.addAll(Trial.roles(fault)));
     List<String> away = new ArrayList<>(target.without(List.copyOf(quorum)));
-    while (2 * quorum.size() <= target.place().nodes()) {
+    quorum.retainAll(target.voters());
+    away.retainAll(target.voters());
+    while (2 * quorum.size() <= target.voters().size()) {
       quorum.add(away.removeLast());
     }
     boolean changing =

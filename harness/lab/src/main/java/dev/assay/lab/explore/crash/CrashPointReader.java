@@ -7,6 +7,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.Voters;
 import dev.assay.cluster.disk.CallLog;
 import dev.assay.cluster.disk.DiskPlayback;
 import dev.assay.cluster.disk.DiskPlayback.Call;
@@ -189,6 +190,8 @@ public final class CrashPointReader {
   private List<String> cast() {
     List<String> nodes = new ArrayList<>(run.spec().nodeNames());
     String leader = leaderAt(steps.isEmpty() ? Long.MAX_VALUE : steps.getFirst().time());
+    List<String> others = target.namesLeader() ? Voters.othersAtEnd(history) : List.of();
+    nodes.sort(Comparator.comparing(others::contains));
     if (target.namesLeader() && nodes.remove(leader)) {
       nodes.addFirst(leader);
     }

@@ -33,6 +33,11 @@ public final class LearningTrials implements Generator {
   private int running;
   private int extensions;
 
+  private final List<Trial> begun = new ArrayList<>();
+
+  /** The size of a minority in the waiting scenarios. */
+  private int minority;
+
   /** The recording with the most sustained writes. */
   private @Nullable Writing longest;
 
@@ -40,8 +45,21 @@ public final class LearningTrials implements Generator {
     this.unproven = unproven;
     this.target = target;
     this.states = states;
-    this.unlearned = new ArrayList<>(Scenarios.basic(target));
-    unlearned.replaceAll(each -> target.placed(each, false));
+    this.unlearned = new ArrayList<>(scenarios());
+    this.minority = target.minority();
+  }
+
+  private List<Trial> scenarios() {
+    return Scenarios.basic(target).stream().map(each -> target.placed(each, false)).toList();
+  }
+
+  /** Once a trial has shown non-voters, the waiting scenarios would take the quorum away. */
+  private void followVoters() {
+    if (minority != target.minority()) {
+      minority = target.minority();
+      unlearned.clear();
+      scenarios().stream().filter(each -> !begun.contains(each)).forEach(unlearned::add);
+    }
   }
 
   /** Whether every scenario has been started. */
@@ -59,6 +77,7 @@ public final class LearningTrials implements Generator {
     if (job.purpose() == Purpose.LEARN) {
       running++;
       unlearned.remove(job.trial());
+      begun.add(job.trial());
     }
   }
 
@@ -97,6 +116,7 @@ public final class LearningTrials implements Generator {
 
   @Override
   public void ended(Outcome outcome) {
+    followVoters();
     boolean learned = outcome.job().purpose() == Purpose.LEARN;
     if (learned) {
       running--;

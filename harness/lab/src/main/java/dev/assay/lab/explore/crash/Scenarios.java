@@ -62,7 +62,7 @@ public record Scenarios(Target target, List<String> roles) {
    */
   static Trial sustained(Target target, Trial earlier, long millis) {
     Scenarios scenarios = new Scenarios(target, target.roles(false));
-    List<String> away = scenarios.roles.reversed().subList(0, Math.max(1, target.minority()));
+    List<String> away = target.voters().reversed().subList(0, Math.max(1, target.minority()));
     Trial start = earlier.first(0).work(WORK_MILLIS);
     Trial down =
         target.minority() == 0

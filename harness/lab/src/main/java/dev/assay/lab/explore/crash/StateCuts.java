@@ -194,12 +194,16 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
   private List<String> first(Place place) {
     boolean bare =
         target.states().bareMajority() && !place.point().phase().equals(Phases.FIRST_START);
+    List<String> voters =
+        disks.keySet().stream().filter(node -> !target.nonVoters().contains(node)).toList();
+    int starting = voters.size() / 2 + (voters.contains(place.node()) ? 1 : 2);
     return disks.keySet().stream()
         .sorted(
             Comparator.comparing((String node) -> !node.equals(place.node()))
+                .thenComparing(node -> !voters.contains(node))
                 .thenComparing(place.leader()::equals)
                 .thenComparingLong(node -> lastCall(node, place.nanos())))
-        .limit(bare ? disks.size() / 2 + 1 : disks.size())
+        .limit(bare ? starting : disks.size())
         .sorted()
         .toList();
   }

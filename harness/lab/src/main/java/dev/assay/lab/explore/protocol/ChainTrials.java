@@ -82,7 +82,10 @@ public final class ChainTrials extends StretchTrials {
 
   private static Stretches chains(Draw draw, Seed from) {
     return new Stretches(
-        Stretches.usable(draw.walks().kinds()), draw.walks().server().nodes(), from);
+        Stretches.usable(draw.walks().kinds()),
+        draw.walks().server().nodes(),
+        draw.walks().server().nonVoters(),
+        from);
   }
 
   /** Few chains delay datagrams, so a server that uses them gets these chains more often. */

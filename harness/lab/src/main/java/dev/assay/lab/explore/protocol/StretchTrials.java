@@ -141,7 +141,10 @@ abstract class StretchTrials implements Generator {
 
     int stated = target.writesToOutrun(empty);
     var snapshots = stated > 0 ? new Walks.Snapshots(stated, true) : measured;
-    var server = new Walks.Server(target.sized(empty).nodes(), datagrams, mayCompact(), snapshots);
+    List<String> nodes = target.sized(empty).nodeNames();
+    List<String> others = target.scope().nonVoters().among(nodes);
+    var server =
+        new Walks.Server(nodes.size() - others.size(), datagrams, mayCompact(), snapshots, others);
     Draw draw = new Draw(new Walks(kinds, server), random);
     Job job = filled(opening(empty, draw), draw, turn);
     // With few kinds of fault, every stretch may be empty.

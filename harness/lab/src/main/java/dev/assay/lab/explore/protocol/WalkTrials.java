@@ -34,7 +34,8 @@ public final class WalkTrials extends StretchTrials {
 
   /**
    * Of six stretches, one is dense, one has a single deviation, and one has a series of actions if
-   * there are any. The others are random walks.
+   * there are any. One cuts the leader off with the non-voters, if there are any. The others are
+   * random walks.
    */
   @Override
   Stretch stretch(long index, long number, Draw draw) {
@@ -45,6 +46,10 @@ public final class WalkTrials extends StretchTrials {
       case 2 -> walks.actions(number, draw.random());
       case 4 ->
           walks.single(number, singles.get((int) (index / 6 % singles.size())), draw.random());
+      case 3 ->
+          walks
+              .withNonVoters(number, draw.random())
+              .orElseGet(() -> walks.random(number, draw.random()));
       default -> walks.random(number, draw.random());
     };
   }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param states the crash states at its new points, if it was recorded
  * @param writing null unless it has learned from sustained writes
  * @param trace null unless it ran on virtual time
+ * @param nonVoters the nodes that did not vote at its end
  */
 public record Feedback(
     List<CrashPoint> points,
@@ -26,18 +27,20 @@ public record Feedback(
     List<StateCut> states,
     @Nullable Writing writing,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Trace trace,
-    Activity activity) {
+    Activity activity,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> nonVoters) {
   public static final Feedback NONE = suspecting(List.of());
 
   public Feedback { // Older journals lack these.
     states = Objects.requireNonNullElse(states, List.of());
     suspects = Objects.requireNonNullElse(suspects, List.of());
     activity = Objects.requireNonNullElse(activity, Activity.NONE);
+    nonVoters = Objects.requireNonNullElse(nonVoters, List.of());
   }
 
   public static Feedback suspecting(List<Long> stretches) {
     return new Feedback(
-        List.of(), List.of(), "", 0, stretches, List.of(), null, null, Activity.NONE);
+        List.of(), List.of(), "", 0, stretches, List.of(), null, null, Activity.NONE, List.of());
   }
 
   /** The feedback of a trial that may have crash points. */
@@ -56,7 +59,8 @@ public record Feedback(
         List.of(),
         writing,
         null,
-        Activity.NONE);
+        Activity.NONE,
+        List.of());
   }
 
   public Feedback with(
@@ -70,7 +74,8 @@ public record Feedback(
         newStates,
         writing,
         trace,
-        activity);
+        activity,
+        nonVoters);
   }
 
   public Feedback with(List<StateCut> otherStates) {
@@ -87,6 +92,21 @@ public record Feedback(
         states,
         writing,
         otherTrace,
-        otherActivity);
+        otherActivity,
+        nonVoters);
+  }
+
+  public Feedback withNonVoters(List<String> nodes) {
+    return new Feedback(
+        points,
+        templates,
+        roles,
+        electionMillis,
+        suspects,
+        states,
+        writing,
+        trace,
+        activity,
+        nodes);
   }
 }

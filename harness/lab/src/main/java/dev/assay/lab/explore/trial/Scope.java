@@ -26,8 +26,29 @@ public record Scope(
     boolean chains,
     Map<String, String> unavailable,
     @Nullable RealTime realTime,
-    Abilities.Tunable tunable) {
+    Abilities.Tunable tunable,
+    NonVoters nonVoters) {
   public static final Scope USUAL = new Scope(false, 0, false, true, Map.of(), null, Map::of);
+
+  /** For a system that names no non-voters. */
+  public Scope(
+      boolean syncsFolders,
+      long partialMillis,
+      boolean moreNodes,
+      boolean chains,
+      Map<String, String> unavailable,
+      @Nullable RealTime realTime,
+      Abilities.Tunable tunable) {
+    this(
+        syncsFolders,
+        partialMillis,
+        moreNodes,
+        chains,
+        unavailable,
+        realTime,
+        tunable,
+        new NonVoters());
+  }
 
   /**
    * The system in the hosting that keeps a share of the trials.
@@ -39,6 +60,8 @@ public record Scope(
 
   public static Scope of(SystemDefinition system, Map<String, String> unavailable) {
     boolean partial = system.server().ability(Abilities.PartialPartitions.class).isPresent();
+    NonVoters nonVoters = new NonVoters();
+    nonVoters.add(system.server().nonVoters());
     return new Scope(
         system.server().ability(Abilities.SyncsFolders.class).isPresent(),
         partial ? system.claims().failoverMillis() : 0,
@@ -46,20 +69,24 @@ public record Scope(
         true,
         unavailable,
         null,
-        system.server().ability(Abilities.Tunable.class).orElse(Map::of));
+        system.server().ability(Abilities.Tunable.class).orElse(Map::of),
+        nonVoters);
   }
 
   Scope withMoreNodes(boolean more) {
-    return new Scope(syncsFolders, partialMillis, more, chains, unavailable, realTime, tunable);
+    return new Scope(
+        syncsFolders, partialMillis, more, chains, unavailable, realTime, tunable, nonVoters);
   }
 
   public Scope withoutChains() {
-    return new Scope(syncsFolders, partialMillis, moreNodes, false, unavailable, realTime, tunable);
+    return new Scope(
+        syncsFolders, partialMillis, moreNodes, false, unavailable, realTime, tunable, nonVoters);
   }
 
   public Scope with(@Nullable RealTime share) {
     Map<String, String> inNeither = new TreeMap<>(unavailable);
     inNeither.keySet().removeAll(share == null ? List.of() : share.only);
-    return new Scope(syncsFolders, partialMillis, moreNodes, chains, inNeither, share, tunable);
+    return new Scope(
+        syncsFolders, partialMillis, moreNodes, chains, inNeither, share, tunable, nonVoters);
   }
 }

@@ -375,9 +375,29 @@ public record Target(
     return roles(false).stream().filter(role -> !some.contains(role)).toList();
   }
 
-  /** How many nodes may be down while the others serve. */
+  /** The nodes that do not vote, as far as that is known yet. */
+  public List<String> nonVoters() {
+    return scope.nonVoters().among(place.nodeNames());
+  }
+
+  /** Notes, for both hostings, that a trial has shown these nodes not to vote. */
+  public void noteNonVoters(List<String> nodes) {
+    scope.nonVoters().add(nodes);
+    if (scope.realTime() != null) {
+      scope.realTime().target().noteNonVoters(nodes);
+    }
+  }
+
+  /** The {@link #roles} of the voters. */
+  public List<String> voters() {
+    return namesLeader
+        ? roles(false).subList(0, place.nodes() - nonVoters().size())
+        : place.nodeNames().stream().filter(node -> !nonVoters().contains(node)).toList();
+  }
+
+  /** How many voters may be down while the others serve. */
   public int minority() {
-    return (place.nodes() - 1) / 2;
+    return (voters().size() - 1) / 2;
   }
 
   /** The schedule file of a trial. */

@@ -355,7 +355,7 @@ public final class EtcdSystem
      */
     static final ClaimedInvariants INVARIANTS =
         new ClaimedInvariants(
-            "", "", List.of("term", "commit", "applied"), List.of(), Map.of(), true);
+            "", "", List.of("term", "commit", "applied"), List.of(), Map.of(), "applied", true);
 
     private MemberStatus() {}
 
@@ -381,7 +381,9 @@ public final class EtcdSystem
       String mode =
           leader.isEmpty() || leader.equals("0")
               ? "looking"
-              : leader.equals(member) ? "leader" : "follower";
+              : leader.equals(member)
+                  ? "leader"
+                  : json.contains("\"isLearner\":true") ? "observer" : "follower";
       Map<String, String> state = new LinkedHashMap<>(Map.of("term", term));
       state.put("commit", number(json, "raftIndex"));
       state.put("applied", number(json, "raftAppliedIndex"));

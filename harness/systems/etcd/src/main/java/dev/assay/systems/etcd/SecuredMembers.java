@@ -168,7 +168,9 @@ final class SecuredMembers {
     String mode =
         leader == 0
             ? "looking"
-            : leader == status.getHeader().getMemberId() ? "leader" : "follower";
+            : leader == status.getHeader().getMemberId()
+                ? "leader"
+                : status.getIsLearner() ? "observer" : "follower";
     return new NodeStatus(true, mode, status.getRaftTerm(), status.getVersion());
   }
 

@@ -46,7 +46,7 @@ public final class ReferenceSystem
   /** The number of znodes stands in for a digest, which would cost a pass over all data. */
   private static final ClaimedInvariants INVARIANTS =
       new ClaimedInvariants(
-          "epoch", "", List.of("zxid"), List.of("epoch"), Map.of("zxid", "znodes"), true);
+          "epoch", "", List.of("zxid"), List.of("epoch"), Map.of("zxid", "znodes"), "zxid", true);
 
   /** The system property with the server's class path; set by the launcher. */
   public static final String CLASS_PATH_PROPERTY = "assay.server.classpath";

@@ -52,7 +52,7 @@ public final class ZooKeeperSystem
    * moment after it begins to serve, and a snapshot or a reload may lower it.
    */
   private static final ClaimedInvariants INVARIANTS =
-      new ClaimedInvariants("epoch", "zxid", List.of(), List.of(), Map.of(), true);
+      new ClaimedInvariants("epoch", "zxid", List.of(), List.of(), Map.of(), "zxid", true);
 
   private static final String EPOCH_FILE = "data/version-2/currentEpoch";
   private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
@@ -317,7 +317,7 @@ public final class ZooKeeperSystem
   @Override
   public NodeStatus statusOf(String host, int port) {
     NodeStatus status = ServerWord.ask(host, port);
-    return new NodeStatus(status.reachable(), status.mode(), -1, status.detail());
+    return new NodeStatus(status.reachable(), status.mode(), -1, status.detail(), status.state());
   }
 
   @Override
