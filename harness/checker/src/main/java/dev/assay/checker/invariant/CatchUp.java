@@ -103,7 +103,9 @@ public final class CatchUp {
       event(entry, Events.fields(entry));
     } else if (entry.actor() instanceof Actor.Nemesis) {
       faulted = true;
-      if (DAMAGING.contains(entry.f())) {
+      // After a disk error, a node may stop until it is restarted.
+      boolean leftFailed = Boolean.FALSE.equals(Events.fields(entry).get("restart"));
+      if (DAMAGING.contains(entry.f()) || leftFailed) {
         damaged.addAll(Events.texts(Events.fields(entry), FaultFields.NODES));
       }
       restartClock(entry);

@@ -12,6 +12,7 @@ import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The recovery time is 10 s, and each step of a script is "SECOND WHO WHAT". */
@@ -45,7 +46,10 @@ final class CatchesUpTest {
       return Entry.line(index, EntryType.EVENT, new Actor.Nemesis(), what, value);
     }
     if (!who.matches("n\\d")) {
-      var value = Map.of("fault", who, "phase", what, "proven", true, "nodes", List.of("n3"));
+      Map<String, Object> value =
+          new TreeMap<>(
+              Map.of("fault", who, "phase", what, "proven", true, "nodes", List.of("n3")));
+      value.put("restart", !who.equals("disk-error"));
       return Entry.line(index, EntryType.INFO, new Actor.Nemesis(), who, value);
     }
     if (what.matches("[a-z]+")) {
@@ -130,7 +134,9 @@ final class CatchesUpTest {
   }
 
   @Test
-  void damagedFilesExcuseANode() {
+  void damagedFilesOrADiskErrorWithoutARestartExcuseANode() {
+    assertThat(verdict(STUCK.replace("pause", "disk-error"))).isEqualTo(Verdict.VALID);
+    assertThat(verdict(STUCK.replace("pause", "disk-full"))).isEqualTo(Verdict.INVALID);
     assertThat(verdict(STUCK.replace("pause", "bit-flip"))).isEqualTo(Verdict.VALID);
   }
 

@@ -1,5 +1,6 @@
 package dev.assay.lab.explore;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Voters;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunFiles;
@@ -145,7 +146,10 @@ public record TrialRunner(
     Trace trace = Trace.of(checked, activity);
     // On virtual time, the history's times say nothing about the wall time.
     Long own = trace == null ? OwnCost.millis(wall.millis(), checked.history()) : null;
-    feedback = feedback.withNonVoters(Voters.othersAtEnd(checked.history()));
+    // A node that has just joined may lack its vote only for now.
+    if (!job.trial().kinds().contains(FaultKind.MEMBERSHIP.word())) {
+      feedback = feedback.withNonVoters(Voters.othersAtEnd(checked.history()));
+    }
     return outcome.with(feedback.with(trace, activity)).in(folder, outcome.millis(), own);
   }
 

@@ -113,7 +113,7 @@ final class GeneratorPropertyTest {
   private static void check(Target target, Trial trial) {
     String text = target.schedule(trial);
     assertThat(target.kinds()).as(text).containsAll(trial.kinds());
-    List<PlannedFault> parsed = target.run(trial, 1).plan();
+    List<PlannedFault> parsed = parsed(target, trial);
     List<PlannedFault> meant = trial.scheduled();
     assertThat(parsed).as(text).hasSameSizeAs(meant);
     for (int at = 0; at < meant.size(); at++) {
@@ -128,6 +128,14 @@ final class GeneratorPropertyTest {
       }
     }
     assertThat(target.schedule(Trial.read(trial.stored()))).isEqualTo(text);
+  }
+
+  private static List<PlannedFault> parsed(Target target, Trial trial) {
+    try {
+      return target.run(trial, 1).plan();
+    } catch (IllegalStateException malformed) {
+      throw new AssertionError(target.schedule(trial), malformed);
+    }
   }
 
   private static Target target(RandomGenerator random) {
@@ -201,6 +209,11 @@ final class GeneratorPropertyTest {
       var trace =
           new Trace(random.nextInt(200_000), 3, random.nextBoolean(), writes % 2 == 0, writes);
       seen = seen.with(trace, Activity.NONE);
+    }
+    // Some trial shows that the last nodes do not vote.
+    List<String> nodes = target.place().nodeNames();
+    if (random.nextInt(2 * TRIALS) == 0) {
+      seen = seen.withNonVoters(nodes.subList(1 + random.nextInt(nodes.size()), nodes.size()));
     }
     return Outcome.of(job, Status.VALID, true, "", random.nextInt(20_000)).with(seen);
   }

@@ -51,6 +51,9 @@ abstract class StretchTrials implements Generator {
   /** One trial in this many has more nodes, and one has more clients at a higher rate. */
   private static final int UNUSUAL = 4;
 
+  /** Fewer voters elect no other leader. */
+  private static final int MIN_VOTERS = 3;
+
   private static final long BUSY_RATE = 50;
 
   /** A node that is to need a snapshot misses about this many. */
@@ -143,6 +146,9 @@ abstract class StretchTrials implements Generator {
     var snapshots = stated > 0 ? new Walks.Snapshots(stated, true) : measured;
     List<String> nodes = target.sized(empty).nodeNames();
     List<String> others = target.scope().nonVoters().among(nodes);
+    if (!others.isEmpty() && nodes.size() - others.size() < MIN_VOTERS) {
+      return null;
+    }
     var server =
         new Walks.Server(nodes.size() - others.size(), datagrams, mayCompact(), snapshots, others);
     Draw draw = new Draw(new Walks(kinds, server), random);
