@@ -9,9 +9,8 @@ import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.view.ClusterView;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +29,7 @@ final class StateRecorder implements ClusterView.Listener {
   private final Journal journal;
   private final List<String> names;
   private final Map<String, Recorded> latest = new TreeMap<>();
-  private final Map<List<Object>, Set<String>> refusals = new HashMap<>();
+  private final Map<List<Object>, Set<String>> refusals = new LinkedHashMap<>();
   private final BiPredicate<String, Long> needed;
   private int events;
 
@@ -91,7 +90,8 @@ final class StateRecorder implements ClusterView.Listener {
 
   /** A hook often fails during faults, which must not crowd out the answers that are unclear. */
   private void recordRefusal(String node, String answer, boolean unclear) {
-    Set<String> earlier = refusals.computeIfAbsent(List.of(node, unclear), _ -> new HashSet<>());
+    Set<String> earlier =
+        refusals.computeIfAbsent(List.of(node, unclear), _ -> new LinkedHashSet<>());
     if (!answer.isEmpty() && earlier.size() < MOST_REFUSALS && earlier.add(answer)) {
       journal.event(new Actor.Node(node), NodeState.REFUSED, Map.of("detail", answer));
     }
