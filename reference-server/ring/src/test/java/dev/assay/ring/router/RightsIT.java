@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -39,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RightsIT {
   private static final int STEPS = Integer.getInteger("assay.steps", 600);
   private static final String LONG_SESSIONS = "maxSessionTimeout=60000";
+  private static final String ROOT_CHANGED = "4 /";
   private static final String SUPER = "root:secret";
 
   /** The last one is the superuser. Client N has the address 127.0.0.N, from 1. */
@@ -49,9 +52,17 @@ final class RightsIT {
   private final List<RawClient> opened = new ArrayList<>();
   private final List<String> keys = new ArrayList<>();
 
+  /** The clients with a one-shot watch on the root's children, and those that lost it unseen. */
+  private final Set<Integer> watching = new HashSet<>();
+
+  private final Set<Integer> dropped = new HashSet<>();
+
   @TempDir private Path folder = Path.of("");
 
   private record Step(int client, int operation, Record request) {}
+
+  /** The result of a step, and the events that each client gets for it. */
+  private record Outcome(String result, List<List<String>> events) {}
 
   @AfterEach
   void disconnect() throws IOException {
@@ -76,14 +87,35 @@ final class RightsIT {
       List<String> all = new ArrayList<>();
       for (int index = 0; index < STEPS; index++) {
         Step step = step();
-        String expected = outcome(step, direct);
-        assertThat(outcome(step, routed))
-            .as("seed %d, step %d: %s", seed, index, step)
-            .isEqualTo(expected);
-        all.add(expected);
+        Outcome expected = outcome(step, direct);
+        Outcome actual = outcome(step, routed);
+        followRootWatches(step, expected, actual);
+        assertThat(actual).as("seed %d, step %d: %s", seed, index, step).isEqualTo(expected);
+        all.add(expected.result);
       }
       assertThat(all).anyMatch(each -> each.startsWith("0 "));
       assertThat(all).anyMatch(each -> each.startsWith("-102 "));
+    }
+  }
+
+  /**
+   * An ensemble drops a one-shot watch without an event if its client may not read the znode. In a
+   * ring, that watch on the root lives on in the other ensembles. Removes the one event that it may
+   * then have, at a later change of the root's children.
+   */
+  private void followRootWatches(Step step, Outcome alone, Outcome routed) {
+    if (step.request instanceof GetChildrenRequest read
+        && read.getPath().equals("/")
+        && read.getWatch()
+        && alone.result.startsWith("0 ")) {
+      watching.add(step.client);
+      dropped.remove(step.client);
+    }
+    if (alone.events.getLast().contains(ROOT_CHANGED)) {
+      dropped.removeIf(client -> routed.events.get(client).remove(ROOT_CHANGED));
+      watching.removeIf(client -> alone.events.get(client).contains(ROOT_CHANGED));
+      dropped.addAll(watching);
+      watching.clear();
     }
   }
 
@@ -183,17 +215,16 @@ final class RightsIT {
     return new MultiOperationRecord(parts);
   }
 
-  /** The result of a step, and the events that each client gets for it. */
-  private static String outcome(Step step, List<RawClient> clients) throws IOException {
+  private static Outcome outcome(Step step, List<RawClient> clients) throws IOException {
     RawClient.Reply reply = clients.get(step.client).ask(step.operation, step.request);
     String text = reply.error() + " " + (reply.error() == 0 ? body(step, reply) : "");
     List<List<String>> events = new ArrayList<>();
     for (RawClient each : clients) {
       // All ensembles answer this, after their events.
       var _ = each.ask(OpCode.getChildren, new GetChildrenRequest("/", false));
-      events.add(each.takeEvents());
+      events.add(new ArrayList<>(each.takeEvents()));
     }
-    return text + events;
+    return new Outcome(text, events);
   }
 
   private static Object body(Step step, RawClient.Reply reply) throws IOException {
