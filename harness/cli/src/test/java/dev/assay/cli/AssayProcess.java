@@ -47,6 +47,8 @@ record AssayProcess(int exitCode, String out, String err) {
   /** The usual JVM options, with the launcher's AOT cache if no jar is newer. */
   static List<String> options() throws IOException {
     List<String> options = new ArrayList<>(List.of("-Xmx1g", "-XX:TieredStopAtLevel=1"));
+    // Whether a short search finishes its first trial must not depend on the machine's speed.
+    options.add("-Dassay.toleranceSeconds=300");
     File cache = distribution().resolve("assay.aot").toFile();
     try (Stream<Path> jars = Files.list(distribution().resolve("lib"))) {
       if (jars.allMatch(jar -> jar.toFile().lastModified() < cache.lastModified())) {

@@ -115,7 +115,9 @@ final class SearchBudgetIT {
             .replace("command: exec", "command: mkdir {{data}}/once || exec sleep 600; exec"));
     Stopwatch watch = new Stopwatch();
     String explore = "explore --file assay.yaml --faults kill --time-budget 5s --seed 1";
-    AssayProcess search = AssayProcess.run(folder, explore.split(" "));
+    List<String> usualTolerance = List.of("-Xmx1g");
+    AssayProcess search =
+        AssayProcess.await(folder, AssayProcess.begin(folder, usualTolerance, explore.split(" ")));
     assertThat(watch.millis()).isLessThan(35_000);
     assertThat(search.exitCode()).as(search.out() + search.err()).isEqualTo(2);
     assertThat(search.out())

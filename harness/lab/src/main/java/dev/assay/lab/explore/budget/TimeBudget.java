@@ -10,8 +10,9 @@ import java.time.Duration;
  * only the trials that should end in time, and tells in which {@link Phase} the search is.
  */
 public final class TimeBudget {
-  /** The tolerance is a tenth of the budget, but at least this. */
-  private static final long MIN_TOLERANCE_MILLIS = 30_000;
+  /** The tolerance is a tenth of the budget, but at least this. Only tests raise it. */
+  private static final long MIN_TOLERANCE_MILLIS =
+      1_000 * Math.max(30, Long.getLong("assay.toleranceSeconds", 0));
 
   /** Shrinking gets a tenth of the budget too, but at least this. */
   private static final long MIN_RESERVE_MILLIS = 15_000;
