@@ -27,9 +27,11 @@ jobs:
       - name: Run the tests
         env:
           TIER: ${{ inputs.full && '--full' || '' }}
+          # The full tier fails without it, since Ubuntu's apt has no source of Debian.
+          DEBIAN_MIRROR: ${{ vars.DEBIAN_MIRROR }}
         run: |
           sudo git config --system --add safe.directory "$PWD"
-          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${TIER:+"$TIER"}
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "DEBIAN_MIRROR=$DEBIAN_MIRROR" .ci/run ${TIER:+"$TIER"}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

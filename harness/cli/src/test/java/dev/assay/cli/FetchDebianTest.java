@@ -15,22 +15,26 @@ final class FetchDebianTest {
    */
   private static final String ON_UBUNTU =
       """
-      mkdir bin && cat > bin/apt-get <<'END'
+      mkdir -p bin && cat > bin/apt-get <<'END'
       #!/bin/sh
       [ "$1" = indextargets ] || { cat etc/apt/sources.list; exit 100; }
       END
       chmod +x bin/apt-get
-      DEBIAN_MIRROR= PATH=$PWD/bin:$PATH "$ROOT/examples/fetch-debian" trixie out etcd-server
+      PATH=$PWD/bin:$PATH "$ROOT/examples/fetch-debian" trixie out etcd-server
       """;
 
   @Test
-  void withoutASourceOfDebianItUsesTheMainMirror(@TempDir Path folder) throws Exception {
+  void withoutASourceOfDebianItAsksForAMirrorAndUsesThat(@TempDir Path folder) throws Exception {
     assumeTrue(
         Files.isReadable(Path.of("/usr/share/keyrings/debian-archive-keyring.gpg"))
             && Files.isExecutable(Path.of("/usr/bin/apt-config")),
         "it needs apt and debian-archive-keyring");
     String root = SourceTree.ofProject().root().toString();
-    assertThat(Checkout.type(folder, ON_UBUNTU, Map.of("ROOT", root)).text())
-        .contains("] http://deb.debian.org/debian trixie main", "or set DEBIAN_MIRROR");
+    var unset = Checkout.type(folder, ON_UBUNTU, Map.of("ROOT", root, "DEBIAN_MIRROR", ""));
+    assertThat(unset.exitCode()).isEqualTo(75);
+    assertThat(unset.text()).contains("no source of Debian", "set DEBIAN_MIRROR");
+    Map<String, String> mirror = Map.of("ROOT", root, "DEBIAN_MIRROR", "file:/mirror");
+    assertThat(Checkout.type(folder, ON_UBUNTU, mirror).text())
+        .contains("] file:/mirror trixie main");
   }
 }

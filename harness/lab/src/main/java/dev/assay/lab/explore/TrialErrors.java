@@ -136,7 +136,7 @@ final class TrialErrors {
                 file));
   }
 
-  /** Messages differ in numbers and paths, so errors are told apart by where they were thrown. */
+  /** Groups errors by their top frames, because messages differ in numbers and paths. */
   private static String place(Throwable error) {
     Throwable cause = error;
     for (int depth = 0; depth < 10 && cause.getCause() != null; depth++) {
