@@ -1,6 +1,7 @@
 library: etcd-io/raft 3.4.23
 held-out: false
 files:
+  etcdserver/api/rafthttp/http.go: 524d7cd32790bee4541c6bfd9975e7aa1f6c325dc40cf99b361b73a79d01a8bc
   etcdserver/api/snap/snapshotter.go: 78874a11149875da98c1f8cd35ff240201b110088bf89faf0b8147d402e445cf
   raft/log.go: 5092009b71826818c178b5ff3161c9e61add97d58b047b86ce169d222f786227
   raft/node.go: bfad68f0dee64d6ef1120f4b62553cc47983fd0403d49ca707734a6a2d8ba1ab
@@ -172,3 +173,49 @@ mutants:
     edits:
       - {file: etcdserver/api/snap/snapshotter.go, line: 31, lines: 1, with: ""}
       - {file: etcdserver/api/snap/snapshotter.go, line: 90, lines: 1, with: "err = os.WriteFile(spath, d, 0666)"}
+  # The next three need large values.
+  - name: commits-beyond-batch
+    kind: commit
+    rule: "Raft paper, figure 2: a follower's commit index is at most the index of the last new entry."
+    breaks: "A follower lacks more than the 1 MiB that fits into one message. It commits entries that it has not received, and panics."
+    edits:
+      - {file: raft/log.go, line: 100, lines: 1, with: "l.commitTo(committed)"}
+  - name: segment-restarts-checksum
+    kind: log
+    rule: "etcd's WAL: each segment continues the running checksum of the one before."
+    breaks: "The WAL outgrows its first segment of 4 MiB. The node cannot read it at its next start."
+    edits:
+      - {file: wal/wal.go, line: 728, lines: 1, with: "prevCrc := uint32(0)"}
+  - name: snapshot-first-chunk-only
+    kind: snapshot
+    rule: "Raft paper, figure 13: a snapshot is installed once all its chunks have arrived."
+    breaks: "The receiver reads only the first 64 KiB. A follower that needs a larger snapshot never catches up."
+    deadline: true
+    edits:
+      - {file: etcdserver/api/rafthttp/http.go, line: 21, lines: 0, with: '"io"'}
+      - {file: etcdserver/api/rafthttp/http.go, line: 107, lines: 1, with: "b, err := ioutil.ReadAll(io.LimitReader(limitedr, connReadLimitByte))"}
+  # The last two need a long time without writes. Each adds an optimisation that other Raft libraries have, with a mistake.
+  - name: idle-leader-keeps-lease
+    kind: read
+    rule: "Raft thesis 6.4: a leader confirms that it still leads before it answers a read."
+    breaks: >-
+      After a minute without a write, the leader stops checking its quorum and answers reads by itself.
+      It is then cut off, and returns stale values.
+    edits:
+      - {file: raft/raft.go, line: 253, lines: 0, with: "var appended time.Time; func quiescent() bool { return time.Since(appended) > time.Minute }"}
+      - {file: raft/raft.go, line: 657, lines: 0, with: "appended = time.Now()"}
+      - {file: raft/raft.go, line: 681, lines: 1, with: "if r.checkQuorum && !quiescent() {"}
+      - {file: raft/raft.go, line: 1692, lines: 1, with: "option := r.readOnly.option; if quiescent() { option = ReadOnlyLeaseBased }; switch option {"}
+  - name: silent-follower-expires
+    kind: message
+    rule: "Raft paper 5.5: a leader retries its requests to a follower indefinitely."
+    breaks: >-
+      The leader stops sending to a follower that has been silent for two minutes, and waits for an answer that therefore never comes.
+      The follower stays behind until the next election.
+    deadline: true
+    edits:
+      - {file: raft/raft.go, line: 253, lines: 0, with: "var heard = map[uint64]time.Time{}; func expired(id uint64) bool { return time.Since(heard[id]) > 2*time.Minute }"}
+      - {file: raft/raft.go, line: 453, lines: 1, with: "if pr.IsPaused() || expired(to) {"}
+      - {file: raft/raft.go, line: 515, lines: 0, with: "if expired(to) { return }"}
+      - {file: raft/raft.go, line: 625, lines: 0, with: "heard[id] = time.Now()"}
+      - {file: raft/raft.go, line: 1001, lines: 0, with: "if m.Type == pb.MsgAppResp || m.Type == pb.MsgHeartbeatResp { heard[m.From] = time.Now() }"}
