@@ -1,7 +1,8 @@
 """A client program for Assay. It sends each operation to the server as a line, such as "cas KEY 4 6".
 The answer is "ok", "ok JSON", "fail REASON" or "info REASON". For "leads", the JSON is a boolean, or
 an object with the boolean "leads" and the node's state. With the argument "follow", the client tries
-the other nodes after "fail follower", and stays with the node that answers."""
+the other nodes after "fail follower", and stays with the node that answers. With "large", a value
+may be a long string, which the server stores with its quotes."""
 import io
 import json
 import os
@@ -11,6 +12,7 @@ import sys
 TIMEOUT = 3  # seconds; Assay itself times out after 4
 OWN = os.environ["ASSAY_ADDRESS"]
 OTHERS = os.environ["ASSAY_ADDRESSES"].split(",") if "follow" in sys.argv else []
+LARGEST = 30_000 if "large" in sys.argv else 0  # two values must fit into a line of 64 KiB
 connections: dict[str, io.TextIOWrapper] = {}
 leader = OWN
 
@@ -38,7 +40,7 @@ def complete(op: dict) -> dict:
     global leader
     value = op["value"]
     values = value if isinstance(value, list) else [] if value is None else [value]
-    request = " ".join(map(str, [op["f"], op["key"], *values]))
+    request = " ".join([op["f"], op["key"], *map(json.dumps, values)])
     for address in [OWN] if op["f"] == "leads" else dict.fromkeys([leader, *OTHERS]):
         answer = ask(address, request)
         if answer not in ("fail follower", "fail unreachable"):
@@ -55,7 +57,7 @@ def complete(op: dict) -> dict:
     return {"type": kind if op["f"] in ("write", "cas", "add") else "fail", "error": rest, **node}
 
 
-print(json.dumps({"operations": ["read", "write", "cas", "add", "elements", "leads"]}), flush=True)
+print(json.dumps({"operations": ["read", "write", "cas", "add", "elements", "leads"], "largestValue": LARGEST}), flush=True)
 for line in sys.stdin:
     operation = json.loads(line)
     print(json.dumps({"id": operation["id"], **complete(operation)}), flush=True)

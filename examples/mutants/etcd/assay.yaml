@@ -4,7 +4,7 @@ lists:
   peers: "http://{{host}}:7001"
 command: exec ./server {{number}} {{data}} {{address}} {{list.peers}}
 client:
-  program: exec python3 ../client.py
+  program: exec python3 ../client.py large
   follows: node
 claims:
   power-loss: true

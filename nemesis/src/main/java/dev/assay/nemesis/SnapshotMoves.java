@@ -38,16 +38,25 @@ final class SnapshotMoves extends Moves {
 
   private final Walks.Server server;
   private final boolean exact;
+  private final Walks.Absence absence;
 
   /** Only an {@code exact} stretch waits for events, which needs virtual time. */
-  SnapshotMoves(StretchBuilder steps, Walks.Server server, boolean exact, RandomGenerator random) {
+  SnapshotMoves(StretchBuilder steps, Walks.Server server, Walks.Absence absence, boolean exact, RandomGenerator random) {
     super(steps, random);
     this.server = server;
+    this.absence = absence;
     this.exact = exact;
   }
 
   void write() {
-    int rounds = Math.clamp(WRITES / server.snapshots().writes(), 1, any(3, 4, 6));
+    int rounds =
+        absence.ballast() > 0
+            ? 1
+            : Math.clamp(WRITES / server.snapshots().writes(), 1, any(3, 4, 6));
+    if (absence.ballast() > 0 && random.nextBoolean()) {
+      // The node then has a large state of its own, which the snapshot must replace.
+      steps.await(A_LEADER, Cue.ballast(Math.ceilDiv(absence.ballast(), 4)));
+    }
     for (int round = 0; round < rounds; round++) {
       steps.await(keysPerLeader(any(2, 3, 6)), A_LEADER, writes(any(1, 2, 4)), IDLE_CLIENTS);
       // A name means the same node after any election. It is the leader now and then.
@@ -91,6 +100,24 @@ final class SnapshotMoves extends Moves {
       steps.heal(steps.remove(Way.KILL, LEADER));
       steps.await(A_LEADER, writes(1));
     }
+    if (absence.ballast() > 0) {
+      steps.await(Cue.ballast(absence.ballast()));
+    }
+    if (absence.quietSeconds() > 0) {
+      steps.await(Cue.quiet(absence.quietSeconds()), A_LEADER, writes(2));
+    }
+    if (!absence.outruns()) {
+      awaitSnapshots();
+    }
+    steps.await(IDLE_CLIENTS, any(SLOW_LINKS, IDLE_CLIENTS));
+    if (way != Way.KILL && !server.datagrams()) {
+      // Its connections hold the entries that it has missed.
+      steps.heal(steps.reset(victim, List.of(LEADER)));
+    }
+    return absent;
+  }
+
+  private void awaitSnapshots() {
     if (server.snapshots().known()) {
       steps.await(WRITE_BURST);
       for (int left = server.snapshots().writes(); left > 0; left -= CUE_WRITES) {
@@ -102,12 +129,6 @@ final class SnapshotMoves extends Moves {
         steps.await(StretchBuilder.COMPACTION, writes(2));
       }
     }
-    steps.await(IDLE_CLIENTS, any(SLOW_LINKS, IDLE_CLIENTS));
-    if (way != Way.KILL && !server.datagrams()) {
-      // Its connections hold the entries that it has missed.
-      steps.heal(steps.reset(victim, List.of(LEADER)));
-    }
-    return absent;
   }
 
   /** Up to two deviations during the catch-up; on real time, a crash. */

@@ -43,6 +43,15 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
     public static final Snapshots UNKNOWN = new Snapshots(200, false);
   }
 
+  /**
+   * What happens while a node is away, besides the usual writes.
+   *
+   * @param outruns whether that alone is to make the node need a snapshot
+   */
+  public record Absence(int ballast, int quietSeconds, boolean outruns) {
+    public static final Absence USUAL = new Absence(0, 0, false);
+  }
+
   /** Those of the allowed kinds that walks use. */
   public static List<String> usable(List<String> allowed) {
     List<String> ofChains = Stretches.usable(allowed);
@@ -66,11 +75,22 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
    * real time.
    */
   public Stretch snapshots(long number, boolean exact, RandomGenerator random) {
+    return snapshots(number, Absence.USUAL, exact, random);
+  }
+
+  public Stretch snapshots(long number, Absence absence, boolean exact, RandomGenerator random) {
     StretchBuilder steps = builder(number, random);
     if (steps.canRemoveAny()) {
       steps.actBeforeWaits(odds.action() / 2);
-      new SnapshotMoves(steps, server, exact, random).write();
+      new SnapshotMoves(steps, server, absence, exact, random).write();
     }
+    return steps.build();
+  }
+
+  /** Minutes pass while all nodes are paused, and a fault follows. It may be empty. */
+  public Stretch timeSkip(long number, RandomGenerator random) {
+    StretchBuilder steps = builder(number, random);
+    new TimeSkip(steps, server.nodes, random).write();
     return steps.build();
   }
 

@@ -31,6 +31,7 @@ public final class AppendWorkload extends BuiltInWorkload {
   public AppendWorkload() {
     super("append", APPEND, READ);
     description = "Append unique elements to lists by compare-and-set, and read the lists";
+    valueBytes = ELEMENT_BYTES;
     calls = Calls.DATA;
     independentKeys = true;
     abilities = Set.of(Ability.STRETCHES);

@@ -1,5 +1,7 @@
 package dev.assay.workloads;
 
+import dev.assay.core.spi.Workload;
+import java.util.function.IntSupplier;
 import dev.assay.checker.Checker;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.judge.WorkloadCheckers;
@@ -32,6 +34,12 @@ public abstract class BuiltInWorkload
   /** The expected version of an unconditional change. */
   static final int ANY_VERSION = -1;
 
+  /** The largest element of a set or a list, since one read returns all of them. */
+  static final int ELEMENT_BYTES = 256;
+
+  /** The largest message of a queue or a log, since a new client may have to read all of them. */
+  static final int MESSAGE_BYTES = 4_096;
+
   private final String name;
   private List<String> operations;
   private @Nullable NodePaths ringPaths;
@@ -48,6 +56,9 @@ public abstract class BuiltInWorkload
   List<FaultKind> suiteFaults = List.of();
   Set<Ability> abilities = Set.of();
   @Nullable String keyRead;
+
+  /** The size to which its values may be padded; 0 unless they are opaque to the server. */
+  int valueBytes;
 
   /** See {@link #priority()}. */
   int priority;
@@ -179,6 +190,13 @@ public abstract class BuiltInWorkload
     copy.operations =
         operations.stream().filter(f -> known.contains(f) || !optional.contains(f)).toList();
     return copy;
+  }
+
+  /** The size to which a run may pad a workload's values. {@code ofClients} may block. */
+  public static int largestValue(Workload workload, IntSupplier ofClients) {
+    return workload instanceof BuiltInWorkload ours && ours.valueBytes > 0
+        ? Math.clamp(ofClients.getAsInt(), 0, ours.valueBytes)
+        : 0;
   }
 
   public List<String> features() {

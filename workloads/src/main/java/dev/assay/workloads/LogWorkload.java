@@ -47,6 +47,7 @@ public abstract class LogWorkload extends BuiltInWorkload {
   private LogWorkload(String name, String sending, String call) {
     super(name, sending, POLL);
     this.sending = sending;
+    valueBytes = MESSAGE_BYTES;
     calls = Calls.LOG;
     needs = List.of(ASSIGN, POLL, call);
   }

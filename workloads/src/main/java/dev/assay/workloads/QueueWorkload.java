@@ -56,6 +56,7 @@ public class QueueWorkload extends BuiltInWorkload {
 
   private QueueWorkload(String name) {
     super(name, ENQUEUE, DEQUEUE);
+    valueBytes = MESSAGE_BYTES;
     calls = Calls.DATA;
     needs = List.of("dequeue", "enqueue");
   }

@@ -1,5 +1,6 @@
 package dev.assay.workloads;
 
+import dev.assay.core.run.Padding;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -62,6 +63,7 @@ public class RegisterWorkload extends BuiltInWorkload {
     super(name, operations);
     this.linearizable = linearizable;
     needs = List.of(operations);
+    valueBytes = Padding.MOST_BYTES;
     calls = Calls.DATA;
     independentKeys = true;
     abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);

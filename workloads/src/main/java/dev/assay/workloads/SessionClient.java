@@ -1,5 +1,7 @@
 package dev.assay.workloads;
 
+import dev.assay.core.run.Padding;
+import dev.assay.core.runner.PaddingClient;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Refusal;
@@ -21,9 +23,14 @@ record SessionClient(
     NodePaths paths,
     BiConsumer<Operation, Conversation> work,
     Consumer<Coordination.Notice> onNotice)
-    implements Client {
+    implements PaddingClient {
   /** No folder ever reaches this version. */
   private static final int UNUSED_VERSION = 1 << 30;
+
+  @Override
+  public Client with(Padding padding) {
+    return new SessionClient(new PaddedSession(coordination, padding), paths, work, onNotice);
+  }
 
   @Override
   public void listen(Consumer<Notice> listener) {

@@ -39,6 +39,7 @@ public class SetWorkload extends BuiltInWorkload {
 
   private SetWorkload(String name) {
     super(name, "add", "read");
+    valueBytes = ELEMENT_BYTES;
     calls = Calls.DATA;
     abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
     needs = List.of("elements", "add");

@@ -348,7 +348,14 @@ public final class FaultSchedule {
         test.workload() instanceof BuiltInWorkload ours ? ours.features() : List.of();
     // Finding the settings may start the server's program.
     Set<String> settings = keys.containsKey(Variety.TUNING) ? test.tunable() : Set.of();
-    List<String> notices = notices(test.spec().cluster(), test.nodeGroups(), features, settings);
+    List<String> notices =
+        new ArrayList<>(notices(test.spec().cluster(), test.nodeGroups(), features, settings));
+    int bytes = scripted.spec().variety().valueBytes();
+    if (bytes < Variety.USUAL.with(keys).valueBytes()) {
+      notices.add(
+          "%s: this run has %s=%d, the most that its workload and its client allow (docs/clients.md)"
+              .formatted(name, Variety.VALUE_BYTES, bytes));
+    }
     return scripted.withNotice(String.join("\n", notices));
   }
 

@@ -215,6 +215,8 @@ public final class ScheduleComments {
       case RENAME -> until(n, "rename or delete");
       case EVENT -> "wait briefly for that call";
       case HIT -> "skip the fault unless that call comes";
+      case BALLAST -> "load a ballast of " + n + " write" + s;
+      case QUIET -> "send nothing for " + n + " s";
       case COMPACTION -> "write until a node replaces a file";
       case ACTED -> "wait until the maintenance actions have ended";
       case RECONNECT -> "wait until the cluster serves again";

@@ -135,8 +135,8 @@ public record TestDefinition(
   }
 
   /**
-   * Applies the run's variety: omits features of the workload, and adds the drawn settings as far
-   * as these nodes have them.
+   * Applies the run's variety: omits features of the workload, adds the drawn settings as far as
+   * these nodes have them, and limits the size of values to what the clients can handle.
    */
   public TestDefinition varied() {
     Map<String, String> settings = new TreeMap<>(spec.variety().tuning());
@@ -148,11 +148,21 @@ public record TestDefinition(
       settings.putAll(spec.settings());
       tuned = spec.withSettings(settings);
     }
+    if (spec.variety().valueBytes() > 0) {
+      int bytes = Math.min(spec.variety().valueBytes(), largestValue());
+      tuned = tuned.withVariety(spec.variety().withValueBytes(bytes));
+    }
     Workload trimmed =
         workload instanceof BuiltInWorkload ours
             ? ours.without(spec.variety().without())
             : workload;
     return new TestDefinition(tuned, system, hosting, trimmed, faults, rerun, state);
+  }
+
+  /** The size to which its values can be padded. Finding it may start the client program. */
+  int largestValue() {
+    return BuiltInWorkload.largestValue(
+        workload, () -> system.clients().largestValue(spec.settings()));
   }
 
   /** The settings of the nodes that a search may vary. */

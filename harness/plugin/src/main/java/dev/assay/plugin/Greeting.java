@@ -27,10 +27,11 @@ record Greeting(
     String log,
     long failoverMillis,
     String server,
-    boolean keepsData) {
+    boolean keepsData,
+    int largestValue) {
   /** The defaults for a program that sends no greeting. */
   static final Greeting NONE =
-      new Greeting(WorkloadCalls.REGISTERS, false, "strict-serializable", "", 5_000, "", true);
+      new Greeting(WorkloadCalls.REGISTERS, false, "strict-serializable", "", 5_000, "", true, 0);
 
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final long START_MILLIS = 10_000;
@@ -55,7 +56,8 @@ record Greeting(
               json.path("log").asString(""),
               json.path("failoverMillis").asLong(NONE.failoverMillis),
               json.path("server").asString(""),
-              json.path("keepsData").asBoolean(true)));
+              json.path("keepsData").asBoolean(true),
+              Math.clamp(json.path("largestValue").asLong(0), 0, Integer.MAX_VALUE)));
     } catch (JacksonException _) {
       return Optional.empty();
     }

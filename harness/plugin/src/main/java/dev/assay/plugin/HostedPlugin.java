@@ -242,6 +242,11 @@ public final class HostedPlugin implements SystemProvider {
     }
 
     @Override
+    public int largestValue() {
+      return own.largestValue();
+    }
+
+    @Override
     public Set<String> workloads() {
       return own.workloads();
     }

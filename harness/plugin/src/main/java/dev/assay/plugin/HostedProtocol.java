@@ -119,6 +119,11 @@ public final class HostedProtocol implements Clients, StatusProbe {
   }
 
   @Override
+  public int largestValue(Map<String, String> settings) {
+    return system.largestValue(settings);
+  }
+
+  @Override
   public Set<String> operations() {
     return system.operations();
   }

@@ -1,5 +1,8 @@
 package dev.assay.plugin;
 
+import dev.assay.core.spi.Client;
+import dev.assay.core.run.Padding;
+import dev.assay.core.runner.PaddingClient;
 import dev.assay.checker.history.Events;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
@@ -29,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * than refusals are reported after a pause, or a node that is down would get thousands of
  * operations a second, each with an unknown outcome.
  */
-final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, SlowToOpen {
+final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, SlowToOpen, PaddingClient {
   private static final Logger LOG = LoggerFactory.getLogger(OwnCalls.class);
 
   private static final long PAUSE_MILLIS = 200;
@@ -44,6 +47,7 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
   private final @Nullable SetUp setUp;
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private volatile String answeredBy = "";
+  private volatile @Nullable Padding padding;
   private @Nullable Opening opening;
   private Machine.@Nullable Task calling;
   private @Nullable ExecutorService dedicated;
@@ -75,6 +79,12 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
     dedicated =
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("own-client").daemon().factory());
+    return this;
+  }
+
+  @Override
+  public Client with(Padding given) {
+    padding = given;
     return this;
   }
 
@@ -224,7 +234,9 @@ final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, S
   }
 
   private Outcome outcome(OwnClient opened, Operation operation) throws Exception {
-    OperationClient asked = withOperations(opened);
+    Padding pads = padding;
+    OperationClient asked =
+        pads == null ? withOperations(opened) : new PaddedCalls(withOperations(opened), pads);
     try {
       if (setUp != null && operation.equals(Operation.SET_UP)) {
         var _ = asked.call(OperationClient.SET_UP, setUp.scope(), setUp.workload());

@@ -96,6 +96,16 @@ public interface OwnServer {
   }
 
   /**
+   * The size in bytes of the largest value that the clients and the server can handle; 0 if values
+   * must be numbers. With more, {@link #open} must return an {@link OperationClient}, and the
+   * values of registers, sets, lists, queues and logs may be strings of letters, digits and
+   * underscores.
+   */
+  default int largestValue() {
+    return 0;
+  }
+
+  /**
    * The workloads that the server claims to pass; by default all that its {@link #operations}
    * allow. A server with stale reads omits {@code register} and keeps {@code register-local}.
    */

@@ -268,6 +268,11 @@ public final class OwnSystem implements SystemUnderTest {
   }
 
   @Override
+  public int largestValue() {
+    return server.largestValue();
+  }
+
+  @Override
   public Set<String> operations() {
     return server.operations();
   }

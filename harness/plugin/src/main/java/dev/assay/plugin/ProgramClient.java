@@ -139,6 +139,11 @@ public final class ProgramClient implements OwnClient, OperationClient {
     return Greeting.of(words).operations();
   }
 
+  /** The size that a program declares, for {@link OwnServer#largestValue}. */
+  public static int largestValue(List<String> words) {
+    return Greeting.of(words).largestValue();
+  }
+
   boolean declares(String... operations) {
     return greeting.operations().containsAll(List.of(operations));
   }

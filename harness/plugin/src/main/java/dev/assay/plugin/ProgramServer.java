@@ -112,6 +112,11 @@ final class ProgramServer implements OwnServer, OwnServer.Leadership, OwnServer.
   }
 
   @Override
+  public int largestValue() {
+    return Greeting.of(client).largestValue();
+  }
+
+  @Override
   public Set<String> operations() {
     return Greeting.of(client).operations();
   }

@@ -74,6 +74,8 @@ public record Cue(Kind kind, int number) implements Condition {
     COMPACTION(
         CueWaits::compaction,
         "Write up to N times, until a node renames or deletes a file; needs virtual time"),
+    BALLAST(CueWaits::ballast, "Write N times as fast as possible, spread over many new keys"),
+    QUIET(CueWaits::quiet, "Clients send nothing for N seconds; needs virtual time"),
     ACTED(CueWaits::acted, "Wait until no maintenance action is running, for up to two elections"),
     RECONNECT(CueWaits::reconnect, "If a connection is dead, wait up to 3 minutes for service"),
     PATIENT(CueWaits::patient, "Leave the open writes their whole timeout, so clients can retry"),
@@ -144,8 +146,26 @@ public record Cue(Kind kind, int number) implements Condition {
     return new Cue(Kind.COMPACTION, mostWrites);
   }
 
+  public static Cue ballast(int writes) {
+    return new Cue(Kind.BALLAST, writes);
+  }
+
+  public static Cue quiet(int seconds) {
+    return new Cue(Kind.QUIET, seconds);
+  }
+
+  /** The time that a run must allow for it, beyond the usual deadline of a step. */
+  public long extraNanos() {
+    return number
+        * switch (kind) {
+          case QUIET -> CueWaits.SECOND;
+          case BALLAST -> CueWaits.BALLAST_WRITE_NANOS;
+          default -> 0;
+        };
+  }
+
   public boolean needsEvents() {
-    return isOfWatch() || kind == Kind.COMPACTION;
+    return isOfWatch() || kind == Kind.COMPACTION || kind == Kind.QUIET;
   }
 
   boolean isOfWatch() {

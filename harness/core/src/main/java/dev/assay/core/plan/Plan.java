@@ -112,9 +112,13 @@ public record Plan(List<Step> steps, @Nullable Options schedule) {
 
   /** Whether a step waits for an event of the nodes, which only virtual time shows. */
   public boolean needsEvents() {
+    return cues().anyMatch(Cue::needsEvents);
+  }
+
+  public Stream<Cue> cues() {
     return steps.stream()
         .flatMap(step -> step.conditions().stream())
-        .anyMatch(each -> each instanceof Cue cue && cue.needsEvents());
+        .flatMap(each -> each instanceof Cue cue ? Stream.of(cue) : Stream.empty());
   }
 
   /** The sum of the pauses between its steps. */

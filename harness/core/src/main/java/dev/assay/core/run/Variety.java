@@ -1,5 +1,8 @@
 package dev.assay.core.run;
 
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import static dev.assay.core.run.Arguments.require;
 
 import java.util.Collections;
@@ -23,6 +26,7 @@ import java.util.stream.Collectors;
  * @param without the features of the workload that the run omits
  * @param tuning settings of the nodes. Only those count that the system {@linkplain
  *     dev.assay.core.system.Abilities.Tunable lets a search vary}, and that the user has not set.
+ * @param valueBytes the largest size to which values are {@linkplain Padding padded}; 0 for none
  */
 public record Variety(
     Micros latency,
@@ -30,7 +34,8 @@ public record Variety(
     int preemption,
     int keys,
     List<String> without,
-    Map<String, String> tuning) {
+    Map<String, String> tuning,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) int valueBytes) {
   public static final Variety USUAL =
       new Variety(new Micros(100, 300), new Micros(200, 1_000), 16, 0);
 
@@ -40,13 +45,14 @@ public record Variety(
   private static final String KEYS = "keys";
   public static final String WITHOUT = "without";
   public static final String TUNING = "tuning";
+  public static final String VALUE_BYTES = "valueBytes";
 
   /** The form of a feature, and of a setting's name or value. */
   public static final String WORD = "[\\w.-]{1,100}";
 
   /** The names of the {@link #entries}. */
   public static final List<String> NAMES =
-      List.of(LATENCY, SYNC, PREEMPTION, KEYS, WITHOUT, TUNING);
+      List.of(LATENCY, SYNC, PREEMPTION, KEYS, WITHOUT, TUNING, VALUE_BYTES);
 
   /** The nodes stall for 50 µs while a fault is injected at an event, which must come first. */
   private static final int LEAST_MICROS = 60;
@@ -96,6 +102,9 @@ public record Variety(
         preemption >= 1 && preemption <= MOST_PREEMPTION,
         "must be a number from 1 to " + MOST_PREEMPTION);
     require(keys >= 0 && keys <= MOST_KEYS, "must be a number from 0 to " + MOST_KEYS);
+    require(
+        valueBytes >= 0 && valueBytes <= Padding.MOST_BYTES,
+        "must be a number from 0 to " + Padding.MOST_BYTES);
     // Older journals have neither.
     without = List.copyOf(Objects.requireNonNullElse(without, List.of()));
     tuning =
@@ -106,7 +115,11 @@ public record Variety(
   }
 
   public Variety(Micros latency, Micros sync, int preemption, int keys) {
-    this(latency, sync, preemption, keys, List.of(), Map.of());
+    this(latency, sync, preemption, keys, List.of(), Map.of(), 0);
+  }
+
+  public Variety withValueBytes(int bytes) {
+    return new Variety(latency, sync, preemption, keys, without, tuning, bytes);
   }
 
   /** Omits each of these features half of the time, and draws one value for each setting. */
@@ -116,7 +129,7 @@ public record Variety(
     new TreeMap<>(settings)
         .forEach((name, values) -> drawn.put(name, values.get(random.nextInt(values.size()))));
     List<String> omitted = features.stream().filter(_ -> random.nextBoolean()).toList();
-    return new Variety(latency, sync, preemption, keys, omitted, drawn);
+    return new Variety(latency, sync, preemption, keys, omitted, drawn, valueBytes);
   }
 
   /**
@@ -139,7 +152,7 @@ public record Variety(
 
   /** Only the values that real time can honour. */
   public Variety onRealTime() {
-    return new Variety(USUAL.latency, USUAL.sync, USUAL.preemption, keys, without, tuning);
+    return new Variety(USUAL.latency, USUAL.sync, USUAL.preemption, keys, without, tuning, valueBytes);
   }
 
   /** Only the values that the cluster of this name can honour. */
@@ -174,6 +187,7 @@ public record Variety(
         tuning.entrySet().stream()
             .map(entry -> entry.getKey() + ":" + entry.getValue())
             .collect(Collectors.joining(",")));
+    all.put(VALUE_BYTES, Integer.toString(valueBytes));
     return all;
   }
 
@@ -202,7 +216,8 @@ public record Variety(
         name.equals(PREEMPTION) ? number(value) : preemption,
         name.equals(KEYS) ? number(value) : keys,
         name.equals(WITHOUT) ? List.of(value.split(",", -1)) : without,
-        name.equals(TUNING) ? settings(value) : tuning);
+        name.equals(TUNING) ? settings(value) : tuning,
+        name.equals(VALUE_BYTES) ? number(value) : valueBytes);
   }
 
   private static Map<String, String> settings(String text) {

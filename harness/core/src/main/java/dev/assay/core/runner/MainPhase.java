@@ -1,5 +1,6 @@
 package dev.assay.core.runner;
 
+import dev.assay.core.plan.Cue;
 import dev.assay.checker.fault.DeadConnection;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
@@ -192,6 +193,7 @@ final class MainPhase {
             .filter(fault -> fault.definition() == FaultKind.DEAD_CONNECTION)
             .count();
     return settings.graceNanos()
+        + plan.cues().mapToLong(Cue::extraNanos).sum()
         + 2 * awaited * settings.nemesisNanos()
         + deadConnections * DeadConnection.patienceNanos(settings.recoveryNanos())
         + (source == null ? 0 : settings.recoveryNanos())

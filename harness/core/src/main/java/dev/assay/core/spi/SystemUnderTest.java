@@ -488,4 +488,12 @@ public interface SystemUnderTest {
 
   /** A program and its arguments, run in the node's folder. */
   record Command(List<String> words, Map<String, String> environment) {}
+
+  /**
+   * The size in bytes of the largest value that its clients can store (docs/clients.md); 0 if values
+   * must stay small.
+   */
+  default int largestValue() {
+    return 0;
+  }
 }

@@ -28,6 +28,16 @@ public final class CueWaits {
   /** A usual timeout of requests between nodes, with a margin. */
   private static final long RESEND_NANOS = 2_500 * MILLI;
 
+  public static final long SECOND = 1_000 * MILLI;
+
+  /** The time allowed for each write of a ballast. */
+  public static final long BALLAST_WRITE_NANOS = 50 * MILLI;
+
+  /** A ballast moves to this many new keys, this many times. The final reads need each key. */
+  private static final int BALLAST_KEYS = 4;
+
+  private static final int BALLAST_PARTS = 16;
+
   private CueWaits() {}
 
   /** A cue without a number. */
@@ -267,6 +277,34 @@ public final class CueWaits {
       }
       return came || written.getAsBoolean();
     };
+  }
+
+  /** New keys make the state grow, and not only the log. */
+  public static BooleanSupplier ballast(Steering run, int count) {
+    var _ = burst(run);
+    run.clients.quota(count, run.driver.now());
+    BooleanSupplier written =
+        run.within(
+            count * BALLAST_WRITE_NANOS + run.patienceNanos(),
+            counted(run, run.clients::writes, count, 2));
+    long[] part = {-1};
+    return () -> {
+      long now = run.clients.writes() * BALLAST_PARTS / Math.max(1, count);
+      boolean over = written.getAsBoolean();
+      if (over) {
+        run.clients.mix(Mix.IDLE);
+      } else if (now > part[0]) {
+        part[0] = now;
+        run.clients.keys(BALLAST_KEYS);
+      }
+      return over;
+    };
+  }
+
+  public static BooleanSupplier quiet(Steering run, int seconds) {
+    run.clients.mix(Mix.IDLE);
+    run.restEndNanos = run.driver.now() + seconds * SECOND;
+    return run.within(seconds * SECOND, () -> false);
   }
 
   public static BooleanSupplier acted(Steering run) {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Steering {
   static final long MILLI = 1_000_000;
   private static final long LOOK_NANOS = 2 * MILLI;
+  private static final long RESTING_LOOK_NANOS = 500 * MILLI;
 
   final ClusterView view;
   final Driver driver;
@@ -40,6 +41,9 @@ public final class Steering {
 
   /** Whether the event that the next fault aims at did not come. */
   boolean skipsNext;
+
+  /** Until this time, the present wait only lets time pass, and needs few looks. */
+  long restEndNanos;
 
   /** The removals and joins that are under way. */
   int changes;
@@ -177,7 +181,7 @@ public final class Steering {
       clients.noteOpening(stage.opening, driver.now());
       clients.blocked(driver.now(), changedNanos, patienceNanos()).forEach(stage.giveUp);
       advance();
-      driver.after(lookNanos, this::tick);
+      driver.after(Math.clamp(restEndNanos - driver.now(), lookNanos, RESTING_LOOK_NANOS), this::tick);
     }
   }
 
@@ -208,6 +212,7 @@ public final class Steering {
     BooleanSupplier[] current = {() -> true};
     return () -> {
       while (current[0].getAsBoolean()) {
+        restEndNanos = driver.now();
         clients.tail(0);
         clients.backoff.end();
         clients.quota(0, driver.now());

@@ -39,6 +39,14 @@ public interface Clients {
     return Set.of();
   }
 
+  /**
+   * The size in bytes of the largest text that may replace a number as a value, on nodes with these
+   * settings; 0 if values must be numbers. May block.
+   */
+  default int largestValue(Map<String, String> settings) {
+    return 0;
+  }
+
   /** Whether clients choose among the nodes' own addresses, and so bypass client link faults. */
   default boolean followsLeader() {
     return false;

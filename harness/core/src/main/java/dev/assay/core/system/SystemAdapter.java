@@ -176,6 +176,11 @@ public record SystemAdapter(SystemUnderTest system, Map<String, String> configur
   }
 
   @Override
+  public int largestValue(Map<String, String> settings) {
+    return system.largestValue();
+  }
+
+  @Override
   public Set<String> operations() {
     return system.operations();
   }

@@ -1,5 +1,6 @@
 package dev.assay.engine.backend;
 
+import dev.assay.core.runner.PaddingClient;
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.FailoverFaults;
@@ -45,7 +46,7 @@ public interface Stage extends AutoCloseable {
           cluster,
           view -> new ClusterNemesis(view, optional),
           workload,
-          clients,
+          PaddingClient.padded(clients, spec.variety().valueBytes()),
           sink);
     }
   }

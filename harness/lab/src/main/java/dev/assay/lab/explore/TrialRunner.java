@@ -1,5 +1,6 @@
 package dev.assay.lab.explore;
 
+import dev.assay.lab.explore.trial.Load;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Voters;
 import dev.assay.core.run.ErrorText;
@@ -168,6 +169,8 @@ public record TrialRunner(
       feedback = reader.feedback(outcome.proven()).with(reader.states(folder, states::covers));
     }
     Activity activity = Activity.of(run, checked.history());
+    Load load = Load.of(job.trial());
+    activity = load.equals(Load.NONE) ? activity : activity.under(load.text());
     Trace trace = Trace.of(checked, activity);
     // On virtual time, the history's times say nothing about the wall time.
     Long own = trace == null ? OwnCost.millis(wall.millis(), checked.history()) : null;

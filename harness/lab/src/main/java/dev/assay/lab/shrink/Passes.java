@@ -1,5 +1,6 @@
 package dev.assay.lab.shrink;
 
+import dev.assay.core.plan.Cue;
 import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.fault.FaultAction;
@@ -26,12 +27,12 @@ public final class Passes {
    * the run.
    */
   static final List<Reducer.Pass> USUAL =
-      List.of(Passes::stretches, Passes::faults, Passes::time, Passes::clients, Passes::rate);
+      List.of(Passes::stretches, Passes::faults, Passes::load, Passes::time, Passes::clients, Passes::rate);
 
   /** On virtual time, before the operations. */
   static final List<Reducer.Pass> VIRTUAL =
       List.of(
-          Passes::unused, Passes::stretches, Passes::faults, Passes::faultsWithSeeds, Passes::time);
+          Passes::unused, Passes::stretches, Passes::load, Passes::faults, Passes::faultsWithSeeds, Passes::time);
 
   /** With this time limit, a plan's stretches run once. */
   private static final long ONCE_MILLIS = 100;
@@ -126,6 +127,20 @@ public final class Passes {
   /** Leaves a run whose own plan has no {@link UnusedFaults}. */
   static void unused(Reducer reducer) throws IOException, InterruptedException {
     reducer.adopt(reducer.best().reached());
+  }
+
+  /** Removes idle time, ballast and padding. They make each further run expensive. */
+  public static void load(Reducer reducer) throws IOException, InterruptedException {
+    for (Cue.Kind kind : List.of(Cue.Kind.QUIET, Cue.Kind.BALLAST)) {
+      ShrinkCandidate lighter = reducer.candidate().withoutCues(kind);
+      if (!lighter.equals(reducer.candidate())) {
+        reducer.adopt(lighter);
+      }
+    }
+    RunSpec spec = reducer.candidate().spec();
+    if (spec.variety().valueBytes() > 0) {
+      reducer.adopt(reducer.candidate().with(spec.withVariety(spec.variety().withValueBytes(0))));
+    }
   }
 
   /** The stretch in which the violation showed can go only with its faults, in the next pass. */

@@ -1,5 +1,9 @@
 package dev.assay.lab.shrink;
 
+import java.util.ArrayList;
+import java.util.TreeMap;
+import java.util.Map;
+import dev.assay.core.plan.Cue;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.Plan;
@@ -77,6 +81,22 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
     return removed.isEmpty()
         ? this
         : new ShrinkCandidate(spec, LooseEnds.tied(rest.stored(), spec.nodes()));
+  }
+
+  /** Without the cues of a kind that takes a number. */
+  ShrinkCandidate withoutCues(Cue.Kind kind) {
+    return new ShrinkCandidate(spec, plan.stream().map(it -> withoutCues(it, kind)).toList());
+  }
+
+  private static PlannedFault withoutCues(PlannedFault fault, Cue.Kind kind) {
+    Map<String, Object> parameters = new TreeMap<>(fault.parameters());
+    for (String place : List.of(Cue.AWAIT, Cue.UNTIL)) {
+      List<String> cues = new ArrayList<>(fault.texts(place));
+      if (cues.removeIf(cue -> cue.startsWith(kind.text("")))) {
+        parameters.compute(place, (_, _) -> cues.isEmpty() ? null : cues);
+      }
+    }
+    return fault.with(parameters);
   }
 
   /** Its test, in this setup. */

@@ -164,7 +164,8 @@ final class GeneratorPropertyTest {
             Map.of(),
             Scope.Sharing.NONE,
             tunable,
-            new NonVoters());
+            new NonVoters(),
+            _ -> partial == 0 ? 0 : 100_000);
     RunSpec place =
         all.place().withSeed(random.nextInt(1_000_000)).withConcurrency(1 + random.nextInt(40));
     List<String> workloads =

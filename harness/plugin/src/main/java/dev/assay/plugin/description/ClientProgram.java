@@ -58,6 +58,13 @@ record ClientProgram(
         : ProgramClient.operations(words(description.placeholders.withoutCluster(settings)));
   }
 
+  @Override
+  public int largestValue() {
+    return description.client.program.isEmpty()
+        ? 0
+        : ProgramClient.largestValue(words(description.placeholders.withoutCluster(settings)));
+  }
+
   /**
    * Reports a program that fails before its greeting. Otherwise it would count as a register-only
    * client, and be retried until the cluster's start times out.

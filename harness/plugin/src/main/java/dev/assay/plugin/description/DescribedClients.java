@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class DescribedClients implements Clients, Abilities.Bootstrap {
   private static final Duration INIT_PAUSE = Duration.ofMillis(500);
 
+  /** A built-in client cannot know the limits of a server that a description starts. */
+  private static final int PROTOCOL_VALUE_BYTES = 1_024;
+
   private final Description description;
   private final @Nullable SystemDefinition protocol;
   private final Map<String, String> settings;
@@ -117,6 +120,12 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
         MonotonicClock.pause(INIT_PAUSE);
       }
     }
+  }
+
+  @Override
+  public int largestValue(Map<String, String> given) {
+    int largest = delegate(_ -> "").largestValue(given);
+    return protocol == null ? largest : Math.min(largest, PROTOCOL_VALUE_BYTES);
   }
 
   @Override

@@ -22,7 +22,7 @@ public final class SnapshotInstalls {
   private static final int LONGEST_LINE = 1_000;
 
   /** Each phrase of {@link #INSTALL} has one of these, which are much faster to search for. */
-  private static final List<String> WORDS = List.of("snapshot", "install", "full resync");
+  private static final List<String> WORDS = List.of("snapshot", "install", "full resync", "catchup");
 
   /**
    * Servers also restore, load and apply their own snapshots when they start, so those verbs count
@@ -37,6 +37,8 @@ public final class SnapshotInstalls {
               "\\bsnapshot[ -](?:is |was )?(?:installed|received)\\b",
               "\\bsnapshot\\b.{0,40}\\bfrom (?:the )?(?:leader|peer|primary|master)\\b",
               "\\bfull resync from\\b",
+              // In NATS, only the sender logs that a follower has fetched a snapshot's messages.
+              "\\bcatchup for stream '[^']*' complete\\b",
               "\\brestored snapshot \\[index"));
 
   /** The line is about a snapshot that was not installed, or it is the sender's. */

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
  * @param unproven the number of the other faults, by kind
  * @param clusterSizes the distinct numbers of nodes, in ascending order
  * @param assertions whether each coverage assertion of the server was reached, by its message
+ * @param snapshotsByLoad the installations in the trials that had a ballast, by its description
  */
 public record Activity(
     long elections,
@@ -45,7 +46,8 @@ public record Activity(
     Map<String, Long> proven,
     Map<String, Long> unproven,
     List<Integer> clusterSizes,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> assertions) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> assertions,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> snapshotsByLoad) {
   private static final int MOST_ASSERTIONS = 20_000;
 
   public static final Activity NONE = new Activity(0, 0, 0, 0, 0, Map.of(), Map.of(), List.of());
@@ -58,6 +60,9 @@ public record Activity(
     assertions =
         Collections.unmodifiableMap(
             new TreeMap<>(Objects.requireNonNullElse(assertions, Map.<String, Boolean>of())));
+    snapshotsByLoad =
+        Collections.unmodifiableMap(
+            new TreeMap<>(Objects.requireNonNullElse(snapshotsByLoad, Map.<String, Long>of())));
   }
 
   /** The activity of a server without coverage assertions. */
@@ -79,6 +84,7 @@ public record Activity(
         proven,
         unproven,
         clusterSizes,
+        Map.of(),
         Map.of());
   }
 
@@ -112,7 +118,8 @@ public record Activity(
         proven,
         unproven,
         nodes.isEmpty() ? List.of() : List.of(nodes.size()),
-        coverage(history));
+        coverage(history),
+        Map.of());
   }
 
   private static Map<String, Boolean> coverage(List<Entry> history) {
@@ -167,7 +174,15 @@ public record Activity(
         proven,
         unproven,
         clusterSizes,
-        news);
+        news,
+        snapshotsByLoad);
+  }
+
+  /** The activity of a trial with this load. */
+  public Activity under(String load) {
+    return plus(
+        new Activity(
+            0, 0, 0, 0, 0, Map.of(), Map.of(), List.of(), Map.of(), Map.of(load, snapshotsInstalled)));
   }
 
   public Activity plus(Activity other) {
@@ -186,7 +201,8 @@ public record Activity(
         sum(proven, other.proven),
         sum(unproven, other.unproven),
         Stream.concat(clusterSizes.stream(), other.clusterSizes.stream()).toList(),
-        all);
+        all,
+        sum(snapshotsByLoad, other.snapshotsByLoad));
   }
 
   private static Map<String, Long> sum(Map<String, Long> some, Map<String, Long> others) {

@@ -44,7 +44,9 @@ record ReachedRows(Reached reached, List<Point> points) {
 
   List<Row> all() {
     return Stream.of(
-            Stream.of(operations(), elections(), restarts(), snapshots(), memberships()),
+            Stream.of(operations(), elections(), restarts(), snapshots()),
+            loads(),
+            Stream.of(memberships()),
             actions(),
             Stream.of(crashPoints()),
             assertions(),
@@ -125,6 +127,19 @@ record ReachedRows(Reached reached, List<Point> points) {
             "Make the server compact its log after about 100 writes, with --set or in the"
                 + " description's command or files.",
             List.of(method + " If the server logs no such line, its snapshots are not counted."));
+  }
+
+  /** What the search has tried to make a node need a snapshot, and what came of it. */
+  private Stream<Row> loads() {
+    return activity().snapshotsByLoad().entrySet().stream()
+        .map(each ->
+            new Row(
+                "Ballast",
+                each.getValue() > 0 ? Extent.ALL : Extent.SOME,
+                "%s while a node was away: %s installed"
+                    .formatted(each.getKey(), Wording.count(each.getValue(), "snapshot")),
+                "",
+                List.of()));
   }
 
   private Row memberships() {

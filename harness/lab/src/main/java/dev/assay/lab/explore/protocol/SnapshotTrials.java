@@ -2,26 +2,83 @@ package dev.assay.lab.explore.protocol;
 
 import dev.assay.core.plan.Stretch;
 import dev.assay.lab.Shard;
+import dev.assay.lab.explore.trial.Load;
+import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.UnprovenFaults;
+import dev.assay.nemesis.Walks;
+import java.util.Comparator;
+import java.util.List;
 
-/** Proposes trials whose stretches install snapshots. */
+/**
+ * Proposes trials whose stretches install snapshots, under the {@link Load} that this takes. Once
+ * that is known, some trials have more, for the bugs that need a large or an old cluster.
+ */
 public final class SnapshotTrials extends StretchTrials {
+  /** The stretch after the opening one. Only it has the load, which bounds a trial's cost. */
+  private static final long LOADED = 2;
+
+  /** The workload with the largest values; empty if none gets stretches. */
+  private final String roomiest;
+
+  private final SnapshotLoads loads;
+  private int finished;
+
+  /** The load of the trial that is being drawn, and whether it replaces the usual writes. */
+  private Load load = Load.NONE;
+
+  private boolean needed;
+
   public SnapshotTrials(Target target, Shard shard, UnprovenFaults unproven) {
     super(Purpose.SNAPSHOTS, target, shard, unproven);
+    roomiest =
+        target.stretchWorkloads().stream()
+            .max(Comparator.comparingInt(target::largestValue))
+            .orElse("");
+    loads = new SnapshotLoads(largestValue(), target.isDeterministic());
+    if (target.writesForSnapshot() > 0) {
+      loads.note(Load.NONE, true);
+    } else if (!target.isDeterministic()) {
+      // Only virtual time can see a snapshot being taken.
+      loads.note(Load.NONE, false);
+    }
   }
 
-  /** Only virtual time can see a snapshot being taken. */
+  private int largestValue() {
+    return roomiest.isEmpty() ? 0 : target.largestValue(roomiest);
+  }
+
+  /** A server that compacts often may just not log its installations. */
   @Override
   boolean isPossible() {
-    return target.writesForSnapshot() > 0 || (target.isDeterministic() && mayCompact());
+    return loads.next().isPresent() || (target.isDeterministic() && mayCompact());
   }
 
   @Override
   Trial opening(Trial empty, Draw draw) {
-    return target.isDeterministic() ? super.opening(empty, draw) : empty.plus(stretch(0, 1, draw));
+    Load least = loads.next().orElse(Load.NONE);
+    needed = !least.equals(Load.NONE);
+    load = loads.working().isPresent() ? beyond(least) : least;
+    Trial trial = empty;
+    if (load.ballast() > 0) {
+      boolean fits = target.largestValue(trial.workload()) >= load.valueBytes();
+      trial = Load.padded(fits ? trial : trial.withWorkload(roomiest), load.valueBytes());
+    }
+    return target.isDeterministic() ? super.opening(trial, draw) : trial.plus(stretch(0, 1, draw));
+  }
+
+  /** Every second trial has large values, and every eighth has idle time, which costs the most. */
+  private Load beyond(Load least) {
+    boolean large = finished % 2 == 1 && largestValue() > 0;
+    boolean old = finished % 8 == 4 && target.isDeterministic();
+    return large || old
+        ? new Load(
+            large ? largestValue() : least.valueBytes(),
+            Math.max(least.ballast(), large ? SnapshotLoads.FEW_WRITES : 1),
+            old ? SnapshotLoads.QUIET_SECONDS : least.quietSeconds())
+        : least;
   }
 
   @Override
@@ -31,6 +88,27 @@ public final class SnapshotTrials extends StretchTrials {
 
   @Override
   Stretch stretch(long index, long number, Draw draw) {
-    return draw.walks().snapshots(number, target.isDeterministic(), draw.random());
+    boolean exact = target.isDeterministic();
+    if (number == (exact ? LOADED : 1)) {
+      var absence = new Walks.Absence(load.ballast(), load.quietSeconds(), needed);
+      return draw.walks().snapshots(number, absence, exact, draw.random());
+    }
+    return needed
+        ? new Stretch(number, List.of())
+        : draw.walks().snapshots(number, exact, draw.random());
+  }
+
+  @Override
+  public void ended(Outcome outcome) {
+    super.ended(outcome);
+    boolean own = outcome.job().purpose() == Purpose.SNAPSHOTS;
+    boolean installed = outcome.feedback().activity().snapshotsInstalled() > 0;
+    finished += own ? 1 : 0;
+    if (own) {
+      loads.note(Load.of(outcome.job().trial()), installed);
+    }
+    if (!mayCompact()) {
+      loads.note(Load.NONE, false);
+    }
   }
 }

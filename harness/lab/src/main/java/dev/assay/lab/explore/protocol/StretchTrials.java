@@ -1,5 +1,6 @@
 package dev.assay.lab.explore.protocol;
 
+import dev.assay.lab.explore.trial.Load;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.Seed;
@@ -143,6 +144,7 @@ abstract class StretchTrials implements Generator {
     RandomGenerator random = seed.fork(started).random();
     Trial empty =
         target.varied(Trial.of(allowed.stretchWorkload(started)).with(shape(random)), random);
+    empty = started == 0 ? empty : Load.sometimesPadded(empty, target, seed.fork(started));
 
     int stated = target.writesToOutrun(empty);
     var snapshots = stated > 0 ? new Walks.Snapshots(stated, true) : measured;

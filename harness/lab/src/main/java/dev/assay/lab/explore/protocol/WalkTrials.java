@@ -23,11 +23,15 @@ public final class WalkTrials extends StretchTrials {
 
   /**
    * Of five stretches, one is dense, and one cuts the leader off with the non-voters, if there are
-   * any. The others are random walks.
+   * any. One in ten skips minutes. The others are random walks.
    */
   @Override
   Stretch stretch(long index, long number, Draw draw) {
     Walks walks = draw.walks();
+    Stretch skip = index % 10 == 9 ? walks.timeSkip(number, draw.random()) : null;
+    if (skip != null && !skip.steps().isEmpty()) {
+      return skip;
+    }
     return switch ((int) (index % 5)) {
       case 1 -> walks.dense(number, draw.random());
       case 3 ->

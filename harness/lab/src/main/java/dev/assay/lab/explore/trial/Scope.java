@@ -1,5 +1,6 @@
 package dev.assay.lab.explore.trial;
 
+import java.util.function.ToIntFunction;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Map;
  *     reasons
  * @param sharing whether the search has trials on real time beside those on virtual time
  * @param tunable the settings that trials vary
+ * @param largestValue the size of the values that the clients can handle, for the nodes' settings
  */
 public record Scope(
     boolean syncsFolders,
@@ -24,7 +26,8 @@ public record Scope(
     Map<String, String> unavailable,
     Sharing sharing,
     Abilities.Tunable tunable,
-    NonVoters nonVoters) {
+    NonVoters nonVoters,
+    ToIntFunction<Map<String, String>> largestValue) {
   /** How {@link Hostings} divide a search. */
   public enum Sharing {
     NONE,
@@ -35,7 +38,7 @@ public record Scope(
 
   /** For a system that claims and names nothing. */
   public static Scope usual() {
-    return new Scope(false, 0, false, true, Map.of(), Sharing.NONE, Map::of, new NonVoters());
+    return new Scope(false, 0, false, true, Map.of(), Sharing.NONE, Map::of, new NonVoters(), _ -> 0);
   }
 
   public static Scope of(SystemDefinition system, Map<String, String> unavailable) {
@@ -50,21 +53,22 @@ public record Scope(
         unavailable,
         Sharing.NONE,
         system.server().ability(Abilities.Tunable.class).orElse(Map::of),
-        nonVoters);
+        nonVoters,
+        system.clients()::largestValue);
   }
 
   Scope withMoreNodes(boolean more) {
     return new Scope(
-        syncsFolders, partialMillis, more, chains, unavailable, sharing, tunable, nonVoters);
+        syncsFolders, partialMillis, more, chains, unavailable, sharing, tunable, nonVoters, largestValue);
   }
 
   public Scope withoutChains() {
     return new Scope(
-        syncsFolders, partialMillis, moreNodes, false, unavailable, sharing, tunable, nonVoters);
+        syncsFolders, partialMillis, moreNodes, false, unavailable, sharing, tunable, nonVoters, largestValue);
   }
 
   /** The hostings of a search share what it learns about {@code others}, the non-voters. */
   Scope with(Sharing how, Map<String, String> lacking, NonVoters others) {
-    return new Scope(syncsFolders, partialMillis, moreNodes, chains, lacking, how, tunable, others);
+    return new Scope(syncsFolders, partialMillis, moreNodes, chains, lacking, how, tunable, others, largestValue);
   }
 }

@@ -245,6 +245,12 @@ public record Target(
         new Shape(shape.nodes(), shape.clients(), shape.rate(), variety, shape.seed()));
   }
 
+  /** The size to which a trial may pad this workload's values; 0 if it may not. */
+  public int largestValue(String workload) {
+    return BuiltInWorkload.largestValue(
+        catalog.named(workload), () -> scope.largestValue().applyAsInt(place.settings()));
+  }
+
   /** How many writes a node of this trial must miss to need a snapshot; 0 if that is not known. */
   public int writesToOutrun(Trial trial) {
     Map<String, String> settings =

@@ -1,5 +1,6 @@
 package dev.assay.systems.etcd;
 
+import dev.assay.core.run.Padding;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
@@ -298,6 +299,11 @@ public final class EtcdSystem
       String folder, Function<String, String> address, long timeoutMillis) {
     Function<String, MemberConnection> clients = connections(address);
     return node -> new EtcdSession(clients, node, folder, timeoutMillis);
+  }
+
+  @Override
+  public int largestValue(Map<String, String> settings) {
+    return Padding.unlessLimited(settings, "max-request-bytes", "quota-backend-bytes");
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.assay.systems.kafka;
 
+import dev.assay.core.run.Padding;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
@@ -50,6 +51,11 @@ public final class KafkaSystem extends ProtocolSystem {
   @Override
   public boolean followsLeader() {
     return true;
+  }
+
+  @Override
+  public int largestValue(Map<String, String> settings) {
+    return Padding.MOST_BYTES;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.assay.systems.nats;
 
+import dev.assay.core.run.Padding;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.machine.Machine;
@@ -225,6 +226,11 @@ public final class NatsSystem extends InstalledSystem {
     return cluster == null
         ? ServerStatus.ask(host, port)
         : ServerStatus.ask(host, port, cluster.security(), stream);
+  }
+
+  @Override
+  public int largestValue(Map<String, String> settings) {
+    return Padding.unlessLimited(settings, "max_payload", "max_pending", "max_file_store");
   }
 
   @Override

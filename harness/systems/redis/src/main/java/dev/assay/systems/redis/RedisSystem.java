@@ -1,5 +1,6 @@
 package dev.assay.systems.redis;
 
+import dev.assay.core.run.Padding;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.ClientSecurity;
@@ -221,6 +222,11 @@ public final class RedisSystem extends InstalledSystem {
   }
 
   /** Connects to the master that the node currently follows. */
+  @Override
+  public int largestValue(Map<String, String> settings) {
+    return Padding.unlessLimited(settings, "maxmemory", "proto-max-bulk-len", "buffer-limit");
+  }
+
   @Override
   protected OperationClient open(String node, Function<String, String> address) throws IOException {
     RunningRedis outside = running;

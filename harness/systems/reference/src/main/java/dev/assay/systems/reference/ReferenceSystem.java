@@ -1,5 +1,6 @@
 package dev.assay.systems.reference;
 
+import dev.assay.core.run.Padding;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
@@ -320,6 +321,11 @@ public final class ReferenceSystem
   @Override
   public Set<String> specialWorkloads() {
     return Set.of("watch-persistent");
+  }
+
+  @Override
+  public int largestValue(Map<String, String> settings) {
+    return Padding.unlessLimited(settings, "jute.maxbuffer", ServerJvm.HEAP);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.assay.systems.zookeeper;
 
+import dev.assay.core.run.Padding;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.machine.Machine;
@@ -345,6 +346,11 @@ public final class ZooKeeperSystem
   }
 
   @Override
+  public int largestValue(Map<String, String> settings) {
+    return Padding.unlessLimited(settings, "jute.maxbuffer", ServerJvm.HEAP);
+  }
+
+  @Override
   public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
     int timeout = Math.toIntExact(timeoutMillis);
     // The first session is opened when all nodes serve, and before any is upgraded.
@@ -365,6 +371,11 @@ public final class ZooKeeperSystem
     @Override
     public Coordination.Factory sessions(Function<String, String> address, long timeoutMillis) {
       return all.sessions(address, timeoutMillis);
+    }
+
+    @Override
+    public int largestValue(Map<String, String> settings) {
+      return all.largestValue(settings);
     }
   }
 
