@@ -36,6 +36,10 @@ public final class AccessWorkload extends BuiltInWorkload {
     description =
         "Use ACL-protected znodes, and try to read other clients' znodes; checks that the "
             + "ACLs are enforced";
+    reads = List.of(AccessOperations.PRY, AccessOperations.LISTEN);
+    afterCrash =
+        (seed, keys, _) ->
+            new AccessGenerator(new Dice(seed), 0, Map.of(), keys.reversed(), new TreeSet<>());
   }
 
   @Override

@@ -36,6 +36,7 @@ public final class AppendWorkload extends BuiltInWorkload {
     independentKeys = true;
     abilities = Set.of(Ability.STRETCHES);
     keyRead = READ;
+    afterCrash = toLatestKeys("a0", (key, value) -> new Operation(APPEND, key, value));
     needs = List.of("list", "append");
     suiteFaults = List.of(FaultKind.KILL_LEADER, FaultKind.PARTITION, FaultKind.POWER_LOSS);
   }

@@ -59,6 +59,8 @@ public final class BankWorkload extends BuiltInWorkload {
         "Transfer money in transactions, and read all accounts; the total must not change";
     calls = Calls.BANK;
     needs = List.of("balances", OPEN, TRANSFER);
+    // A transfer would fail in a bank that the crash has kept from opening.
+    afterCrash = toLatestKeys("", (_, id) -> new Operation(OPEN, "bank" + id, BankGenerator.opening(id)));
   }
 
   @Override
@@ -238,7 +240,7 @@ public final class BankWorkload extends BuiltInWorkload {
     @Override
     public Step step(Context context, int process, RandomGenerator random) {
       if (state == State.CLOSED) {
-        return step(open(), State.OPENING, transfers);
+        return step(new Operation(OPEN, null, opening(nextId)), State.OPENING, transfers);
       }
       return random.nextDouble() < READS
           ? step(read(), state, transfers)
@@ -249,9 +251,8 @@ public final class BankWorkload extends BuiltInWorkload {
       return new Step(operation, new BankGenerator(dice.next(), nextId + 1, next, transfersThen));
     }
 
-    private Operation open() {
-      Object value = Maps.fields("accounts", ACCOUNTS, "balance", BALANCE, "id", nextId);
-      return new Operation(OPEN, null, value);
+    static Object opening(long id) {
+      return Maps.fields("accounts", ACCOUNTS, "balance", BALANCE, "id", id);
     }
 
     static Operation read() {

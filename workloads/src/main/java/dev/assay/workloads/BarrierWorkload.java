@@ -47,11 +47,13 @@ public final class BarrierWorkload extends BuiltInWorkload {
         "Enter and leave a barrier in groups, again and again; clients wait for their group "
             + "at both steps";
     suiteFaults = List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER, FaultKind.PAUSE);
+    afterCrash =
+        (seed, _, first) -> new BarrierGenerator(new Dice(seed), (int) first, Map.of(), Map.of(), ClientPauses.NONE);
   }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return new BarrierGenerator(new Dice(seed), Map.of(), Map.of(), ClientPauses.NONE);
+    return new BarrierGenerator(new Dice(seed), 0, Map.of(), Map.of(), ClientPauses.NONE);
   }
 
   @Override
@@ -106,7 +108,7 @@ public final class BarrierWorkload extends BuiltInWorkload {
    * rounds} is keyed by group, and {@code parties} by slot.
    */
   record BarrierGenerator(
-      Dice dice, Map<Integer, Round> rounds, Map<Integer, Party> parties, ClientPauses pauses)
+      Dice dice, int firstRound, Map<Integer, Round> rounds, Map<Integer, Party> parties, ClientPauses pauses)
       implements ClientGenerator {
     static final long ROUND_NANOS = 3_000_000_000L;
     private static final int GROUP = 3;
@@ -146,7 +148,7 @@ public final class BarrierWorkload extends BuiltInWorkload {
         current = Maps.with(current, group, round);
         earliest = Math.min(earliest, round.startNanos() + ROUND_NANOS);
       }
-      BarrierGenerator begun = new BarrierGenerator(dice, current, parties, pauses);
+      BarrierGenerator begun = new BarrierGenerator(dice, firstRound, current, parties, pauses);
       ClientPauses.Ready ready = pauses.ready(context);
       List<Integer> choices =
           ready.processes().stream()
@@ -162,7 +164,7 @@ public final class BarrierWorkload extends BuiltInWorkload {
           begun.operation(context, process % context.slots()),
           process,
           context.nowNanos(),
-          new BarrierGenerator(dice.next(), current, parties, pauses));
+          new BarrierGenerator(dice.next(), firstRound, current, parties, pauses));
     }
 
     private Operation operation(Context context, int slot) {
@@ -189,7 +191,7 @@ public final class BarrierWorkload extends BuiltInWorkload {
     private Round current(Context context, int group) {
       Round round = rounds.get(group);
       if (round == null) {
-        return new Round(0, context.nowNanos());
+        return new Round(firstRound, context.nowNanos());
       }
       boolean over =
           context.nowNanos() >= round.startNanos() + ROUND_NANOS
@@ -201,7 +203,7 @@ public final class BarrierWorkload extends BuiltInWorkload {
     /** The progress of a slot's client in its group's round. */
     private Party party(Context context, int slot) {
       Round round = rounds.get(group(context, slot));
-      int number = round == null ? 0 : round.number();
+      int number = round == null ? firstRound : round.number();
       Party party = parties.get(slot);
       return party == null || party.round() != number ? new Party(number, Stage.ENTER) : party;
     }
@@ -224,7 +226,7 @@ public final class BarrierWorkload extends BuiltInWorkload {
       long pause =
           WAITS.equals(entry.error()) ? POLL_NANOS : dice.random().nextLong(LONGEST_PAUSE_NANOS);
       return new BarrierGenerator(
-          dice, rounds, next, pauses.until(slot, context.nowNanos() + pause));
+          dice, firstRound, rounds, next, pauses.until(slot, context.nowNanos() + pause));
     }
 
     private static Stage after(Stage stage, Entry entry) {

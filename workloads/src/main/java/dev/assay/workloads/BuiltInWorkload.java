@@ -56,6 +56,10 @@ public abstract class BuiltInWorkload
   List<FaultKind> suiteFaults = List.of();
   Set<Ability> abilities = Set.of();
   @Nullable String keyRead;
+  @Nullable Writes afterCrash;
+
+  /** The operations that change nothing, if that is not just {@code read}. */
+  @Nullable List<String> reads;
 
   /** The size to which its values may be padded; 0 unless they are opaque to the server. */
   int valueBytes;
@@ -142,6 +146,27 @@ public abstract class BuiltInWorkload
   @Override
   public Optional<String> keyRead() {
     return Optional.ofNullable(keyRead);
+  }
+
+  @Override
+  public List<String> reads() {
+    return reads == null ? Clients.TreeWorkload.super.reads() : reads;
+  }
+
+  @Override
+  public Optional<Writes> afterCrash() {
+    return Optional.ofNullable(afterCrash);
+  }
+
+  /** Writes to the latest keys in turn, or else to {@code spare}; {@code write} gets a new value. */
+  static Writes toLatestKeys(String spare, BiFunction<String, Long, Operation> write) {
+    return (seed, keys, first) ->
+        Generators.numbered(
+            seed,
+            (_, number) ->
+                write.apply(
+                    keys.isEmpty() ? spare : keys.get((int) (number % keys.size())),
+                    first + number));
   }
 
   public Calls calls() {

@@ -28,6 +28,8 @@ public final class ConfigWorkload extends BuiltInWorkload {
     description =
         "Change keys that all clients watch; a client reads a key again when its watch fires";
     suiteFaults = List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.RESET, FaultKind.ROLLING_RESTART);
+    reads = List.of(WatchWorkload.OBSERVE);
+    afterCrash = toLatestKeys("k0", (key, value) -> new Operation(WatchWorkload.WRITE, key, value));
   }
 
   @Override

@@ -31,6 +31,7 @@ public final class CounterWorkload extends BuiltInWorkload {
     independentKeys = true;
     abilities = Set.of(Ability.STRETCHES);
     keyRead = READ;
+    afterCrash = toLatestKeys("c0", (key, _) -> new Operation(INCREASE, key, null));
     needs = List.of("count", "increase");
     suiteFaults = List.of(FaultKind.RESET, FaultKind.KILL_LEADER, FaultKind.LOSS);
   }

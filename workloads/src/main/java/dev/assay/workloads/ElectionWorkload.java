@@ -55,6 +55,8 @@ public final class ElectionWorkload extends BuiltInWorkload {
         "Elect leaders with ephemeral sequential znodes; each leader tags its writes with its"
             + " epoch (term)";
     calls = Calls.LOCKS;
+    afterCrash =
+ (seed, _, first) -> new ElectionGenerator(new Dice(seed), 1, first, Map.of(), ClientPauses.NONE);
     needs = List.of("campaign", "lead", "alive", "fence", "resign");
     suiteFaults =
         List.of(

@@ -38,6 +38,9 @@ public final class EphemeralWorkload extends BuiltInWorkload {
   public EphemeralWorkload() {
     super("ephemeral", OWN, TOUCH, LEAVE, DIE, MOVE, LIST);
     description = "Create ephemeral znodes, and end the sessions that own them";
+    reads = List.of(TOUCH, DIE, MOVE, LIST);
+    afterCrash = toLatestKeys("", (_, number) -> new Operation(OWN, null, number));
+    priority = 1;
   }
 
   @Override

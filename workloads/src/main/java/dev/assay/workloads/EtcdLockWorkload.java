@@ -34,6 +34,8 @@ public final class EtcdLockWorkload extends BuiltInWorkload {
     description = "Like lock-fenced, but clients wait for the locks of etcd's own lock service";
     specialApi = "etcd's lock service";
     suiteFaults = List.of(FaultKind.PAUSE, FaultKind.PARTITION_LEADER, FaultKind.KILL_LEADER);
+    afterCrash = (seed, _, first) -> generator(seed, 1, first);
+    priority = 2;
   }
 
   @Override
@@ -43,10 +45,13 @@ public final class EtcdLockWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    int locks = Math.max(1, concurrency / CLIENTS_PER_LOCK);
+    return generator(seed, Math.max(1, concurrency / CLIENTS_PER_LOCK), 0);
+  }
+
+  private static Generator generator(Seed seed, int locks, long first) {
     return new Waiting(
         new Dice(seed.fork("patience")),
-        new LockWorkload.LockGenerator(new Dice(seed), locks, 0, Map.of()));
+        new LockWorkload.LockGenerator(new Dice(seed), locks, first, Map.of()));
   }
 
   /** Adds a patience and the generation of its lock to each acquisition of {@code locks}. */

@@ -68,6 +68,7 @@ public class LockWorkload extends BuiltInWorkload {
     super(name, ACQUIRE, WORK, "release");
     this.fenced = fenced;
     calls = Calls.LOCKS;
+    afterCrash = (seed, _, first) -> new LockGenerator(new Dice(seed), 1, first, Map.of());
   }
 
   /** The workload {@code lock-fenced}. */

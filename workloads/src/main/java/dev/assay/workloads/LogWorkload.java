@@ -50,6 +50,10 @@ public abstract class LogWorkload extends BuiltInWorkload {
     valueBytes = MESSAGE_BYTES;
     calls = Calls.LOG;
     needs = List.of(ASSIGN, POLL, call);
+    reads = List.of(ASSIGN, POLL);
+    afterCrash =
+        toLatestKeys(
+            "", (_, value) -> new Operation(sending, null, List.of(List.of(SEND, value % LOGS, value))));
   }
 
   /** The workload {@code kafka}. */

@@ -38,6 +38,8 @@ public final class MembershipWorkload extends BuiltInWorkload {
     super("membership", JOIN, QUIT, "leave", "die", MEMBERS);
     description = "Join groups by creating ephemeral znodes, leave the groups, and end sessions";
     suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
+    reads = List.of(DIE, MEMBERS);
+    afterCrash = toLatestKeys("g0", (group, number) -> new Operation(JOIN, group, number));
   }
 
   @Override

@@ -43,6 +43,9 @@ public final class PersistentWatchWorkload extends BuiltInWorkload {
     description =
         "Set and remove persistent, recursive and one-shot watches while all clients change znodes";
     specialApi = "ZooKeeper's persistent watches, which came with release 3.6";
+    reads = List.of(ADD_WATCH, REMOVE_WATCH, RECONNECT);
+    afterCrash = (seed, _, _) -> new TreeGenerator(new Dice(seed));
+    priority = 2;
   }
 
   @Override

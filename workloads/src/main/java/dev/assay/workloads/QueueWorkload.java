@@ -59,6 +59,7 @@ public class QueueWorkload extends BuiltInWorkload {
     valueBytes = MESSAGE_BYTES;
     calls = Calls.DATA;
     needs = List.of("dequeue", "enqueue");
+    afterCrash = toLatestKeys("q0", (key, value) -> new Operation(ENQUEUE, key, value));
   }
 
   /** The workload {@code total-queue}. */

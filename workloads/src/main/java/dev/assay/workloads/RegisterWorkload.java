@@ -54,7 +54,7 @@ public class RegisterWorkload extends BuiltInWorkload {
 
   public RegisterWorkload() {
     this("register", true, "read", "write", "cas");
-    priority = 1;
+    priority = 3;
     optional = List.of("cas");
     description = "Read, write and compare-and-set registers; checks linearizability (the default)";
   }

@@ -21,7 +21,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -50,15 +49,11 @@ public final class ReplicaWorkload extends BuiltInWorkload {
 
   public ReplicaWorkload() {
     super("replicas", CHANGE, LOOK);
-    abilities = Set.of(Ability.CRASH_STATES);
+    afterCrash = (seed, _, first) -> new ReplicaGenerator(new Dice(seed), first, new TreeSet<>());
+    reads = List.of(LOOK);
     description =
         "Apply every kind of write to a small znode tree, and compare the nodes' copies of it"
             + " at the end";
-  }
-
-  @Override
-  public List<String> reads() {
-    return List.of(LOOK);
   }
 
   @Override

@@ -55,16 +55,12 @@ public final class RevisionWorkload extends BuiltInWorkload {
     needs = List.of("put", "delete", "txn-if", "range", "watch", "unwatch", "progress", "messages");
     abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
     keyRead = "get";
-    priority = 2;
+    reads = List.of("get", "range");
+    priority = 4;
     features =
         Stream.concat(
                 Stream.of(OLD_READS, TXN_READS, LARGE_VALUES), RevisionWatchers.FEATURES.stream())
             .toList();
-  }
-
-  @Override
-  public List<String> reads() {
-    return List.of("get", "range");
   }
 
   @Override

@@ -43,6 +43,7 @@ public final class SequenceWorkload extends BuiltInWorkload {
     description =
         "Create sequential znodes; checks that the numbers in their names are unique and "
             + "increasing";
+    afterCrash = toLatestKeys("q0", (key, value) -> new Operation(NEXT, key, value));
   }
 
   /** Uses any free process, and derives unique data from the process and the key's number. */

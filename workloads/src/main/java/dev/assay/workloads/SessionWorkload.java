@@ -32,6 +32,7 @@ public final class SessionWorkload extends BuiltInWorkload {
         "Pipeline requests in sessions that move between nodes; checks that each session's "
             + "requests stay in order";
     independentKeys = true;
+    afterCrash = (seed, _, first) -> new BurstGenerator(new Dice(seed), KEYS, first);
   }
 
   /** Creates the keys first: creating one on demand takes two requests, which cannot pipeline. */

@@ -51,8 +51,9 @@ public class SetWorkload extends BuiltInWorkload {
       super("set-full");
       description = "Like set, but for eventually consistent stores, whose reads may be stale";
       relaxed = true;
-      // A recovery from a crash state does not wait for the tracker.
+      // Only with its own writes does a recovery wait for the tracker.
       abilities = Set.of(Ability.STRETCHES);
+      afterCrash = toLatestKeys("", (_, element) -> new Operation("add", null, element));
     }
   }
 

@@ -36,6 +36,10 @@ public abstract class TransactionWorkload extends BuiltInWorkload {
     calls = Calls.TRANSACTIONS;
     abilities = Set.of(Ability.STRETCHES);
     needs = List.of(call);
+    afterCrash =
+        toLatestKeys(
+            "k0",
+            (key, value) -> new Operation(TXN, key, List.of(read(key), List.of(change, key, value))));
   }
 
   /** The workload {@code list-append}. */

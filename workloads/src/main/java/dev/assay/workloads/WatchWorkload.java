@@ -46,6 +46,10 @@ public final class WatchWorkload extends BuiltInWorkload {
   public WatchWorkload() {
     super("watch", WRITE, OBSERVE, ADD, LIST);
     description = "Change znodes while other sessions watch them; checks the watch notifications";
+    reads = List.of(OBSERVE, LIST);
+    afterCrash =
+        toLatestKeys(
+            "k0", (key, value) -> new Operation(key.startsWith("k") ? WRITE : ADD, key, value));
   }
 
   @Override

@@ -317,8 +317,14 @@ public final class EphemeralChecker implements Checker {
       return new FinalPhase(
           lives,
           Events.of(history, Events.HEALED).findFirst().orElse(null),
-          Events.of(history, Events.SERVING).reduce((first, last) -> last).orElse(null),
+          serving(history),
           Events.finalPhase(history));
+    }
+
+    /** The recovery from a crash state records that it has served only after its final phase. */
+    private static @Nullable Entry serving(List<Entry> history) {
+      String event = Events.crashes(history).isEmpty() ? Events.SERVING : Events.PHASE;
+      return Events.of(history, event).reduce((first, last) -> last).orElse(null);
     }
 
     /** Reports a node that a list still shows after its session must have ended. */

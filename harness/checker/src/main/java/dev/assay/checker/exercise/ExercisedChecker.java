@@ -107,7 +107,8 @@ public final class ExercisedChecker implements Checker {
     long finalPhase = Events.finalPhase(history);
     List<String> unread = new ArrayList<>(Events.texts(Events.run(history), "nodes"));
     history.stream()
-        .filter(each -> each.index() > finalPhase && each.type() == EntryType.OK)
+        .filter(each -> each.index() > finalPhase)
+        .filter(each -> each.type() == EntryType.OK || Boolean.TRUE.equals(each.answered()))
         .forEach(each -> unread.remove(each.node()));
     return unread.isEmpty()
         ? Guarantee.valid(NAME, "Every node was read after the crash.", Map.of())

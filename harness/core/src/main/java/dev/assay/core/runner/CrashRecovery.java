@@ -70,16 +70,16 @@ public final class CrashRecovery implements Execution {
             new Seed(parts.spec().seed()).fork("workload"),
             parts.spec().concurrency(),
             before);
-    this.clients = stage(steps, journal, () -> {});
+    this.clients = stage(0, steps, journal, () -> {});
   }
 
-  private ClientStage stage(Generator generator, Journal into, Runnable done) {
+  private ClientStage stage(int unusedProcess, Generator generator, Journal into, Runnable done) {
     int unused =
         before.stream()
             .mapToInt(each -> each.actor() instanceof Actor.Client(int process) ? process + 1 : 0)
             .max()
             .orElse(0);
-    int first = Math.ceilDiv(unused, nodes.size()) * nodes.size();
+    int first = Math.ceilDiv(Math.max(unused, unusedProcess), nodes.size()) * nodes.size();
     var schedule = new Scheduler.Settings(nodes.size(), first, nodes, settings.operationNanos());
     return new ClientStage(turns, parts, schedule, generator, into, () -> {}, done);
   }
@@ -142,7 +142,7 @@ public final class CrashRecovery implements Execution {
     // The other nodes could bring back what these have lost.
     Runnable read = step(() -> steps.readEarly(first.getFirst(), served));
     watch.limitTo(first);
-    watch.awaitHealth(step(() -> steps.write(first, read)));
+    watch.awaitHealth(step(() -> steps.write(first, turns.now(), read)));
   }
 
   /** Takes a step in a turn of its own, unless the other nodes have been started meanwhile. */
@@ -202,6 +202,7 @@ public final class CrashRecovery implements Execution {
     Generator once = Generators.untilOk(Operation.SET_UP);
     clients =
         stage(
+            0,
             Generators.phases(once, Generators.eachNode(once)),
             new Journal(parts.driver(), _ -> {}),
             step(() -> {
@@ -212,16 +213,23 @@ public final class CrashRecovery implements Execution {
   }
 
   private void write() {
-    steps.write(nodes, step(this::read));
+    steps.write(nodes, turns.now(), step(this::read));
   }
 
   private void read() {
     long millis = (turns.now() - healedNanos) / MILLI;
     reading = true;
+    if (steps.endsSessions(nodes)) {
+      clients.abandon("the final phase has begun");
+      clients = stage(clients.unusedProcess(), steps, journal, () -> {});
+    }
     journal.event(Events.PHASE, Events.FINAL);
-    turns.after(settings.finalNanos(), () -> giveUp(watch.troubles(clients)));
+    long lag = steps.awaitsLag() ? settings.recoveryNanos() : 0;
+    turns.after(lag + settings.finalNanos(), () -> giveUp(watch.troubles(clients)));
     steps.read(
         nodes,
+        turns.now(),
+        lag,
         step(() -> {
           journal.event(Events.SERVING, Map.of("millis", millis));
           end(Events.END, new RunCompletion.Completed());

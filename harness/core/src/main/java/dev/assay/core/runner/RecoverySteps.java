@@ -9,6 +9,7 @@ import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,7 +28,24 @@ final class RecoverySteps implements Generator {
   /** How many operations a recovery may skip to reach new keys. */
   private static final int MOST_SKIPPED = 10_000;
 
+  /** How many of the latest keys a workload's own writes get, and how many writes must succeed. */
+  private static final int LATEST_KEYS = 4;
+
+  /** The distance between the first values of successive recoveries. */
+  private static final long VALUES = 10_000_000;
+
+  /** Where writes replace the final reads, they wait this long for a dead session's lock. */
+  private static final long SESSION_NANOS = 12_000_000_000L;
+
+  private static final long WRITES_NANOS = 300_000_000;
+  private static final int FINAL_WRITES = 16;
+
   private final Workload workload;
+
+  /** Null if the writes come from the workload's main generator. */
+  private final @Nullable ResumedWrites resumed;
+
+  private final WorkloadTracker tracker;
   private final KeysSeen keys = new KeysSeen();
   private final Set<String> oldKeys = new TreeSet<>();
 
@@ -41,6 +59,7 @@ final class RecoverySteps implements Generator {
 
   private int skippable = MOST_SKIPPED;
 
+  private @Nullable Generator writing;
   private @Nullable Generator reads;
   private List<String> readers = List.of();
   private boolean early;
@@ -59,21 +78,75 @@ final class RecoverySteps implements Generator {
       }
     }
     used += oldKeys.isEmpty() ? 0 : recoveries * MOST_SKIPPED;
+    this.resumed =
+        workload
+            .afterCrash()
+            .filter(_ -> !workload.abilities().contains(Workload.Ability.CRASH_STATES))
+            .map(own -> own.after(seed, latestKeys(before), (recoveries + 1) * VALUES))
+            .map(own -> new ResumedWrites(own, workload.reads()))
+            .orElse(null);
+    this.tracker =
+        resumed != null && workload instanceof WorkloadTracker.Source source
+            ? source.tracker()
+            : WorkloadTracker.NONE;
+    before.forEach(this::track);
+  }
+
+  private static List<String> latestKeys(List<Entry> before) {
+    return before.reversed().stream()
+        .filter(each -> Events.isOfOperation(each) && each.type() == EntryType.INVOKE)
+        .map(Entry::key)
+        .filter(Objects::nonNull)
+        .distinct()
+        .limit(LATEST_KEYS)
+        .toList();
+  }
+
+  private void track(Entry entry) {
+    if (Events.isOfOperation(entry) && entry.type().completes()) {
+      tracker.completed(entry);
+    }
+  }
+
+  /** Whether the final reads need new clients, so that the sessions of the writes have ended. */
+  boolean endsSessions(List<String> nodes) {
+    return resumed != null && hasFinalReads(nodes);
+  }
+
+  private boolean hasFinalReads(List<String> nodes) {
+    Context all = new Context(0, List.of(0), nodes.size(), nodes);
+    return !(workload.finalReads(keys.sample(MOST_KEYS)).next(all) instanceof Next.Exhausted);
   }
 
   /** Writes through each of these nodes. New keys and values keep a lost write visible. */
-  void write(List<String> nodes, Runnable then) {
+  void write(List<String> nodes, long nowNanos, Runnable then) {
     reads = null;
-    unwritten.addAll(nodes);
+    writing = resumed;
+    if (resumed == null) {
+      unwritten.addAll(nodes);
+    } else {
+      resumed.begin(nodes, LATEST_KEYS, nowNanos + WRITES_NANOS);
+    }
     done = then;
   }
 
-  /** Reads all data from each of these nodes. */
-  void read(List<String> nodes, Runnable then) {
-    reads = workload.finalReads(keys.sample(MOST_KEYS));
+  /** Reads all data from each of these nodes, and waits this long for a system that may lag. */
+  void read(List<String> nodes, long nowNanos, long lagNanos, Runnable then) {
+    if (resumed != null && !hasFinalReads(nodes)) {
+      writing = resumed;
+      resumed.begin(nodes, FINAL_WRITES, nowNanos + SESSION_NANOS);
+    } else {
+      List<String> sample = keys.sample(MOST_KEYS);
+      reads = tracker.finalReads(sample, lagNanos).orElseGet(() -> workload.finalReads(sample));
+    }
     readers = nodes;
     early = false;
     done = then;
+  }
+
+  /** Whether the final reads may wait for a system that lags. */
+  boolean awaitsLag() {
+    return tracker.finalReads(List.of(), 0).isPresent();
   }
 
   /**
@@ -81,13 +154,17 @@ final class RecoverySteps implements Generator {
    * does not have, since a checker may take that to be final.
    */
   void readEarly(String node, Runnable then) {
-    read(List.of(node), then);
+    // The final reads of other workloads may wait for sessions to end.
+    reads = resumed == null ? workload.finalReads(keys.sample(MOST_KEYS)) : null;
+    readers = List.of(node);
     early = true;
+    done = then;
   }
 
   /** Drops the current step. */
   void cancel() {
     reads = null;
+    writing = null;
     unwritten.clear();
     done = null;
   }
@@ -138,6 +215,9 @@ final class RecoverySteps implements Generator {
   }
 
   private Next nextWrite(Context context) {
+    if (writing != null) {
+      return writing.next(context);
+    }
     for (int process : context.free()) {
       if (unwritten.contains(node(context, process))) {
         Context own =
@@ -190,8 +270,12 @@ final class RecoverySteps implements Generator {
 
   @Override
   public Generator update(Context context, Entry entry) {
+    track(entry);
     if (reads != null) {
       reads = reads.update(ofReaders(context), entry);
+    } else if (resumed != null) {
+      keys.note(entry.type() == EntryType.INVOKE ? entry.key() : null);
+      var _ = resumed.update(context, entry);
     } else if (entry.type() == EntryType.OK && !isRead(entry.f())) {
       unwritten.remove(String.valueOf(entry.node()));
     }

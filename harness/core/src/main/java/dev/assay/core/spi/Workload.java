@@ -53,7 +53,38 @@ public interface Workload {
   List<Checker> checkers();
 
   /**
-   * The kinds of test that it suits, beyond runs with timed faults. By default, none.
+   * Opens the workload to the whole search: stretches, crash states and live crashes. By default,
+   * it gets only those among its {@link #abilities}.
+   *
+   * <p>The search needs three things. A successful or {@linkplain Outcome.Fail#answered refused}
+   * operation that is not among the {@link #reads} shows that the cluster commits. These writes
+   * continue a history after a crash. And {@link #finalReads} read everything back; if there are
+   * none, the writes go on until one has succeeded on every node.
+   *
+   * <p>Clients may hold sessions and wait for each other. A crash ends all clients without a word,
+   * and the checkers find its event in the history.
+   */
+  default Optional<Writes> afterCrash() {
+    return Optional.empty();
+  }
+
+  /** The source of the operations that follow a crash. */
+  @FunctionalInterface
+  interface Writes {
+    /**
+     * An endless generator for one new client per node, which gets updates as usual. It should
+     * change the old keys, unless that would hide a lost write.
+     *
+     * @param keys the keys that were used last, the latest first; may be empty
+     * @param first this number and the next million are not yet values in the history, provided
+     *     that {@link #main} counts its values from zero
+     */
+    Generator after(Seed seed, List<String> keys, long first);
+  }
+
+  /**
+   * The kinds of test that {@link #main} suits by itself. By default, none. With {@link
+   * Ability#STRETCHES}, plain runs get stretches too, and shrinking omits operations.
    *
    * <p>In these tests Assay chooses which client sends an operation, and when. {@link #main} must
    * therefore emit an operation whenever any process is free, and never end.
@@ -78,7 +109,12 @@ public interface Workload {
      * {@link #reads} may also be sent before the last writes. A recovery is valid only if a final
      * read succeeds on every node.
      */
-    CRASH_STATES
+    CRASH_STATES;
+
+    /** Whether a search can use this kind of test with a workload. */
+    public boolean suits(Workload workload) {
+      return workload.abilities().contains(this) || workload.afterCrash().isPresent();
+    }
   }
 
   /**

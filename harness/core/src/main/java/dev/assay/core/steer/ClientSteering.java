@@ -11,6 +11,7 @@ import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
+import dev.assay.core.steer.ClientSlot.Job;
 import dev.assay.core.view.ClusterView;
 import dev.assay.core.view.Elections;
 import dev.assay.core.view.Pace;
@@ -33,7 +34,9 @@ import org.jspecify.annotations.Nullable;
  * Chooses the clients' operations during stretches. A request to a node that cannot serve blocks
  * its client for seconds, so clients wait while there is no leader, and are free when one is
  * elected. The first client of each node only reads: the keys that were written near a fault and,
- * while the node is cut off or paused, the key that the others have just written.
+ * while the node is cut off or paused, the key that the others have just written. If the clients
+ * {@linkplain #sessions hold sessions}, it instead works through all faults, as a stale holder of a
+ * lock or a watch would.
  *
  * <p>Unlike other generators it has state. That is safe because it emits only operations that are
  * due, which the scheduler never discards. Confined to the driver.
@@ -60,7 +63,7 @@ public final class ClientSteering implements Generator {
   private final Reachability reach;
   final UnreadKeys unread;
   final Backoff backoff = new Backoff();
-  private final List<Slot> slots = new ArrayList<>();
+  private final List<ClientSlot> slots = new ArrayList<>();
   private final RandomGenerator random;
   private final List<String> reads;
 
@@ -69,6 +72,12 @@ public final class ClientSteering implements Generator {
 
   /** Whether the workload lets Assay add and drop reads, and retire keys. */
   private final boolean keyed;
+
+  /**
+   * Whether the clients may hold sessions and locks, and wait for each other. A refusal then counts
+   * as a write, because a lock may stay taken until its holder's session has expired.
+   */
+  private final boolean sessions;
 
   private final boolean following;
   private final long gapNanos;
@@ -116,42 +125,6 @@ public final class ClientSteering implements Generator {
   private long paidNanos;
   private long dueNanos;
 
-  private static final class Slot {
-    private final String node;
-    private final boolean reader;
-
-    /** Whether it is its node's first client: the reader, or the only one. */
-    private final boolean first;
-
-    private @Nullable Entry open;
-
-    /** When its client was last seen to be starting. */
-    private long openingNanos;
-
-    /** Whether its process has had an answer, and so has finished starting. */
-    private boolean started;
-
-    /** Whether it may have a connection to a dead node, which would spoil its next write. */
-    private boolean connected;
-
-    /** Whether its open write is not given up, however long it blocks. */
-    private boolean spared;
-
-    private boolean checking;
-    private long seenWrites;
-
-    /** When its node was last unable to serve. */
-    private long absentNanos;
-
-    private String answeredBy = "";
-
-    private Slot(String node, boolean reader, boolean first) {
-      this.first = first;
-      this.node = node;
-      this.reader = reader;
-    }
-  }
-
   public ClientSteering(
       RunSpec spec, Workload workload, Generator work, ClusterView view, Elections elections) {
     List<String> nodes = view.cluster().nodes();
@@ -168,9 +141,12 @@ public final class ClientSteering implements Generator {
     this.gapNanos = spec.rate() > 0 ? Math.round(1e9 / spec.rate()) : 0;
     this.priceNanos = gapNanos;
     this.variedKeys = spec.variety().keys();
+    this.sessions = !workload.abilities().contains(Workload.Ability.STRETCHES);
+    Job special = keyed ? Job.READER : sessions ? Job.RESIDENT : Job.WRITER;
     for (int slot = 0; slot < spec.concurrency(); slot++) {
-      boolean reader = keyed && slot < nodes.size() && slot + nodes.size() < spec.concurrency();
-      slots.add(new Slot(nodes.get(slot % nodes.size()), reader, slot < nodes.size()));
+      boolean first = slot < nodes.size();
+      Job job = first && slot + nodes.size() < spec.concurrency() ? special : Job.WRITER;
+      slots.add(new ClientSlot(nodes.get(slot % nodes.size()), job, first));
     }
   }
 
@@ -336,7 +312,7 @@ public final class ClientSteering implements Generator {
    */
   List<Long> blocked(long nowNanos, long changedNanos, long patienceNanos) {
     List<Long> blocked = new ArrayList<>();
-    for (Slot slot : slots) {
+    for (ClientSlot slot : slots) {
       Entry open = slot.open;
       boolean astray = following && view.claims(slot.answeredBy) && !serves(slot.answeredBy);
       if (!serves(slot.node)) {
@@ -358,6 +334,7 @@ public final class ClientSteering implements Generator {
                   - (dropped ? Objects.requireNonNull(since) : Math.max(open.time(), changedNanos));
       if (open != null
           && !slot.spared
+          && !slot.resident
           && Math.min(waited, nowNanos - slot.openingNanos)
               > (dropped || astray ? limit : patienceNanos) + extraNanos(slot, open)
           && (view.isLed() || !view.reportsRoles())
@@ -369,7 +346,7 @@ public final class ClientSteering implements Generator {
   }
 
   /** More time for a client that is starting, and for a write, the longer none has succeeded. */
-  private long extraNanos(Slot slot, Entry open) {
+  private long extraNanos(ClientSlot slot, Entry open) {
     long fruitless = blind || !view.isLed() ? open.time() - quotaNanos : 0;
     return (slot.started ? 0 : 3 * startLatency.nanos())
         + (reads.contains(open.f()) ? 0 : Math.max(2 * writeLatency.nanos(), fruitless));
@@ -422,13 +399,16 @@ public final class ClientSteering implements Generator {
     return keys == 0 ? 1 : variedKeys > 0 ? variedKeys : keys;
   }
 
-  private @Nullable Operation choose(Slot slot, Context context) {
+  private @Nullable Operation choose(ClientSlot slot, Context context) {
     if (reach.isDead(slot.node)) {
       return slot.connected && canRead() ? new Operation(keyRead, lastWritten, null) : null;
     }
     if (tail > (slot.reader ? 2 : 0) && (forwarded || slot.node.equals(view.leader()))) {
       tail--;
       return fromWorkload(context, true);
+    }
+    if (slot.resident && !serves(slot.node)) {
+      return takeTurn(context) ? fromWorkload(context, false) : null;
     }
     if (!serves(slot.node)) {
       boolean behind =
@@ -444,7 +424,7 @@ public final class ClientSteering implements Generator {
     return mixed(slot, context);
   }
 
-  private @Nullable Operation mixed(Slot slot, Context context) {
+  private @Nullable Operation mixed(ClientSlot slot, Context context) {
     boolean quiet = mix == Mix.IDLE || mix == Mix.READONLY;
     if (quiet && newWrites < wantedWrites && !slot.reader && takesQuota(slot, context)) {
       long open =
@@ -478,12 +458,12 @@ public final class ClientSteering implements Generator {
   }
 
   /** A follower gets a quarter of an election to learn who leads. */
-  private boolean takesQuota(Slot slot, Context context) {
+  private boolean takesQuota(ClientSlot slot, Context context) {
     return slot.node.equals(view.leader())
         || (forwarded && context.nowNanos() - slot.absentNanos > elections.pace().nanos() / 4);
   }
 
-  private @Nullable Operation read(Slot slot, Context context) {
+  private @Nullable Operation read(ClientSlot slot, Context context) {
     if (!canRead() || !isReadable(slot.node)) {
       return null;
     }
@@ -504,7 +484,7 @@ public final class ClientSteering implements Generator {
   /**
    * A client that follows the leader stays with its own node if it is used only while that leads.
    */
-  private @Nullable Operation usual(Slot slot, Context context) {
+  private @Nullable Operation usual(ClientSlot slot, Context context) {
     boolean pinned = following && !blind && slots.size() >= context.nodes().size();
     if (pinned && mix != Mix.BURST && !view.claims(slot.node)) {
       return null;
@@ -538,7 +518,7 @@ public final class ClientSteering implements Generator {
   public Generator update(Context context, Entry entry) {
     work = work.update(context, entry);
     if (entry.actor() instanceof Actor.Client(int process) && entry.type() != EntryType.EVENT) {
-      Slot slot = slots.get(process % slots.size());
+      ClientSlot slot = slots.get(process % slots.size());
       Entry invoked = slot.open;
       slot.open = entry.type() == EntryType.INVOKE ? entry : null;
       if (keyed
@@ -554,8 +534,9 @@ public final class ClientSteering implements Generator {
     return this;
   }
 
-  private void completed(Slot slot, Entry invoked, Entry entry) {
-    boolean ok = entry.type() == EntryType.OK;
+  private void completed(ClientSlot slot, Entry invoked, Entry entry) {
+    boolean ok =
+        entry.type() == EntryType.OK || (sessions && !slot.checking && Boolean.TRUE.equals(entry.answered()));
     if (slot.checking && entry.key() != null) {
       unread.answered(slot.node, entry.key(), ok, entry.value());
     }

@@ -98,7 +98,7 @@ class RecoveryStepsTest {
     for (int crash = 0; crash < 3; crash++) {
       List<String> oldKeys = all.stream().map(Operation::key).toList();
       RecoverySteps steps = recovery(own);
-      steps.write(NODES, () -> {});
+      steps.write(NODES, 0, () -> {});
       List<Operation> writes = record(steps, 3);
       all.addAll(writes);
 
@@ -114,7 +114,7 @@ class RecoveryStepsTest {
     Own own = new Own(10, "get");
     var _ = record(own.main(new Seed(1), 1), 3);
     RecoverySteps steps = recovery(own);
-    steps.write(NODES, () -> {});
+    steps.write(NODES, 0, () -> {});
 
     assertThat(steps.update(CONTEXT, line(EntryType.OK, "get")).next(CONTEXT))
         .isInstanceOf(Generator.Next.Emit.class);
@@ -134,7 +134,7 @@ class RecoveryStepsTest {
     assertThat(steps.next(CONTEXT) instanceof Generator.Next.Emit).isEqualTo(sent);
     assertThat(done.get()).isEqualTo(!sent);
 
-    steps.read(NODES, () -> {});
+    steps.read(NODES, 0, 0, () -> {});
     assertThat(steps.next(CONTEXT)).isInstanceOf(Generator.Next.Emit.class);
   }
 }

@@ -58,7 +58,7 @@ public record StretchDecision(List<String> kinds, String reason, boolean expecte
       return new StretchDecision(allowed, "", true);
     } else {
       reason =
-          ofClients(workload, spec)
+          ofClients(origin, workload, spec)
               .or(() -> hosting.againstStretches(spec))
               .or(() -> ofKinds(prepared, kinds))
               .or(() ->
@@ -75,9 +75,13 @@ public record StretchDecision(List<String> kinds, String reason, boolean expecte
     return expected && !reason.isEmpty() ? "no stretches: " + reason : "";
   }
 
-  private static Optional<String> ofClients(Workload workload, RunSpec spec) {
-    if (!workload.abilities().contains(Workload.Ability.STRETCHES)) {
+  private static Optional<String> ofClients(Origin origin, Workload workload, RunSpec spec) {
+    if (!Workload.Ability.STRETCHES.suits(workload)) {
       return Optional.of("the workload " + workload.name() + " does not support them");
+    }
+    // Sessions expire only in faults that are longer than most stretches.
+    if (origin != Origin.RESERVED && !workload.abilities().contains(Workload.Ability.STRETCHES)) {
+      return Optional.of("the workload " + workload.name() + " has them only in a search");
     }
     if (spec.nodes() < LEAST_NODES) {
       return Optional.of("they need at least " + LEAST_NODES + " nodes");

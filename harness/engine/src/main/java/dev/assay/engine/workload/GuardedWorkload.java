@@ -30,7 +30,8 @@ record GuardedWorkload(
     List<Checker> checkers,
     Set<Ability> abilities,
     List<String> reads,
-    Optional<String> keyRead)
+    Optional<String> keyRead,
+    Optional<Writes> writes)
     implements Workload {
 
   static GuardedWorkload of(Workload own) {
@@ -60,9 +61,9 @@ record GuardedWorkload(
     refuse(!operations.containsAll(reads), name, "has reads() that operations() does not list");
     refuse(!keyRead.stream().allMatch(reads::contains), name, "must list its keyRead() in reads()");
     refuse(
-        !abilities.isEmpty() && reads.containsAll(operations),
+        (!abilities.isEmpty() || writes.isPresent()) && reads.containsAll(operations),
         name,
-        "has abilities(), which need an operation that is not among its reads()");
+        "has abilities() or afterCrash(), which need an operation that is not among its reads()");
   }
 
   private static GuardedWorkload read(Workload own) {
@@ -80,7 +81,8 @@ record GuardedWorkload(
             .toList(),
         Set.copyOf(own.abilities()),
         List.copyOf(own.reads()),
-        Objects.requireNonNull(own.keyRead(), "keyRead()"));
+        Objects.requireNonNull(own.keyRead(), "keyRead()"),
+        Objects.requireNonNull(own.afterCrash(), "afterCrash()"));
   }
 
   @Override
@@ -92,6 +94,13 @@ record GuardedWorkload(
   @Override
   public Generator finalReads(List<String> keys) {
     return new GuardedGenerator(this, ask(name, () -> own.finalReads(keys)), false);
+  }
+
+  @Override
+  public Optional<Writes> afterCrash() {
+    return writes.map(given ->
+        (seed, keys, first) ->
+            new GuardedGenerator(this, ask(name, () -> given.after(seed, keys, first)), false));
   }
 
   private void requireValid(@Nullable Operation operation) {

@@ -38,6 +38,7 @@ final class SearchRecord {
   private final List<SearchSummary.Trial> trials = new ArrayList<>();
   private final Map<String, SearchSummary.Source> sources = new LinkedHashMap<>();
   private final Map<Integer, SearchSummary.OnRealTime> onRealTime = new HashMap<>();
+  private final WorkloadReach reach = new WorkloadReach();
   private Activity activity = Activity.NONE;
 
   /** Reads the journal in {@code files}, if there is one. */
@@ -124,6 +125,7 @@ final class SearchRecord {
     if (!news.feedback().states().isEmpty()) {
       files.keepRecording(outcome.folder(), target.place().nodeNames());
     }
+    reach.add(news);
     activity = activity.plus(outcome.feedback().activity());
     String source = outcome.job().purpose().source();
     sources.merge(
@@ -222,6 +224,7 @@ final class SearchRecord {
     List<String> notes = new ArrayList<>(generators.states.notes());
     generators.learning.note().ifPresent(notes::add);
     generators.gaps.note().ifPresent(notes::add);
+    notes.addAll(reach.notes(target));
     notes.addAll(errors.notes());
     notes.addAll(SearchLimits.of(target));
     notes.addAll(files.notes());

@@ -1,5 +1,9 @@
 package dev.assay.testbed.sim;
 
+import dev.assay.core.spi.Workload;
+import dev.assay.workloads.Workloads;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.fault.FaultFields;
@@ -30,6 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The default mode of a run, on the reference server in the simulator. */
@@ -176,6 +182,26 @@ class SimulatedStretchesTest {
         .limit(SEEDS)
         .map(Simulation::run)
         .forEach(SimulatedStretchesTest::assertValid);
+  }
+
+  /** Only a search gives these workloads stretches. */
+  static Stream<String> workloadsOfSearches() {
+    return Stream.concat(Workloads.names().stream(), Stream.of("watch-persistent", "total-queue"))
+        .filter(name -> !Workloads.named(name).abilities().contains(Workload.Ability.STRETCHES));
+  }
+
+  @ParameterizedTest
+  @MethodSource("workloadsOfSearches")
+  @Tag("simulation")
+  void clientsWithSessionsWorkThroughStretchesWithoutAnAlarm(String workload) throws IOException {
+    for (long seed = 1; seed <= Math.max(1, SEEDS / 6); seed++) {
+      RunRequest request = request();
+      request.seed = seed * 100 + workload.length();
+      request.timeLimit = Duration.ofSeconds(90);
+      request.rate = 20.0;
+      request.faults = List.of("mixed");
+      assertValid(Simulation.run(test(request).spec().withWorkload(workload)));
+    }
   }
 
   private static void assertValid(Simulation.Result result) {

@@ -22,6 +22,9 @@ public final class LearningTrials implements Generator {
 
   private static final int MOST_EXTENSIONS = 3;
 
+  /** While basic scenarios are left, one trial in this many records another workload. */
+  private static final int OTHER_WORKLOADS = 3;
+
   /** The first longer recording of sustained writes takes at most this long. */
   private static final long FIRST_EXTENSION_MILLIS = 8_000;
 
@@ -60,14 +63,23 @@ public final class LearningTrials implements Generator {
     }
   }
 
-  /** Whether every scenario has been started. */
+  /** Whether every basic scenario has been started. */
   public boolean isDone() {
     return unlearned.isEmpty();
   }
 
   @Override
   public @Nullable Job next(Turn turn) {
-    return isDone() ? null : new Job(Purpose.LEARN, unlearned.getFirst());
+    Optional<Trial> other =
+        Scenarios.ofOtherWorkloads(target).stream()
+            .filter(each -> !begun.contains(each) && turn.omission().allows(each))
+            .filter(each -> !unproven.isFutile(each))
+            .findFirst()
+            .filter(_ -> isDone() || begun.size() % OTHER_WORKLOADS == OTHER_WORKLOADS - 1);
+    return other
+        .or(() -> unlearned.stream().findFirst())
+        .map(trial -> new Job(Purpose.LEARN, trial))
+        .orElse(null);
   }
 
   @Override

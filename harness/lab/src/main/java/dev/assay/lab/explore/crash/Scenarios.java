@@ -8,6 +8,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.lab.explore.trial.Phases;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.WorkloadTurns;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -44,6 +45,37 @@ public record Scenarios(Target target, List<String> roles) {
       // Its control must pass before any crash state is tried.
       all.sort(Comparator.comparing(trial -> !isSustained(trial)));
       all.sort(Comparator.comparing(trial -> !trial.phases().containsValue(Phases.RESTART)));
+    }
+    return all;
+  }
+
+  /**
+   * One trial for each workload that the basic trials lack. Its phase has the workload's name, so
+   * that it gets crash states of its own, even where the disk calls are the same.
+   */
+  static List<Trial> ofOtherWorkloads(Target target) {
+    if (!target.triesCrashes()) {
+      return List.of();
+    }
+    Scenarios scenarios = new Scenarios(target, target.roles(false));
+    List<String> away = target.voters().reversed().subList(0, Math.max(1, target.minority()));
+    List<Trial> all = new ArrayList<>();
+    var order = new WorkloadTurns(target, new Seed(target.place().seed()).fork("recordings"));
+    for (String workload : order.inOrder(target.workloads())) {
+      String phase = "the workload " + workload;
+      Trial down = Trial.of(workload).withBusyClients().work(WORK_MILLIS).begin(KILL, away);
+      if (workload.equals(target.basicWorkload())) {
+        continue;
+      }
+      all.add(
+          target.minority() == 0
+              ? scenarios.rejoin(down.end(), phase).work(LONG_ABSENCE_MILLIS / 2)
+              : scenarios.rejoin(
+                  down.untilServing(target.without(away))
+                      .phase(phase)
+                      .work(LONG_ABSENCE_MILLIS / 2)
+                      .end(),
+                  ""));
     }
     return all;
   }

@@ -12,7 +12,8 @@ import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.UnprovenFaults;
-import dev.assay.workloads.Workloads;
+import dev.assay.lab.explore.trial.WorkloadTurns;
+import dev.assay.core.run.Seed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -57,7 +58,9 @@ public final class MixedTrials implements Generator {
   private final BooleanSupplier learned;
   private final List<Trial> partial;
 
-  /** The mixes with each workload, and with each workload and kind of fault. */
+  private final WorkloadTurns workloads;
+
+  /** The mixes with each workload and kind of fault. */
   private final Map<List<String>, Integer> uses = new HashMap<>();
 
   private int mixes;
@@ -73,6 +76,7 @@ public final class MixedTrials implements Generator {
     this.target = target;
     this.unproven = unproven;
     this.partial = partialPartitions(target);
+    this.workloads = new WorkloadTurns(target, new Seed(target.place().seed()).fork("mixes"));
   }
 
   /** Each partial partition that may disturb the leader, for longer than the claimed time. */
@@ -110,7 +114,9 @@ public final class MixedTrials implements Generator {
   private Trial mix(Turn turn) {
     RandomGenerator random = turn.random();
     Target allowed = turn.omission().from(target);
-    Trial trial = target.varied(Trial.of(workload(allowed, random)), random).work(2 * PAUSE_MILLIS);
+    // A search has few mixes, and its stretches begin with the foremost workload. These do not.
+    String workload = workloads.next(allowed.workloads(), mixes + 1);
+    Trial trial = target.varied(Trial.of(workload), random).work(2 * PAUSE_MILLIS);
     trial = random.nextBoolean() ? trial.withBusyClients() : trial;
     long outage = Math.clamp(electionMillis * 5 / 4, BRIEF_MILLIS, PlanCodec.MOST_WAIT_MILLIS);
     long outages = 0;
@@ -131,24 +137,6 @@ public final class MixedTrials implements Generator {
     return trial;
   }
 
-  /**
-   * The workload with the highest priority gets every other mix. The ephemeral workload is next,
-   * since only sessions reveal how clock faults affect timeouts. But a special workload gets the
-   * first mix: no other trial calls its API, whose bugs may need no fault.
-   */
-  private String workload(Target allowed, RandomGenerator random) {
-    String foremost = allowed.foremost(allowed.workloads());
-    List<String> all = shuffled(allowed.workloads(), random);
-    all.addFirst(allowed.prefer("ephemeral", all.getFirst()));
-    String usual =
-        uses(foremost) <= mixes / 2
-            ? foremost
-            : Collections.min(all, Comparator.comparingInt(this::uses));
-    return Workloads.special().stream()
-        .filter(name -> all.contains(name) && uses(name) == 0)
-        .findFirst()
-        .orElse(usual);
-  }
 
   /** Skips kinds that the trial has. On a tie, prefers a kind that always hits the leader. */
   private Optional<FaultKind> leastUsed(
@@ -191,7 +179,7 @@ public final class MixedTrials implements Generator {
     Trial trial = job.trial().unplaced();
     if (job.purpose() == Purpose.MIX && !partial.remove(trial)) {
       mixes++;
-      uses.merge(List.of(trial.workload()), 1, Integer::sum);
+      workloads.started(trial);
       trial.kinds().forEach(kind -> uses.merge(List.of(trial.workload(), kind), 1, Integer::sum));
     }
   }

@@ -18,6 +18,7 @@ import dev.assay.lab.explore.trial.Trace;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.TrialSchedule;
 import dev.assay.lab.explore.trial.UnprovenFaults;
+import dev.assay.lab.explore.trial.WorkloadTurns;
 import dev.assay.nemesis.Odds;
 import dev.assay.nemesis.Walks;
 import dev.assay.report.suite.SuiteTable.Status;
@@ -67,6 +68,10 @@ abstract class StretchTrials implements Generator {
   final Seed seed;
   private final Purpose purpose;
   private final UnprovenFaults unproven;
+
+  /** Counts the stretches of all generators. */
+  private final WorkloadTurns workloads;
+
   private final Set<Integer> failedSizes = new HashSet<>();
   private boolean hasRun;
   private boolean datagrams;
@@ -87,6 +92,7 @@ abstract class StretchTrials implements Generator {
     this.target = target;
     this.seed = new Seed(target.place().seed()).fork(shard.index()).fork(purpose.name());
     this.unproven = unproven;
+    this.workloads = new WorkloadTurns(target, seed.fork("workloads"));
   }
 
   /** Whether the hosting and the user's options allow these trials. */
@@ -142,8 +148,8 @@ abstract class StretchTrials implements Generator {
       return null;
     }
     RandomGenerator random = seed.fork(started).random();
-    Trial empty =
-        target.varied(Trial.of(allowed.stretchWorkload(started)).with(shape(random)), random);
+    String workload = workloads.next(allowed.stretchWorkloads(), started);
+    Trial empty = target.varied(Trial.of(workload).with(shape(random)), random);
     empty = started == 0 ? empty : Load.sometimesPadded(empty, target, seed.fork(started));
 
     int stated = target.writesToOutrun(empty);
@@ -230,6 +236,9 @@ abstract class StretchTrials implements Generator {
 
   @Override
   public final void started(Job job) {
+    if (!job.trial().stretches().isEmpty()) {
+      workloads.started(job.trial());
+    }
     if (job.purpose() == purpose) {
       started++;
       long inner = job.trial().stretches().stream().mapToLong(it -> it - 1).max().orElse(0);

@@ -3,6 +3,7 @@ package dev.assay.lab.explore.trial;
 import java.util.function.ToIntFunction;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -17,6 +18,7 @@ import java.util.Map;
  * @param sharing whether the search has trials on real time beside those on virtual time
  * @param tunable the settings that trials vary
  * @param largestValue the size of the values that the clients can handle, for the nodes' settings
+ * @param unselected the workloads that the system supports, but its description's defaults omit
  */
 public record Scope(
     boolean syncsFolders,
@@ -27,7 +29,8 @@ public record Scope(
     Sharing sharing,
     Abilities.Tunable tunable,
     NonVoters nonVoters,
-    ToIntFunction<Map<String, String>> largestValue) {
+    ToIntFunction<Map<String, String>> largestValue,
+    List<String> unselected) {
   /** How {@link Hostings} divide a search. */
   public enum Sharing {
     NONE,
@@ -38,10 +41,10 @@ public record Scope(
 
   /** For a system that claims and names nothing. */
   public static Scope usual() {
-    return new Scope(false, 0, false, true, Map.of(), Sharing.NONE, Map::of, new NonVoters(), _ -> 0);
+    return new Scope(false, 0, false, true, Map.of(), Sharing.NONE, Map::of, new NonVoters(), _ -> 0, List.of());
   }
 
-  public static Scope of(SystemDefinition system, Map<String, String> unavailable) {
+  public static Scope of(SystemDefinition system, Map<String, String> unavailable, List<String> unselected) {
     boolean partial = system.server().ability(Abilities.PartialPartitions.class).isPresent();
     NonVoters nonVoters = new NonVoters();
     nonVoters.add(system.server().nonVoters());
@@ -54,21 +57,21 @@ public record Scope(
         Sharing.NONE,
         system.server().ability(Abilities.Tunable.class).orElse(Map::of),
         nonVoters,
-        system.clients()::largestValue);
+        system.clients()::largestValue, unselected);
   }
 
   Scope withMoreNodes(boolean more) {
     return new Scope(
-        syncsFolders, partialMillis, more, chains, unavailable, sharing, tunable, nonVoters, largestValue);
+        syncsFolders, partialMillis, more, chains, unavailable, sharing, tunable, nonVoters, largestValue, unselected);
   }
 
   public Scope withoutChains() {
     return new Scope(
-        syncsFolders, partialMillis, moreNodes, false, unavailable, sharing, tunable, nonVoters, largestValue);
+        syncsFolders, partialMillis, moreNodes, false, unavailable, sharing, tunable, nonVoters, largestValue, unselected);
   }
 
   /** The hostings of a search share what it learns about {@code others}, the non-voters. */
   Scope with(Sharing how, Map<String, String> lacking, NonVoters others) {
-    return new Scope(syncsFolders, partialMillis, moreNodes, chains, lacking, how, tunable, others, largestValue);
+    return new Scope(syncsFolders, partialMillis, moreNodes, chains, lacking, how, tunable, others, largestValue, unselected);
   }
 }

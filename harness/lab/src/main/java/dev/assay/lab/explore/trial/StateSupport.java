@@ -28,8 +28,8 @@ public record StateSupport(String obstacle, boolean bareMajority) {
     } else if (Sharding.of(system).isPresent()
         || !system.topology(place.nodes(), place.settings()).others().isEmpty()) {
       obstacle = "the system has several groups of nodes";
-    } else if (workloads.stream().noneMatch(each -> each.abilities().contains(CRASH_STATES))) {
-      obstacle = "that needs a workload that supports them, such as set or register";
+    } else if (workloads.stream().noneMatch(CRASH_STATES::suits)) {
+      obstacle = "no workload of the search supports them";
     }
     return new StateSupport(obstacle, system.claims().failoverMillis() != 0);
   }

@@ -21,8 +21,6 @@ import dev.assay.workloads.BuiltInWorkload;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,11 +74,12 @@ public record Target(
             + " or docker, or use --hosts");
     TestSetup setup = TestSetup.of(place, backend);
     SystemDefinition system = setup.system();
-    List<String> workloads = new ArrayList<>(Descriptions.workloads(asked, place.own()));
-    if (workloads.isEmpty()) {
-      workloads.addAll(setup.workloads().withOwn(Workloads.strict()));
-      workloads.removeAll(setup.unserved().keySet());
-    }
+    List<String> supported = new ArrayList<>(setup.workloads().withOwn(Workloads.strict()));
+    supported.removeAll(setup.unserved().keySet());
+    List<String> named = Descriptions.workloads(asked, place.own());
+    List<String> workloads = named.isEmpty() ? supported : named;
+    List<String> unselected =
+        supported.stream().filter(it -> asked.isEmpty() && !workloads.contains(it)).toList();
     UsageException.refuse(
         workloads.isEmpty(), "the system has no default workload: pass --workload");
     for (String workload : workloads) {
@@ -98,7 +97,7 @@ public record Target(
         system.server().probe().reportsLeader(),
         StateSupport.of(place, system, workloads.stream().map(setup.workloads()::named).toList()),
         setup.workloads(),
-        Scope.of(system, unavailable));
+        Scope.of(system, unavailable, unselected));
   }
 
   /**
@@ -181,8 +180,7 @@ public record Target(
 
   /** The trial of a computed state names no workload. */
   private boolean suitsStates(String workload) {
-    return !workload.isEmpty()
-        && catalog.named(workload).abilities().contains(Workload.Ability.CRASH_STATES);
+    return !workload.isEmpty() && Workload.Ability.CRASH_STATES.suits(catalog.named(workload));
   }
 
   /** The workload of the first trials: if possible, one that suits crash states. */
@@ -212,18 +210,9 @@ public record Target(
         kinds.stream().filter(it -> usual.contains(it) || Walks.OWN_KINDS.contains(it)).toList());
   }
 
-  /** Three of four trials of stretches use the workload with the highest priority. */
-  public String stretchWorkload(int trial) {
-    List<String> suited = stretchWorkloads();
-    return trial % 4 < 3 ? foremost(suited) : suited.get(trial / 4 % suited.size());
-  }
-
-  /** The first of these workloads that has the highest {@link BuiltInWorkload#priority}. */
-  public String foremost(List<String> some) {
-    return Collections.max(
-        some,
-        Comparator.comparingInt(
-            name -> catalog.named(name) instanceof BuiltInWorkload ours ? ours.priority() : 0));
+  /** See {@link BuiltInWorkload#priority}. */
+  int priority(String workload) {
+    return catalog.named(workload) instanceof BuiltInWorkload ours ? ours.priority() : 0;
   }
 
   /** The trial with drawn settings of the nodes, and without some features of its workload. */

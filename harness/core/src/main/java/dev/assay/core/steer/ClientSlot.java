@@ -1,0 +1,53 @@
+package dev.assay.core.steer;
+
+import dev.assay.checker.history.Entry;
+import org.jspecify.annotations.Nullable;
+
+/** What {@link ClientSteering} knows about one of the clients. */
+final class ClientSlot {
+  /** What a client does apart from the others. Only a node with several clients has such a one. */
+  enum Job {
+    /** It sends the writes that cues ask for, and is replaced when it blocks. */
+    WRITER,
+    /** It only reads the keys that were written near a fault. */
+    READER,
+    /** It keeps its session through all faults, and goes on working while its node is cut off. */
+    RESIDENT
+  }
+
+  final String node;
+  final boolean reader;
+  final boolean resident;
+
+  /** Whether it is its node's first client. */
+  final boolean first;
+
+  @Nullable Entry open;
+
+  /** When its client was last seen to be starting. */
+  long openingNanos;
+
+  /** Whether its process has had an answer, and so has finished starting. */
+  boolean started;
+
+  /** Whether it may have a connection to a dead node, which would spoil its next write. */
+  boolean connected;
+
+  /** Whether its open write is not given up, however long it blocks. */
+  boolean spared;
+
+  boolean checking;
+  long seenWrites;
+
+  /** When its node was last unable to serve. */
+  long absentNanos;
+
+  String answeredBy = "";
+
+  ClientSlot(String node, Job job, boolean first) {
+    this.node = node;
+    this.reader = job == Job.READER;
+    this.resident = job == Job.RESIDENT;
+    this.first = first;
+  }
+}
