@@ -32,6 +32,10 @@ def carry_out(operation):
         status, _ = send("PUT", operation, str(value))
         if status == 200:
             return {"type": "ok"}
+    elif operation["f"] == "delete":
+        status, _ = send("DELETE", operation, "")
+        if status == 200:
+            return {"type": "ok"}
     elif operation["f"] == "cas":
         status, _ = send("POST", operation, "%d %d" % (value[0], value[1]))
         if status == 200:
@@ -43,6 +47,7 @@ def carry_out(operation):
     return {"type": "info", "error": "unexpected HTTP status %d" % status}
 
 
+print(json.dumps({"operations": ["read", "write", "delete", "cas"]}), flush=True)
 for line in sys.stdin:
     operation = json.loads(line)
     try:

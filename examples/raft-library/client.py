@@ -2,7 +2,8 @@
 The answer is "ok", "ok JSON", "fail REASON" or "info REASON". For "leads", the JSON is a boolean, or
 an object with the boolean "leads" and the node's state. With the argument "follow", the client tries
 the other nodes after "fail follower", and stays with the node that answers. With "large", a value
-may be a long string, which the server stores with its quotes."""
+may be a long string, which the server stores with its quotes. With "delete", the client offers
+that operation too."""
 import io
 import json
 import os
@@ -13,6 +14,7 @@ TIMEOUT = 3  # seconds; Assay itself times out after 4
 OWN = os.environ["ASSAY_ADDRESS"]
 OTHERS = os.environ["ASSAY_ADDRESSES"].split(",") if "follow" in sys.argv else []
 LARGEST = 30_000 if "large" in sys.argv else 0  # two values must fit into a line of 64 KiB
+DELETE = ["delete"] if "delete" in sys.argv else []
 connections: dict[str, io.TextIOWrapper] = {}
 leader = OWN
 
@@ -54,10 +56,10 @@ def complete(op: dict) -> dict:
             return {"type": "ok", "value": result.pop("leads"), "state": result, **node}
         return {"type": "ok", "value": result, **node}
     # A read changes nothing, so it is always safe to report it as failed.
-    return {"type": kind if op["f"] in ("write", "cas", "add") else "fail", "error": rest, **node}
+    return {"type": kind if op["f"] in ("write", "delete", "cas", "add") else "fail", "error": rest, **node}
 
 
-print(json.dumps({"operations": ["read", "write", "cas", "add", "elements", "leads"], "largestValue": LARGEST}), flush=True)
+print(json.dumps({"operations": ["read", "write", *DELETE, "cas", "add", "elements", "leads"], "largestValue": LARGEST}), flush=True)
 for line in sys.stdin:
     operation = json.loads(line)
     print(json.dumps({"id": operation["id"], **complete(operation)}), flush=True)

@@ -29,7 +29,7 @@ const (
 )
 
 // wordCounts is the length of each request on a key, including the operation's name.
-var wordCounts = map[string]int{"read": 2, "elements": 2, "write": 3, "add": 3, "cas": 4}
+var wordCounts = map[string]int{"read": 2, "elements": 2, "delete": 2, "write": 3, "add": 3, "cas": 4}
 
 // contents is the replicated state, which is also the content of a snapshot.
 type contents struct {
@@ -56,6 +56,8 @@ func (m *machine) execute(words []string) string {
 		return "ok [" + strings.Join(m.Sets[key], ",") + "]"
 	case "write":
 		m.Registers[key] = words[2]
+	case "delete":
+		delete(m.Registers, key)
 	case "add":
 		m.Sets[key] = append(m.Sets[key], words[2])
 	case "cas":

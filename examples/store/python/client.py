@@ -7,7 +7,7 @@ import sys
 
 OPERATIONS = [
     # for registers kv
-    "read", "write", "cas",
+    "read", "write", "delete", "cas",
     # end
     # for kv
     "add", "elements", "increase", "count", "append", "list",

@@ -20,6 +20,8 @@ def apply(record: str) -> None:
             lists[key].append(value)
         case ["pop", key, _]:
             del lists[key][:1]
+        case ["clear", key, _]:
+            lists.pop(key, None)
 
 
 def change(*words: str) -> None:
@@ -44,6 +46,8 @@ def answer(connection: object, f: str, key: str, *values: str) -> list[str]:
             if f == "cas" and held[-1:] != [values[0]]:
                 return ["no", "mismatch"]
             change("push", key, values[-1])
+        case "delete":
+            change("clear", key)
         # end
         # for kv
         case "add" | "append":

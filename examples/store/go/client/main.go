@@ -13,7 +13,7 @@ import (
 
 var operations = []string{
 	// for registers kv
-	"read", "write", "cas",
+	"read", "write", "delete", "cas",
 	// end
 	// for kv
 	"add", "elements", "increase", "count", "append", "list",

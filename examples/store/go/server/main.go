@@ -35,6 +35,8 @@ func apply(record []string) {
 		lists[record[1]] = append(lists[record[1]], record[2])
 	} else if len(record) == 3 && record[0] == "pop" && len(lists[record[1]]) > 0 {
 		lists[record[1]] = lists[record[1]][1:]
+	} else if len(record) == 3 && record[0] == "clear" {
+		delete(lists, record[1])
 	}
 }
 
@@ -67,6 +69,8 @@ func answer(connection net.Conn, f, key string, values []string) string {
 			return "no mismatch"
 		}
 		change("push", key, values[len(values)-1])
+	case "delete":
+		change("clear", key)
 	// end
 	// for kv
 	case "add", "append":

@@ -2,6 +2,8 @@ package own;
 
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.plugin.Node;
+import dev.assay.plugin.NotDoneException;
+import dev.assay.plugin.OperationClient;
 import dev.assay.plugin.OwnClient;
 import dev.assay.plugin.OwnServer;
 import java.net.URI;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The plugin for {@link Server}: its start command, readiness check and client. */
@@ -62,28 +65,34 @@ public final class HttpRegisters implements OwnServer {
   }
 
   @Override
+  public Set<String> operations() {
+    return Set.of("read", "write", "delete", "cas");
+  }
+
+  @Override
   public OwnClient open(String address) {
     return new Client(address);
   }
 
-  private record Client(String address) implements OwnClient {
+  private record Client(String address) implements OperationClient {
     private static final HttpClient HTTP =
         HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @Override
-    public @Nullable Long read(String key) throws Exception {
-      HttpResponse<String> answer = send("GET", key, "");
-      return answer.statusCode() == 404 ? null : Long.valueOf(answer.body());
-    }
-
-    @Override
-    public void write(String key, long value) throws Exception {
-      send("PUT", key, Long.toString(value));
-    }
-
-    @Override
-    public boolean cas(String key, long expected, long value) throws Exception {
-      return send("POST", key, expected + " " + value).statusCode() != 409;
+    public @Nullable Object call(String f, String key, @Nullable Object value) throws Exception {
+      if (f.equals("read")) {
+        HttpResponse<String> answer = send("GET", key, "");
+        return answer.statusCode() == 404 ? null : answer.body();
+      }
+      if (f.equals("write")) {
+        send("PUT", key, String.valueOf(value));
+      } else if (f.equals("delete")) {
+        send("DELETE", key, "");
+      } else if (value instanceof List<?> pair
+          && send("POST", key, pair.getFirst() + " " + pair.getLast()).statusCode() == 409) {
+        throw new NotDoneException(NotDoneException.MISMATCH);
+      }
+      return null;
     }
 
     private HttpResponse<String> send(String method, String key, String body) throws Exception {

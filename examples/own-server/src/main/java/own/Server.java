@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 
 /**
- * A placeholder for your server. It serves registers over HTTP: GET reads, PUT writes, and POST
- * with the body "expected value" compares and sets. It syncs each write before acknowledging it,
- * and exits if the disk fails.
+ * A placeholder for your server. It serves registers over HTTP: GET reads, PUT writes, DELETE
+ * deletes, and POST with the body "expected value" compares and sets. It syncs each write before
+ * acknowledging it, and exits if the disk fails.
  *
  * <p>Three bugs can be switched on: {@code stale} returns an old value for every 20th read, {@code
  * lost} drops every 20th write, and {@code unsynced} acknowledges writes without syncing them.
@@ -80,6 +80,7 @@ public final class Server {
       switch (exchange.getRequestMethod()) {
         case "GET" -> answer = broken && bug.equals("stale") ? before.getOrDefault(key, "") : held;
         case "PUT" -> write(key, body, broken && bug.equals("lost"));
+        case "DELETE" -> write(key, "", false); // An empty value stands for an absent key.
         default -> {
           status = held.equals(words[0]) ? 200 : 409;
           if (status == 200) {

@@ -28,7 +28,7 @@ public final class StorePlugin implements OwnServer {
   public Set<String> operations() {
     Set<String> known = new TreeSet<>();
     // for registers kv
-    known.addAll(List.of("read", "write", "cas"));
+    known.addAll(List.of("read", "write", "delete", "cas"));
     // end
     // for kv
     known.addAll(List.of("add", "elements", "increase", "count", "append", "list"));

@@ -59,6 +59,7 @@ public final class StoreServer {
     answers.put(
         "read", r -> "ok " + r.back(bug.equals("stale-read") && r.held.size() % 5 == 0 ? 2 : 1));
     answers.put("write", this::push);
+    answers.put("delete", r -> change("ok", "clear", r.key));
     answers.put("cas", r -> r.back(1).equals(r.values.getFirst()) ? push(r) : "no mismatch");
     // end
     // for kv
@@ -125,6 +126,8 @@ public final class StoreServer {
       list(record[1]).add(record[2]);
     } else if (record.length == 2 && record[0].equals("pop") && !list(record[1]).isEmpty()) {
       list(record[1]).removeFirst();
+    } else if (record.length == 2 && record[0].equals("clear")) {
+      lists.remove(record[1]);
     }
   }
 

@@ -40,6 +40,9 @@ public abstract class BuiltInWorkload
   /** The largest message of a queue or a log, since a new client may have to read all of them. */
   static final int MESSAGE_BYTES = 4_096;
 
+  /** The {@linkplain #extras() extra} of workloads that can delete their keys. */
+  public static final String DELETES = "deletes";
+
   private final String name;
   private List<String> operations;
   private @Nullable NodePaths ringPaths;
@@ -52,6 +55,11 @@ public abstract class BuiltInWorkload
 
   /** The parts of the workload that a run may {@linkplain #without do without}. */
   List<String> features = List.of();
+
+  /** See {@link #extras()}. */
+  List<String> extras = List.of();
+
+  private List<String> chosen = List.of();
 
   List<FaultKind> suiteFaults = List.of();
   Set<Ability> abilities = Set.of();
@@ -226,6 +234,30 @@ public abstract class BuiltInWorkload
 
   public List<String> features() {
     return features;
+  }
+
+  /** The features that are off unless a run {@linkplain #with chooses} them. */
+  public List<String> extras() {
+    return extras;
+  }
+
+  /** The {@link #extras()} that are on. */
+  public List<String> chosen() {
+    return chosen;
+  }
+
+  /** This workload with exactly these extras. It ignores those that it does not have. */
+  public BuiltInWorkload with(List<String> wanted) {
+    BuiltInWorkload copy = copy();
+    copy.chosen = extras.stream().filter(wanted::contains).toList();
+    return copy.chosen.equals(chosen) ? this : copy;
+  }
+
+  /** This workload for a client that cannot perform this extra. */
+  public BuiltInWorkload lacking(String extra) {
+    BuiltInWorkload copy = copy();
+    copy.extras = extras.stream().filter(each -> !each.equals(extra)).toList();
+    return copy.with(chosen);
   }
 
   /** A search prefers the workload with the highest, which shows the most kinds of anomaly. */

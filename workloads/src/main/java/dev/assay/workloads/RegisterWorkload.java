@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads, writes and compare-and-sets on registers. Several are active at once, each for a bounded
  * number of operations, since the cost of checking grows with a key's history and its indeterminate
- * operations. A register is a node with a decimal number; it is absent until first written, and
- * never deleted.
+ * operations. A register is a node with a decimal number; it is absent until first written. Only
+ * the further keys of {@link DeletedKeys} are deleted. They get no compare-and-sets, since a znode
+ * that is created again repeats its versions.
  *
  * <p>A compare-and-set reads value and version after a {@code sync}, and writes conditional on that
  * version. To a checker, the error {@value #MISMATCH} means that the value differed from the
@@ -68,6 +69,7 @@ public class RegisterWorkload extends BuiltInWorkload {
     independentKeys = true;
     abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
     keyRead = "read";
+    extras = List.of(DELETES);
   }
 
   /** The workload {@code register-local}. */
@@ -84,10 +86,12 @@ public class RegisterWorkload extends BuiltInWorkload {
   @Override
   public Generator main(Seed seed, int concurrency) {
     boolean cas = operations().contains("cas");
-    return KEYS.generator(
-        seed,
-        ACTIVE_KEYS,
-        (own, _) -> new RegisterGenerator(new Dice(own), cas, 0, RegisterGenerator.NONE));
+    Generator kept =
+        KEYS.generator(
+            seed,
+            ACTIVE_KEYS,
+            (own, _) -> new RegisterGenerator(new Dice(own), cas, 0, RegisterGenerator.NONE));
+    return chosen().contains(DELETES) ? new DeletedKeys(seed.fork(DELETES), kept) : kept;
   }
 
   @Override
@@ -108,6 +112,7 @@ public class RegisterWorkload extends BuiltInWorkload {
         }
       }
       case "write" -> conversation.put(path, NumberText.of(number(operation)), "write");
+      case "delete" -> conversation.delete(path, "the delete", "absent");
       case "cas" -> {
         List<?> pair = required(List.class, operation.value(), "value");
         compareAndSet(path, (Long) pair.get(0), (Long) pair.get(1), conversation);

@@ -8,7 +8,9 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +106,32 @@ class WholeRunTest {
     assertThat(judgement.guarantees())
         .anyMatch(each -> each.reason().contains("Compare-and-set was not tested"));
     assertThat(Workloads.named("register").forClient(Set::of).operations()).contains("cas");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"register", "register-local"})
+  void keysAreDeletedAndWrittenAgainAndSomeStayDeleted(String name) {
+    service.loseEvery = 200;
+    service.refuseEvery = 200;
+    BuiltInWorkload deleting = Workloads.named(name).with(List.of(BuiltInWorkload.DELETES));
+    run.run(deleting, 1_000, 1, (_, node) -> deleting.client(service.open(node), "run"));
+    Judgement judgement = run.judge(name);
+    assertThat(judgement.verdict()).as(judgement.reason()).isEqualTo(Verdict.VALID);
+    Map<String, String> changes = new TreeMap<>();
+    history.stream()
+        .filter(it -> it.type() == EntryType.OK && it.f().matches("write|delete|cas"))
+        .forEach(it -> changes.merge("" + it.key(), it.f().substring(0, 1), String::concat));
+    changes.values().removeIf(it -> !it.contains("d"));
+    assertThat(changes.values()).allMatch(it -> it.matches("(wd)+w?")).contains("wd", "wdwd");
+    if (name.equals("register")) {
+      assertThat(judgement.guarantees().getFirst().details()).containsEntry("configurations", 0L);
+    }
+  }
+
+  @Test
+  void aRunThatDoesNotChooseDeletesHasNone() {
+    run.run("register", 1);
+    assertThat(history).noneMatch(entry -> entry.f().equals("delete"));
   }
 
   @Test

@@ -23,6 +23,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TextFile;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.run.Variety;
+import dev.assay.engine.system.Descriptions;
 import dev.assay.workloads.BuiltInWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -341,11 +342,26 @@ public final class FaultSchedule {
     return new ScriptedRun(run.withVariety(spec.variety().with(keys).on(spec.cluster())), plan);
   }
 
-  /** This test with the schedule's faults, and with its {@link #notices}. */
+  /**
+   * This test with the schedule's faults, and with its {@link #notices}. An older schedule must
+   * keep its course, so the run has only the extras that it names. The exception is a user's
+   * client, which has declared their operations, under a schedule that leaves the load open; every
+   * schedule that Assay saves has a rate.
+   */
   public TestDefinition in(TestDefinition test) {
-    TestDefinition scripted = test.with(on(test.spec(), test.nodeGroups()));
+    RunSpec.Own own = test.spec().own();
+    boolean declared =
+        !(own.client() + own.plugin()).isEmpty()
+            || Descriptions.of(own).filter(file -> file.protocol().isEmpty()).isPresent();
+    RunSpec spec =
+        declared && !keys.containsKey("rate")
+            ? test.spec()
+            : test.spec().withVariety(test.spec().variety().withExtras(List.of()));
+    TestDefinition scripted = test.with(on(spec, test.nodeGroups()));
     List<String> features =
-        test.workload() instanceof BuiltInWorkload ours ? ours.features() : List.of();
+        test.workload() instanceof BuiltInWorkload ours
+            ? Stream.concat(ours.features().stream(), ours.extras().stream()).toList()
+            : List.of();
     // Finding the settings may start the server's program.
     Set<String> settings = keys.containsKey(Variety.TUNING) ? test.tunable() : Set.of();
     List<String> notices =
@@ -397,7 +413,7 @@ public final class FaultSchedule {
       Collection<String> settings) {
     String notice = Variety.USUAL.with(Map.of(key, value)).notice(cluster);
     return switch (key) {
-      case Variety.WITHOUT ->
+      case Variety.WITH, Variety.WITHOUT ->
           ScheduleNotices.ofNames(key, value, "feature of the workload", features);
       case Variety.TUNING ->
           ScheduleNotices.ofNames(

@@ -16,7 +16,6 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.TimeRange;
-import dev.assay.core.run.Variety;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.backend.Recording;
 import dev.assay.engine.backend.StretchDecision;
@@ -111,7 +110,7 @@ public final class Run {
                 .isEmpty();
     return test.state() == null
         && test.hosting().variation().stored().isEmpty()
-        && spec.variety().equals(Variety.USUAL)
+        && spec.variety().usual()
         && !gainsStretches
         && test.faults().plan().equals(test.hosting().plan(spec, test.nodeGroups()));
   }

@@ -135,8 +135,8 @@ public record TestDefinition(
   }
 
   /**
-   * Applies the run's variety: omits features of the workload, adds the drawn settings as far as
-   * these nodes have them, and limits the size of values to what the clients can handle.
+   * Applies the run's variety: omits features of the workload, adds its extras and the drawn settings as far as
+   * these clients and nodes have them, and limits the size of values to what the clients can handle.
    */
   public TestDefinition varied() {
     Map<String, String> settings = new TreeMap<>(spec.variety().tuning());
@@ -154,8 +154,10 @@ public record TestDefinition(
     }
     Workload trimmed =
         workload instanceof BuiltInWorkload ours
-            ? ours.without(spec.variety().without())
+            ? ours.without(spec.variety().without()).with(spec.variety().chosen())
             : workload;
+    List<String> extras = trimmed instanceof BuiltInWorkload ours ? ours.chosen() : List.of();
+    tuned = tuned.withVariety(tuned.variety().withExtras(extras));
     return new TestDefinition(tuned, system, hosting, trimmed, faults, rerun, state);
   }
 

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** A system with an installed server program and {@link OperationClient}s as clients. */
 public abstract class InstalledSystem
@@ -39,10 +38,7 @@ public abstract class InstalledSystem
   /** Its clients support exactly the operations of these workloads. */
   protected InstalledSystem(InstalledServer program, List<String> workloads) {
     this.program = program;
-    this.operations =
-        workloads.stream()
-            .flatMap(name -> WorkloadCalls.needs(name).stream())
-            .collect(Collectors.toSet());
+    this.operations = WorkloadCalls.ofBuiltIn(workloads);
   }
 
   /** Opens a client of a node; {@code address} maps a node to its address. May block. */

@@ -20,8 +20,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Clients for servers that a description starts, or that run already. The system's settings are the
@@ -39,10 +37,7 @@ public abstract class ProtocolSystem implements SystemProvider, Launcher, Status
 
   /** Its clients support exactly the operations of these workloads, and the set-up. */
   protected ProtocolSystem(String... workloads) {
-    operations =
-        Stream.of(workloads)
-            .flatMap(name -> WorkloadCalls.needs(name).stream())
-            .collect(Collectors.toSet());
+    operations = WorkloadCalls.ofBuiltIn(List.of(workloads));
   }
 
   /** Creates a client of a node, which it reaches through the fault proxy at {@code address}. */

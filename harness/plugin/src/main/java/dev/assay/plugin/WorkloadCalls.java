@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a workload's operations into client calls, for one process, one at a time. */
@@ -24,6 +25,16 @@ interface WorkloadCalls {
 
   static List<String> needs(String workload) {
     return Workloads.named(workload).needs();
+  }
+
+  /** The operations of a built-in client of these workloads; it can delete its registers. */
+  static Set<String> ofBuiltIn(List<String> workloads) {
+    Set<String> all = new TreeSet<>();
+    workloads.forEach(name -> all.addAll(needs(name)));
+    if (all.contains("write")) {
+      all.add("delete");
+    }
+    return all;
   }
 
   /** Any workload that is not built in gets {@link Unchanged}. */

@@ -56,6 +56,8 @@ record KeyAccess(OperationRecord operation, String key, Kind kind, Object value)
               : one(operation, key, Kind.WRITE, argument);
       case "cas" ->
           one(operation, key, Kind.WRITE, argument instanceof List<?> pair ? at(pair, 1) : null);
+      case "delete" ->
+          argument instanceof Map ? Stream.empty() : one(operation, key, Kind.WRITE, Nil.NIL);
       case "append" -> one(operation, key, Kind.APPEND, argument);
       case "increase" -> one(operation, key, Kind.INCREMENT, 1L);
       case "txn" -> parts(result == null ? argument : result).flatMap(it -> ofTxn(operation, it));

@@ -121,6 +121,11 @@ final class MissingAtEnd {
     }
     MissingWrite loss = shown.orElseGet(losses::getFirst);
     String sentence = Words.on(loss.read().key()) + ": " + clause(loss);
+    if (shown.isPresent() && result.anomaly().equals(AnomalyNames.REVIVED_KEY)) {
+      // This name says more, so it stays.
+      return AnomalyNames.adding(
+          result.followedBy(List.of(lastRead(loss))), List.of(MISSING_AT_END));
+    }
     String title = result.name().equals("linearizable") ? "Not linearizable" : "A lasting loss";
     String anomaly = shown.isPresent() ? MISSING_AT_END : result.anomaly();
     Map<String, Object> details = new TreeMap<>(result.details());
@@ -201,9 +206,10 @@ final class MissingAtEnd {
       return "after all faults were healed, %s still disagreed%s."
           .formatted(Words.list(nodes), more);
     }
-    return "after all faults were healed, %s still lacked a write that %s at %s%s."
+    return "after all faults were healed, %s still lacked a %s that %s at %s%s."
         .formatted(
             Words.list(nodes),
+            witness.operation().f().equals("delete") ? "delete" : "write",
             witness.reads() ? "a client had read" : "was acknowledged",
             Words.end(witness.operation()),
             more);

@@ -5,6 +5,7 @@ import dev.assay.checker.linear.Prelude.ModelFromState;
 import dev.assay.checker.model.Effect;
 import dev.assay.checker.model.Model;
 import dev.assay.checker.model.RegisterLike;
+import dev.assay.checker.verdict.AnomalyNames;
 import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -383,6 +384,12 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
 
     private Shape overwritten(
         NamedOperation<C> last, S wanted, NamedOperation<C> newer, S seen, boolean changed) {
+      for (NamedOperation<C> each : shrunk) {
+        boolean deletes = each.operation().f().equals("delete");
+        if (deletes && (changed ? each.equals(newer) : seen.equals(produced(each.call())))) {
+          return revived(last, wanted, newer, changed);
+        }
+      }
       boolean lost = changed && !seenAfter(newer, seen, last);
       String event =
           changed
@@ -405,6 +412,22 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
               ? changed ? "own-write-not-read" : "non-monotonic-read"
               : reads ? "stale-read" : "stale-cas";
       return new Shape(lost && order == Order.REAL_TIME ? "lost-write" : stale, however);
+    }
+
+    /** {@code absence} is the delete, or else an operation that found the key deleted. */
+    private Shape revived(
+        NamedOperation<C> last, S wanted, NamedOperation<C> absence, boolean deletes) {
+      return new Shape(
+          AnomalyNames.REVIVED_KEY,
+          ("However, %s had %s at %s, before %s began at %s, and no later operation wrote %s"
+                  + " again. A deleted key has come back.")
+              .formatted(
+                  absence.name(),
+                  deletes ? "deleted the key, and was acknowledged" : "found the key deleted",
+                  Words.end(absence.operation()),
+                  last.name(),
+                  Words.begin(last.operation()),
+                  model.describeState(wanted)));
     }
 
     private @Nullable NamedOperation<C> onlyProducer(S value) {

@@ -7,11 +7,18 @@ import dev.assay.checker.zones.RegisterHistory;
 import dev.assay.checker.zones.ZoneOrder;
 import dev.assay.checker.zones.Zones;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Uses {@link Zones} to decide registers whose values are each written once. Operations that only
  * exclude a state are inserted afterwards; if that fails, nothing is decided.
+ *
+ * <p>Deletes write the initial value again. Each gets a value of its own, and an operation that
+ * requires the initial value is taken to have seen the last delete that began before it ended. That
+ * is a guess, so it decides only if it leads to a legal order.
  */
 final class UniqueWrites {
   /** With more history positions than this per operation, ranking them is cheaper. */
@@ -32,6 +39,7 @@ final class UniqueWrites {
   private int[] call;
   private int[] ret;
   private int values;
+  private boolean guessed;
 
   private UniqueWrites(Problem problem, EffectSteps steps) {
     this.problem = problem;
@@ -103,6 +111,27 @@ final class UniqueWrites {
     }
   }
 
+  /** Renames the initial value where it is written again; false if some operation excludes it. */
+  private boolean separateDeletes(RegisterHistory register) {
+    NavigableMap<Integer, Integer> deletes = new TreeMap<>();
+    for (int at = 0; at < register.size(); at++) {
+      if (register.produces()[at] == register.initial()) {
+        register.produces()[at] = values++;
+        deletes.put(register.start()[at], register.produces()[at]);
+      }
+    }
+    guessed = !deletes.isEmpty();
+    for (int at = 0; guessed && at < register.size(); at++) {
+      Map.Entry<Integer, Integer> last = deletes.lowerEntry(register.end()[at]);
+      if (register.requires()[at] == register.initial() && last != null) {
+        register.requires()[at] = last.getValue();
+      }
+    }
+    return !guessed
+        || Arrays.stream(others.toArray())
+            .noneMatch(other -> steps.excludes(problem.kind()[other]) == register.initial());
+  }
+
   private RegisterHistory history() {
     int[] start = new int[original.size()];
     int[] end = new int[original.size()];
@@ -117,8 +146,13 @@ final class UniqueWrites {
   }
 
   private @Nullable Decision decideByZones(Subhistory<?, ?> history) {
-    RegisterHistory register = history();
+    RegisterHistory plain = history();
+    if (!separateDeletes(plain)) {
+      return null;
+    }
+    RegisterHistory register = plain.withValues(values);
     return switch (Zones.decide(register)) {
+      case Zones.Answer.Impossible _ when guessed -> null;
       case Zones.Answer.Impossible(String _, int[] shown) ->
           new Decision.Impossible(
               history.model,

@@ -6,6 +6,9 @@ public sealed interface RegisterCall {
 
   record Write(Object value) implements RegisterCall {}
 
+  /** Makes the register absent. */
+  record Delete() implements RegisterCall {}
+
   /** A successful compare-and-set. */
   record CompareAndSet(Object expected, Object replacement) implements RegisterCall {}
 

@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register with {@code read}, {@code write} and {@code cas} (argument: the list of the expected
- * value and the replacement). The state is the value, or {@link Nil#NIL} if the register is absent.
- * A read that is acknowledged without a value is ignored.
+ * A register with {@code read}, {@code write}, {@code delete} and {@code cas} (argument: the list
+ * of the expected value and the replacement). The state is the value, or {@link Nil#NIL} if the
+ * register is absent. A read that is acknowledged without a value is ignored.
  */
 public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initial)
     implements RegisterLike<Object, RegisterCall> {
@@ -30,10 +30,11 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
     return switch (operation.f()) {
       case "read" -> read(operation);
       case "write" -> operation.failed() ? null : new RegisterCall.Write(argument(operation));
+      case "delete" -> operation.failed() ? null : new RegisterCall.Delete();
       case "cas" -> compareAndSet(operation);
       default ->
           throw HistoryException.unknown(
-              operation.invoke(), "a register supports read, write and cas");
+              operation.invoke(), "a register supports read, write, delete and cas");
     };
   }
 
@@ -75,6 +76,7 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
     return switch (call) {
       case RegisterCall.Read(Object value) -> state.equals(value) ? state : null;
       case RegisterCall.Write(Object value) -> value;
+      case RegisterCall.Delete() -> Nil.NIL;
       case RegisterCall.CompareAndSet(Object expected, Object replacement) ->
           state.equals(expected) ? replacement : null;
       case RegisterCall.Differs(Object expected) -> state.equals(expected) ? null : state;
@@ -91,6 +93,7 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
     return switch (call) {
       case RegisterCall.Read(Object value) -> new Effect<>(value, null, null);
       case RegisterCall.Write(Object value) -> new Effect<>(null, null, value);
+      case RegisterCall.Delete() -> new Effect<>(null, null, Nil.NIL);
       case RegisterCall.CompareAndSet(Object expected, Object replacement) ->
           new Effect<>(expected, null, replacement);
       case RegisterCall.Differs(Object expected) -> new Effect<>(null, expected, null);
@@ -99,7 +102,7 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
 
   @Override
   public boolean wouldHaveMade(OperationRecord operation, Object state) {
-    Object argument = operation.invoke().value();
+    Object argument = operation.f().equals("delete") ? Nil.NIL : operation.invoke().value();
     return state.equals(argument)
         || (argument instanceof List<?> pair && state.equals(pair.getLast()));
   }
@@ -109,6 +112,7 @@ public record RegisterModel(FailedOps failedOps, NilReads nilReads, Object initi
     return switch (call) {
       case RegisterCall.Read(Object value) -> "read of " + EntryJson.valueText(value);
       case RegisterCall.Write(Object value) -> "write of " + EntryJson.valueText(value);
+      case RegisterCall.Delete() -> "delete";
       case RegisterCall.CompareAndSet(Object expected, Object replacement) ->
           "compare-and-set from %s to %s"
               .formatted(EntryJson.valueText(expected), EntryJson.valueText(replacement));

@@ -6,6 +6,7 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.stream.RegisterValue.Block;
 import dev.assay.checker.stream.RegisterValue.Possible;
 import dev.assay.checker.stream.RegisterValue.Stage;
+import dev.assay.checker.verdict.AnomalyNames;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Explanation.Violation;
 import dev.assay.checker.verdict.Words;
@@ -28,6 +29,8 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
 
   private static final long OPEN_BYTES = 60;
   private static final long OWN_BYTES = 1000;
+
+  final Absences absences = new Absences();
 
   private final RegisterExplainer explainer;
   private final Map<Object, RegisterValue> values = new HashMap<>();
@@ -84,8 +87,17 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
   /** Records the end of a read; {@code value} is null if the read has no usable result. */
   void read(OperationRecord operation, @Nullable Object value) {
     seers.remove(operation.invokeIndex());
-    if (value != null) {
-      see(value, operation);
+    Object seen =
+        value == Nil.NIL
+            ? absences.seenBy(values, stage -> blocks.over(stage.block, operation.invokeIndex()))
+            : value;
+    if (seen != null) {
+      OperationRecord delete = absences.deleteOf(seen, values.get(seen), operation);
+      boolean valid = violation == null;
+      see(seen, operation);
+      if (valid && violation != null && delete != null) {
+        violation = explainer.revived(operation, seen, delete);
+      }
     }
     forget();
   }
@@ -98,6 +110,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     seers.remove(index);
     switch (operation.outcome()) {
       case OK -> {
+        absences.acknowledged(operation);
         if (own) {
           see(value, operation);
         }
@@ -311,6 +324,15 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
           .violation(anomaly(operation));
     }
 
+    /** A value was seen after its key was deleted. */
+    Violation revived(OperationRecord operation, Object value, OperationRecord delete) {
+      return Explanation.of("%s saw %s%s, but the key had been deleted", operation, text(value), on)
+          .then("%s deleted the key, and no later operation wrote %s.", delete, text(value))
+          .then("However, %s, which began later, saw that value.", operation)
+          .showing(delete, operation)
+          .violation(AnomalyNames.REVIVED_KEY);
+    }
+
     /** A compare-and-set took effect although its expected value was not there. */
     Violation without(OperationRecord operation, Possible change) {
       String expected = change.expected == null ? "nothing" : text(change.expected);
@@ -441,7 +463,7 @@ final class RegisterStream extends StreamingObjects.ObjectStream {
     }
 
     private static String text(Object value) {
-      return EntryJson.valueText(value);
+      return EntryJson.valueText(value instanceof Absences.Tombstone ? Nil.NIL : value);
     }
   }
 }

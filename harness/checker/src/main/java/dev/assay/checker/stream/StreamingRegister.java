@@ -9,6 +9,7 @@ import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.model.RegisterCall;
 import dev.assay.checker.model.RegisterModel;
+import dev.assay.checker.verdict.AnomalyNames;
 import dev.assay.checker.verdict.Words;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
       List.of(
           "failed-write",
           "double-cas",
+          AnomalyNames.REVIVED_KEY,
           "stale-read",
           "stale-cas",
           "refused-cas",
@@ -48,7 +50,12 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
   @Nullable String begin(RegisterStream register, String key, Entry invoke) {
     RegisterCall asked = asked(invoke);
     Object expected = asked instanceof RegisterCall.CompareAndSet cas ? cas.expected() : null;
-    Object made = made(asked);
+    Object made = made(invoke);
+    if (!register.absences.admit(expected, made)) {
+      return ("The register%s is both deleted and compared with nil, at index %d. Check the history"
+              + " without --follow.")
+          .formatted(Words.on(key), invoke.index());
+    }
     return register.begin(invoke.index(), expected, made)
         ? null
         : "The value %s%s is written a second time at index %d: --follow needs unique values."
@@ -61,8 +68,9 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     return model.interpret(new OperationRecord(invoke, null));
   }
 
-  private static @Nullable Object made(@Nullable RegisterCall asked) {
-    return switch (asked) {
+  private @Nullable Object made(Entry invoke) {
+    return switch (asked(invoke)) {
+      case RegisterCall.Delete() -> new Absences.Tombstone(invoke.index());
       case RegisterCall.Write(Object value) -> value;
       case RegisterCall.CompareAndSet(Object _, Object replacement) -> replacement;
       case null, default -> null;
@@ -76,7 +84,7 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     if (call instanceof RegisterCall.Differs(Object expected)) {
       register.refused(done, expected);
     }
-    Object made = made(asked(done.invoke()));
+    Object made = made(done.invoke());
     if (made == null) {
       register.read(done, call instanceof RegisterCall.Read(Object value) ? value : null);
     } else {
@@ -91,6 +99,11 @@ public final class StreamingRegister extends StreamingObjects<RegisterStream> {
     }
     if (!informative) {
       return Optional.of(OrderChecker.NOTHING_SAID);
+    }
+    if (objects().stream().anyMatch(register -> register.absences.isAmbiguous())) {
+      return Optional.of(
+          "The streaming check cannot decide which delete a read of nil has seen. Check the history"
+              + " without --follow.");
     }
     long undecided = objects().stream().mapToLong(RegisterStream::undecided).sum();
     return undecided == 0

@@ -18,12 +18,16 @@ public final class AnomalyNames {
   /** A node's last read, after all faults were healed, lacks a write. */
   public static final String MISSING_AT_END = "missing-at-end";
 
+  /** An operation saw the value of a key that had been deleted. */
+  public static final String REVIVED_KEY = "revived-key";
+
   /** An operation missed a write, which may have been lost or only hidden for a moment. */
   private static final Set<String> MISSED_WRITE =
       Set.of(
           "stale",
           "stale-read",
           "stale-cas",
+          REVIVED_KEY,
           "refused-cas",
           "lost-write",
           "lost-increment",

@@ -25,6 +25,11 @@ public record RegisterHistory(
     return start.length;
   }
 
+  /** The same arrays, with this number of values. */
+  public RegisterHistory withValues(int count) {
+    return new RegisterHistory(start, end, requires, produces, count, initial, positions);
+  }
+
   boolean optional(int operation) {
     return end[operation] == NEVER;
   }

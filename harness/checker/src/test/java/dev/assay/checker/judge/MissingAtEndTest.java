@@ -61,6 +61,42 @@ class MissingAtEndTest {
     return Judge.judge(history, checkers(workload), Limits.DEFAULT).guarantees().getFirst();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDeletedKeyThatComesBackIsLastingOnlyIfTheFinalReadsHaveIt(boolean lasting) {
+    write("a", 1);
+    done("n1", "delete", "a", null, Nil.NIL);
+    read("n2", "a", 1L);
+    finalPhase();
+    NODES.forEach(node -> read(node, "a", lasting && node.equals("n2") ? 1L : Nil.NIL));
+    assertThat(AnomalyNames.of(checked("register")))
+        .isEqualTo(lasting ? List.of("revived-key", MISSING_AT_END) : List.of("revived-key"));
+    assertThat(checked("register").story()).anyMatch(it -> it.contains("d2 had deleted the key"));
+  }
+
+  @Test
+  void aKeyThatIsAbsentAtTheEndLacksNoWriteIfADeleteMayHaveFollowed() {
+    write("a", 1);
+    line(EntryType.INVOKE, "n1", "delete", "a", null);
+    line(EntryType.INFO, "n1", "delete", "a", null);
+    done("n2", "write", "b", 1L, 1L);
+    read("n3", "b", Nil.NIL);
+    finalPhase();
+    read("n3", "a", Nil.NIL);
+    read("n3", "b", 1L);
+    assertThat(AnomalyNames.of(checked("register"))).containsExactly("stale-read");
+  }
+
+  @Test
+  void aWriteAfterADeleteCanBeMissingAtTheEnd() {
+    write("a", 1);
+    done("n1", "delete", "a", null, Nil.NIL);
+    write("a", 2);
+    finalPhase();
+    read("n2", "a", Nil.NIL);
+    assertThat(AnomalyNames.of(checked("register"))).containsExactly(MISSING_AT_END);
+  }
+
   @Test
   void aStaleReadThatItsNodeRepeatsAtTheEndIsOneLastingLoss() {
     for (String key : List.of("a", "b")) {

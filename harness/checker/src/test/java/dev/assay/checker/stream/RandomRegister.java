@@ -28,8 +28,14 @@ final class RandomRegister {
    * @param cas whether there are compare-and-sets
    * @param info the share of operations of unknown outcome
    * @param noise the share of results that are wrong
+   * @param deletes the share of writes that are deletes instead
    */
-  record Shape(int operations, int processes, boolean cas, double info, double noise) {}
+  record Shape(
+      int operations, int processes, boolean cas, double info, double noise, double deletes) {
+    Shape(int operations, int processes, boolean cas, double info, double noise) {
+      this(operations, processes, cas, info, noise, 0);
+    }
+  }
 
   private static final class Pending {
     private final int process;
@@ -84,9 +90,12 @@ final class RandomRegister {
   private void invoke(int process) {
     int kind = random.nextInt(shape.cas() ? 4 : 3);
     String f = kind < 2 ? "read" : kind == 2 ? "write" : "cas";
+    if (kind == 2 && shape.deletes() > 0 && random.nextDouble() < shape.deletes()) {
+      f = "delete";
+    }
     Object argument =
         switch (f) {
-          case "read" -> null;
+          case "read", "delete" -> null;
           case "write" -> nextValue++;
           default -> List.of(random.nextInt(3) > 0 ? register : recentValue(), nextValue++);
         };
@@ -99,7 +108,10 @@ final class RandomRegister {
       return;
     }
     Object argument = pending.argument;
-    if (argument == null) {
+    if (pending.f.equals("delete")) {
+      register = Nil.NIL;
+      pending.result = register;
+    } else if (argument == null) {
       pending.result = register;
     } else if (argument instanceof List<?> pair) {
       pending.result = argument;

@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
  * @param tuning settings of the nodes. Only those count that the system {@linkplain
  *     dev.assay.core.system.Abilities.Tunable lets a search vary}, and that the user has not set.
  * @param valueBytes the largest size to which values are {@linkplain Padding padded}; 0 for none
+ * @param extras the features of the workload that are off unless they are named here, and not in
+ *     {@code without}. Runs of earlier releases thus have none.
  */
 public record Variety(
     Micros latency,
@@ -35,7 +37,8 @@ public record Variety(
     int keys,
     List<String> without,
     Map<String, String> tuning,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) int valueBytes) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) int valueBytes,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> extras) {
   public static final Variety USUAL =
       new Variety(new Micros(100, 300), new Micros(200, 1_000), 16, 0);
 
@@ -44,6 +47,7 @@ public record Variety(
   private static final String PREEMPTION = "preemption";
   private static final String KEYS = "keys";
   public static final String WITHOUT = "without";
+  public static final String WITH = "with";
   public static final String TUNING = "tuning";
   public static final String VALUE_BYTES = "valueBytes";
 
@@ -52,7 +56,7 @@ public record Variety(
 
   /** The names of the {@link #entries}. */
   public static final List<String> NAMES =
-      List.of(LATENCY, SYNC, PREEMPTION, KEYS, WITHOUT, TUNING, VALUE_BYTES);
+      List.of(LATENCY, SYNC, PREEMPTION, KEYS, WITHOUT, TUNING, VALUE_BYTES, WITH);
 
   /** The nodes stall for 50 µs while a fault is injected at an event, which must come first. */
   private static final int LEAST_MICROS = 60;
@@ -105,21 +109,53 @@ public record Variety(
     require(
         valueBytes >= 0 && valueBytes <= Padding.MOST_BYTES,
         "must be a number from 0 to " + Padding.MOST_BYTES);
-    // Older journals have neither.
+    // Older journals lack these.
+    extras = List.copyOf(Objects.requireNonNullElse(extras, List.of()));
     without = List.copyOf(Objects.requireNonNullElse(without, List.of()));
     tuning =
         Collections.unmodifiableMap(new TreeMap<>(Objects.requireNonNullElse(tuning, Map.of())));
     require(without.stream().allMatch(it -> it.matches(WORD)), "must be FEATURE,FEATURE");
+    require(extras.stream().allMatch(it -> it.matches(WORD)), "must be FEATURE,FEATURE");
     tuning.forEach((name, value) ->
         require(name.matches(WORD) && value.matches(WORD), "must be NAME:VALUE,NAME:VALUE"));
   }
 
   public Variety(Micros latency, Micros sync, int preemption, int keys) {
-    this(latency, sync, preemption, keys, List.of(), Map.of(), 0);
+    this(latency, sync, preemption, keys, List.of(), Map.of());
   }
 
   public Variety withValueBytes(int bytes) {
-    return new Variety(latency, sync, preemption, keys, without, tuning, bytes);
+    return new Variety(latency, sync, preemption, keys, without, tuning, bytes, extras);
+  }
+
+  public Variety(
+      Micros latency,
+      Micros sync,
+      int preemption,
+      int keys,
+      List<String> without,
+      Map<String, String> tuning) {
+    this(latency, sync, preemption, keys, without, tuning, 0, List.of());
+  }
+
+  /** These values with exactly these extras. */
+  public Variety withExtras(List<String> others) {
+    return new Variety(latency, sync, preemption, keys, without, tuning, valueBytes, others);
+  }
+
+  /** The extras that are on. */
+  public List<String> chosen() {
+    return extras.stream().filter(each -> !without.contains(each)).toList();
+  }
+
+  /** Whether a run that names no values has these. Its extras depend on its client. */
+  public boolean usual() {
+    return withExtras(List.of()).equals(USUAL);
+  }
+
+  /** Chooses each of these extras two times in three. */
+  public Variety drawingExtras(List<String> offered, RandomGenerator random) {
+    return withExtras(offered.stream().filter(_ -> random.nextInt(3) > 0).toList());
   }
 
   /** Omits each of these features half of the time, and draws one value for each setting. */
@@ -129,7 +165,7 @@ public record Variety(
     new TreeMap<>(settings)
         .forEach((name, values) -> drawn.put(name, values.get(random.nextInt(values.size()))));
     List<String> omitted = features.stream().filter(_ -> random.nextBoolean()).toList();
-    return new Variety(latency, sync, preemption, keys, omitted, drawn, valueBytes);
+    return new Variety(latency, sync, preemption, keys, omitted, drawn, valueBytes, extras);
   }
 
   /**
@@ -152,7 +188,7 @@ public record Variety(
 
   /** Only the values that real time can honour. */
   public Variety onRealTime() {
-    return new Variety(USUAL.latency, USUAL.sync, USUAL.preemption, keys, without, tuning, valueBytes);
+    return new Variety(USUAL.latency, USUAL.sync, USUAL.preemption, keys, without, tuning, valueBytes, extras);
   }
 
   /** Only the values that the cluster of this name can honour. */
@@ -181,6 +217,7 @@ public record Variety(
     all.put(SYNC, sync.text());
     all.put(PREEMPTION, Integer.toString(preemption));
     all.put(KEYS, Integer.toString(keys));
+    all.put(WITH, String.join(",", extras));
     all.put(WITHOUT, String.join(",", without));
     all.put(
         TUNING,
@@ -217,7 +254,8 @@ public record Variety(
         name.equals(KEYS) ? number(value) : keys,
         name.equals(WITHOUT) ? List.of(value.split(",", -1)) : without,
         name.equals(TUNING) ? settings(value) : tuning,
-        name.equals(VALUE_BYTES) ? number(value) : valueBytes);
+        name.equals(VALUE_BYTES) ? number(value) : valueBytes,
+        name.equals(WITH) ? List.of(value.split(",", -1)) : extras);
   }
 
   private static Map<String, String> settings(String text) {

@@ -63,7 +63,7 @@ final class OldLeader {
     Set<Long> later =
         since.stream()
             .filter(each -> each.type() == EntryType.INVOKE && each.index() > missed)
-            .filter(each -> node.equals(each.node()) && each.f().equals("write"))
+            .filter(each -> node.equals(each.node()) && each.f().matches("write|delete"))
             .map(Entry::op)
             .collect(Collectors.toSet());
     return since.stream()

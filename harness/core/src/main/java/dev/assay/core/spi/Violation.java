@@ -92,7 +92,7 @@ public record Violation(
   public List<Entry> oldLeaders() {
     boolean stale =
         (faults.isEmpty() || !RESTARTS.containsAll(faults))
-            && showsOnly("stale-read", "lost-write", "non-linearizable");
+            && showsOnly("stale-read", "revived-key", "lost-write", "non-linearizable");
     return stale ? OldLeader.behind(guarantee.evidence(), history, nodes) : List.of();
   }
 }

@@ -14,7 +14,6 @@ import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
-import dev.assay.core.run.Variety;
 import dev.assay.core.spi.Violation;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.Backend;
@@ -99,7 +98,7 @@ public record RecordedRun(
     NodeGroups groups = new NodeGroups("", run.spec().nodeNames(), others);
     boolean seeded =
         CrashState.in(folder).isEmpty()
-            && run.spec().variety().equals(Variety.USUAL)
+            && run.spec().variety().usual()
             && Variation.of(run.hosted()).equals(Variation.NONE)
             && run.plan().equals(recorded.hosting.plan(run.spec(), groups));
     RunResult checked =

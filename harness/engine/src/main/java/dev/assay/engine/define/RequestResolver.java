@@ -101,7 +101,10 @@ final class RequestResolver {
     List<String> words =
         Sharding.of(setup.system()).map(shards -> shards.faultWords(named)).orElse(named);
     FittedRun fitted = completed(placed, workload, sameCluster() ? base.faults() : words);
-    RunSpec spec = fitted.spec();
+    RunSpec spec =
+        request.from == null
+            ? TestSetup.withUsualExtras(fitted.spec(), setup.hosting())
+            : fitted.spec();
     setup.requireReady(spec);
     String dropped = base.variety().notice(spec.cluster());
     TestDefinition test =

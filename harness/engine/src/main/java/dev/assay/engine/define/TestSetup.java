@@ -20,6 +20,7 @@ import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.RandomPlan;
 import dev.assay.plugin.description.DescribedSystem;
 import dev.assay.workloads.BuiltInWorkload;
+import dev.assay.workloads.BuiltInWorkload.Calls;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -101,14 +103,56 @@ public record TestSetup(
     Workload workload =
         Sharding.of(system)
             .map(shards -> shards.workload(spec))
-            .orElseGet(() -> forClients(workloads.named(spec.workload())));
+            .orElseGet(() -> forClients(spec, workloads.named(spec.workload())));
     return new TestDefinition(spec, system, hosting, workload, faults, rerun).varied();
   }
 
-  private Workload forClients(Workload workload) {
-    return workload instanceof BuiltInWorkload ours
-        ? ours.forClient(system.clients()::operations)
-        : workload;
+  private Workload forClients(RunSpec spec, Workload workload) {
+    if (!(workload instanceof BuiltInWorkload ours)) {
+      return workload;
+    }
+    if (ours.extras().isEmpty()) {
+      return ours.forClient(system.clients()::operations);
+    }
+    Set<String> declared = system.clients().operations();
+    BuiltInWorkload fitted = ours.forClient(() -> declared);
+    return deletes(spec, declared) ? fitted : fitted.lacking(BuiltInWorkload.DELETES);
+  }
+
+  /**
+   * Whether the clients can delete a register. A {@code delete} that another workload needs may
+   * have other keys, and a plugin's own tree may lack the request.
+   */
+  private boolean deletes(RunSpec spec, Set<String> declared) {
+    if (!declared.contains("read")) {
+      return spec.own().plugin().isEmpty();
+    }
+    return declared.contains("delete")
+        && workloads.names().stream()
+            .map(workloads::named)
+            .filter(it -> !(it instanceof BuiltInWorkload ours) || ours.calls() != Calls.NONE)
+            .noneMatch(it -> it.needs().contains("delete") && declared.containsAll(it.needs()));
+  }
+
+  /** The extras that these clients can perform in some of these workloads. */
+  public List<String> extras(RunSpec spec, List<String> names) {
+    boolean wanted =
+        names.stream()
+            .anyMatch(it ->
+                workloads.named(it) instanceof BuiltInWorkload ours && !ours.extras().isEmpty());
+    return wanted && deletes(spec, system.clients().operations())
+        ? List.of(BuiltInWorkload.DELETES)
+        : List.of();
+  }
+
+  /**
+   * A new run with the extras that are on by default. The seeds of the simulator and of seeded bugs
+   * are pinned, so those runs have none.
+   */
+  public static RunSpec withUsualExtras(RunSpec spec, Backend hosting) {
+    return hosting.deterministic() || !spec.bug().isEmpty()
+        ? spec
+        : spec.withVariety(spec.variety().withExtras(List.of(BuiltInWorkload.DELETES)));
   }
 
   /** The faults that the hosting can inject into the system. */

@@ -7,6 +7,7 @@ import dev.assay.core.spi.Workload;
 import dev.assay.engine.backend.FittedRun;
 import dev.assay.engine.backend.StretchDecision;
 import dev.assay.engine.define.RunRequest;
+import dev.assay.engine.define.TestSetup;
 import dev.assay.engine.system.SystemExtension;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.PlannedRun;
@@ -169,7 +170,7 @@ public record SuitePlan(SuiteRequest request) {
   }
 
   private RunSpec spec(Cell cell, int number) {
-    RunSpec fitted = fitted(cell, number).spec();
+    RunSpec fitted = TestSetup.withUsualExtras(fitted(cell, number).spec(), request.hosting());
     RunSpec spec = fitted.withFaultPolicy(fitted.faultPolicy().optionalIf(isPaired()));
     return request.base().own().file().isEmpty()
         ? request.sizing().planned(spec, request)

@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,11 +180,16 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
       String reason) {
     static final String ANY = "*";
 
+    /** A bug that hides or loses a write does the same to a delete, which revives its key. */
+    private static final Set<String> ALSO_OF_DELETES =
+        Set.of("stale-read", "own-write-not-read", "lost-write", AnomalyNames.MISSING_AT_END);
+
     private boolean covers(String ofWorkload, String ofSystem, String violated, String seen) {
       return fits(workload, ofWorkload)
           && fits(system, ofSystem)
           && guarantee.equals(violated)
-          && fits(anomaly, seen);
+          && (fits(anomaly, seen)
+              || (seen.equals(AnomalyNames.REVIVED_KEY) && ALSO_OF_DELETES.contains(anomaly)));
     }
 
     private static boolean fits(String pattern, String value) {

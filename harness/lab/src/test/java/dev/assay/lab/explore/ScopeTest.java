@@ -102,7 +102,7 @@ final class ScopeTest {
             usual.states(),
             usual.catalog(),
             new Scope(
-                false, 4_000, false, true, Map.of(), Scope.Sharing.NONE, Map::of, new NonVoters(), _ -> 0, List.of()));
+                false, 4_000, false, true, Map.of(), Scope.Sharing.NONE, Map::of, new NonVoters(), _ -> 0, List.of(), List.of()));
     assertThat(
             search(claiming, 60, (_, valid) -> valid).stream()
                 .filter(job -> job.purpose() == Purpose.MIX)

@@ -33,13 +33,17 @@ record WritePattern(Operation write, Pattern bytes, boolean exact) {
                 each -> !reads.contains(each.invocation().f()) && each.outcome() != EntryType.FAIL)
             .filter(each ->
                 (each.invocation().key() != null || each.invocation().f().equals("add"))
-                    && value(each.invocation()).isPresent())
+                    && (value(each.invocation()).isPresent() || isDelete(each.invocation())))
             .toList();
     return Stream.concat(
             writes.reversed().stream()
                 .filter(each -> each.outcome() == EntryType.OK && !each.equals(evidence.getLast())),
             writes.reversed().stream())
         .findFirst();
+  }
+
+  private static boolean isDelete(Entry asked) {
+    return asked.f().equals("delete") && asked.value() == null;
   }
 
   /** Of a compare-and-set, the new value. */
@@ -55,13 +59,17 @@ record WritePattern(Operation write, Pattern bytes, boolean exact) {
       return Optional.empty();
     }
     Entry asked = write.invocation();
+    String key = key(asked) + "(?!\\d)";
+    WritePattern ofKey = new WritePattern(write, Pattern.compile(key), false);
+    if (isDelete(asked)) {
+      return Optional.of(ofKey).filter(it -> events.stream().anyMatch(it::isIn));
+    }
     long value = value(asked).orElseThrow();
     List<Entry> others =
         all.stream()
             .map(Operation::invocation)
             .filter(each -> !each.equals(asked) && Objects.equals(each.key(), asked.key()))
             .toList();
-    String key = key(asked) + "(?!\\d)";
     boolean unique = others.stream().noneMatch(each -> value(each).equals(Optional.of(value)));
     long latest = write.outcome() == EntryType.OK ? write.end(0) + LATEST_NANOS : Long.MAX_VALUE;
     List<TracedEvent> timely = events.stream().filter(each -> each.time() <= latest).toList();
@@ -70,7 +78,7 @@ record WritePattern(Operation write, Pattern bytes, boolean exact) {
                 .map(each ->
                     new WritePattern(write, Pattern.compile(key + each, Pattern.DOTALL), unique))
                 .filter(each -> timely.stream().anyMatch(each::isIn)),
-            Stream.of(new WritePattern(write, Pattern.compile(key), false)))
+            Stream.of(ofKey))
         .filter(each -> events.stream().anyMatch(each::isIn))
         .findFirst();
   }

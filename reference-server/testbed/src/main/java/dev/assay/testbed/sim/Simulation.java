@@ -205,7 +205,8 @@ public final class Simulation implements Stage {
     BuiltInWorkload workload =
         RingRuns.of(spec.settings())
             .map(ring -> ring.workload(spec))
-            .orElseGet(() -> Workloads.named(spec.workload()));
+            .orElseGet(() -> Workloads.named(spec.workload()))
+            .with(spec.variety().chosen());
     long syncMicros = RandomSimulation.number(spec, WorldSettings.SYNC_MICROS, 0);
     long recovery = RECOVERY_MILLIS + RECOVERY_SYNCS * syncMicros / 1_000;
     Client.Factory clients = (_, node) -> workload.client(sessions.open(node), "run");

@@ -19,6 +19,7 @@ import java.util.Map;
  * @param tunable the settings that trials vary
  * @param largestValue the size of the values that the clients can handle, for the nodes' settings
  * @param unselected the workloads that the system supports, but its description's defaults omit
+ * @param extras the workloads' extras that the clients can perform
  */
 public record Scope(
     boolean syncsFolders,
@@ -30,7 +31,8 @@ public record Scope(
     Abilities.Tunable tunable,
     NonVoters nonVoters,
     ToIntFunction<Map<String, String>> largestValue,
-    List<String> unselected) {
+    List<String> unselected,
+    List<String> extras) {
   /** How {@link Hostings} divide a search. */
   public enum Sharing {
     NONE,
@@ -41,7 +43,7 @@ public record Scope(
 
   /** For a system that claims and names nothing. */
   public static Scope usual() {
-    return new Scope(false, 0, false, true, Map.of(), Sharing.NONE, Map::of, new NonVoters(), _ -> 0, List.of());
+    return new Scope(false, 0, false, true, Map.of(), Sharing.NONE, Map::of, new NonVoters(), _ -> 0, List.of(), List.of());
   }
 
   public static Scope of(SystemDefinition system, Map<String, String> unavailable, List<String> unselected) {
@@ -57,21 +59,26 @@ public record Scope(
         Sharing.NONE,
         system.server().ability(Abilities.Tunable.class).orElse(Map::of),
         nonVoters,
-        system.clients()::largestValue, unselected);
+        system.clients()::largestValue, unselected,
+        List.of());
+  }
+
+  Scope withExtras(List<String> all) {
+    return new Scope(syncsFolders, partialMillis, moreNodes, chains, unavailable, sharing, tunable, nonVoters, largestValue, unselected, all);
   }
 
   Scope withMoreNodes(boolean more) {
     return new Scope(
-        syncsFolders, partialMillis, more, chains, unavailable, sharing, tunable, nonVoters, largestValue, unselected);
+        syncsFolders, partialMillis, more, chains, unavailable, sharing, tunable, nonVoters, largestValue, unselected, extras);
   }
 
   public Scope withoutChains() {
     return new Scope(
-        syncsFolders, partialMillis, moreNodes, false, unavailable, sharing, tunable, nonVoters, largestValue, unselected);
+        syncsFolders, partialMillis, moreNodes, false, unavailable, sharing, tunable, nonVoters, largestValue, unselected, extras);
   }
 
   /** The hostings of a search share what it learns about {@code others}, the non-voters. */
   Scope with(Sharing how, Map<String, String> lacking, NonVoters others) {
-    return new Scope(syncsFolders, partialMillis, moreNodes, chains, lacking, how, tunable, others, largestValue, unselected);
+    return new Scope(syncsFolders, partialMillis, moreNodes, chains, lacking, how, tunable, others, largestValue, unselected, extras);
   }
 }

@@ -97,7 +97,7 @@ public record Target(
         system.server().probe().reportsLeader(),
         StateSupport.of(place, system, workloads.stream().map(setup.workloads()::named).toList()),
         setup.workloads(),
-        Scope.of(system, unavailable, unselected));
+        Scope.of(system, unavailable, unselected).withExtras(setup.extras(place, workloads)));
   }
 
   /**
@@ -215,7 +215,14 @@ public record Target(
     return catalog.named(workload) instanceof BuiltInWorkload ours ? ours.priority() : 0;
   }
 
-  /** The trial with drawn settings of the nodes, and without some features of its workload. */
+  /** The extras of a workload that the clients can perform. */
+  List<String> extras(String workload) {
+    return !scope.extras().isEmpty() && catalog.named(workload) instanceof BuiltInWorkload ours
+        ? ours.with(scope.extras()).chosen()
+        : List.of();
+  }
+
+  /** The trial with drawn settings of the nodes, and drawn features of its workload. */
   public Trial varied(Trial trial, RandomGenerator random) {
     Map<String, List<String>> settings = new TreeMap<>(scope.tunable().choices());
     settings.keySet().removeAll(place.settings().keySet());
@@ -223,13 +230,15 @@ public record Target(
         catalog.named(trial.workload()) instanceof BuiltInWorkload ours
             ? ours.features()
             : List.of();
-    if (settings.isEmpty() && features.isEmpty()) {
+    List<String> extras = extras(trial.workload());
+    if (settings.isEmpty() && features.isEmpty() && extras.isEmpty()) {
       return trial;
     }
     Shape shape = trial.shape();
     Variety variety =
         Objects.requireNonNullElse(shape.variety(), Variety.USUAL)
-            .drawing(features, settings, random);
+            .drawing(features, settings, random)
+            .drawingExtras(extras, random);
     return trial.with(
         new Shape(shape.nodes(), shape.clients(), shape.rate(), variety, shape.seed()));
   }

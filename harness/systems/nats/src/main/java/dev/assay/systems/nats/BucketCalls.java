@@ -3,10 +3,13 @@ package dev.assay.systems.nats;
 import dev.assay.plugin.NotDoneException;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamManagement;
 import io.nats.client.KeyValue;
 import io.nats.client.api.KeyValueConfiguration;
 import io.nats.client.api.KeyValueEntry;
+import io.nats.client.api.MessageInfo;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -22,6 +25,12 @@ final class BucketCalls {
 
   /** The bucket's stream. */
   static final String STREAM = "KV_" + BUCKET;
+
+  /** The prefix of the keys' subjects. */
+  static final String KEYS = "$KV." + BUCKET + ".";
+
+  /** The error for a subject without a message. */
+  static final int NO_MESSAGE = 10037;
 
   /**
    * The errors that refuse an update before it is proposed: its revision is wrong (10071), or, from
@@ -41,19 +50,43 @@ final class BucketCalls {
 
     long put(String key, String value) throws IOException, JetStreamApiException;
 
+    /** Writes a delete marker, which {@link #get} returns as an empty text. */
+    void delete(String key) throws IOException, JetStreamApiException;
+
     /** Returns false if the server refuses it as one of the {@link #CONFLICTS}. */
     boolean update(String key, String value, long revision)
         throws IOException, JetStreamApiException;
   }
 
   /** The library's bucket. */
-  record OfLibrary(KeyValue bucket) implements Bucket {
+  record OfLibrary(KeyValue bucket, JetStreamManagement streams) implements Bucket {
     @Override
     public StreamCalls.@Nullable Stored get(String key) throws IOException, JetStreamApiException {
       KeyValueEntry entry = bucket.get(key);
       return entry == null
-          ? null
+          ? marker(key)
           : new StreamCalls.Stored(entry.getRevision(), String.valueOf(entry.getValueAsString()));
+    }
+
+    /** The library hides a delete marker, but an update needs its revision. */
+    private StreamCalls.@Nullable Stored marker(String key)
+        throws IOException, JetStreamApiException {
+      try {
+        MessageInfo last = streams.getLastMessage(STREAM, KEYS + key);
+        byte[] data = last.getData();
+        return new StreamCalls.Stored(
+            last.getSeq(), data == null ? "" : new String(data, StandardCharsets.UTF_8));
+      } catch (JetStreamApiException refused) {
+        if (refused.getApiErrorCode() != NO_MESSAGE) {
+          throw refused;
+        }
+        return null;
+      }
+    }
+
+    @Override
+    public void delete(String key) throws IOException, JetStreamApiException {
+      bucket.delete(key);
     }
 
     @Override
@@ -83,13 +116,17 @@ final class BucketCalls {
 
   @Nullable Object call(String f, String key, @Nullable Object value)
       throws IOException, JetStreamApiException {
-    return call(new OfLibrary(bucket()), f, key, value);
+    return call(new OfLibrary(bucket(), connection.jetStreamManagement()), f, key, value);
   }
 
   static @Nullable Object call(Bucket bucket, String f, String key, @Nullable Object value)
       throws IOException, JetStreamApiException {
     if (f.equals("write")) {
       return bucket.put(key, String.valueOf(value));
+    }
+    if (f.equals("delete")) {
+      bucket.delete(key);
+      return null;
     }
     if (value instanceof List<?> pair) {
       String expected = pair.getFirst().toString();
@@ -140,7 +177,7 @@ final class BucketCalls {
       throws IOException, JetStreamApiException {
     for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
       StreamCalls.Stored entry = get(bucket, key);
-      String old = entry == null ? ABSENT : entry.text();
+      String old = entry == null || entry.text().isEmpty() ? ABSENT : entry.text();
       if (bucket.update(key, change.apply(old), entry == null ? 0 : entry.sequence())) {
         return old;
       }

@@ -26,9 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  * request of JetStream's API at a time.
  */
 final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCalls.Messages {
-  private static final int NO_MESSAGE = 10037;
   private static final int LONGEST = 16 << 20;
-  private static final String KEYS = "$KV." + BucketCalls.BUCKET + ".";
 
   /** How the headers of a reply begin if they hold an error code. */
   private static final String STATUS = "NATS/1.0 ";
@@ -99,7 +97,7 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
       String bucket =
           ",\"max_msgs_per_subject\":1,\"discard\":\"new\",\"allow_rollup_hdrs\":true,"
               + "\"deny_delete\":true,\"allow_direct\":true";
-      create(BucketCalls.STREAM, KEYS + ">", bucket);
+      create(BucketCalls.STREAM, BucketCalls.KEYS + ">", bucket);
     }
     return null;
   }
@@ -156,14 +154,14 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
     if (directGets) {
       return getFromAnyReplica(key);
     }
-    String asked = "{\"last_by_subj\":\"%s%s\"}".formatted(KEYS, key);
+    String asked = "{\"last_by_subj\":\"%s%s\"}".formatted(BucketCalls.KEYS, key);
     JsonNode answer = request("$JS.API.STREAM.MSG.GET." + BucketCalls.STREAM, "", asked);
-    return errorCode(answer) == NO_MESSAGE ? null : stored(answer);
+    return errorCode(answer) == BucketCalls.NO_MESSAGE ? null : stored(answer);
   }
 
   private StreamCalls.@Nullable Stored getFromAnyReplica(String key) throws IOException {
     Received reply =
-        exchange("$JS.API.DIRECT.GET." + BucketCalls.STREAM + "." + KEYS + key, "", "");
+        exchange("$JS.API.DIRECT.GET." + BucketCalls.STREAM + "." + BucketCalls.KEYS + key, "", "");
     if (reply.headers.startsWith(STATUS + "404")) {
       return null;
     }
@@ -177,13 +175,18 @@ final class WireClient implements OperationClient, BucketCalls.Bucket, StreamCal
 
   @Override
   public long put(String key, String value) throws IOException {
-    return publish(KEYS + key, value);
+    return publish(BucketCalls.KEYS + key, value);
+  }
+
+  @Override
+  public void delete(String key) throws IOException {
+    var _ = sequence(request(BucketCalls.KEYS + key, "KV-Operation: DEL", ""));
   }
 
   @Override
   public boolean update(String key, String value, long revision) throws IOException {
     JsonNode answer =
-        request(KEYS + key, "Nats-Expected-Last-Subject-Sequence: " + revision, value);
+        request(BucketCalls.KEYS + key, "Nats-Expected-Last-Subject-Sequence: " + revision, value);
     return !BucketCalls.CONFLICTS.contains(errorCode(answer)) && sequence(answer) > 0;
   }
 

@@ -8,6 +8,7 @@ import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Violation;
 import dev.assay.plugin.NotDoneException;
 import io.nats.client.JetStreamApiException;
+import io.nats.client.JetStreamManagement;
 import io.nats.client.KeyValue;
 import io.nats.client.api.PublishAck;
 import io.nats.client.impl.NatsMessage;
@@ -79,16 +80,18 @@ class NatsSystemTest {
         (KeyValue)
             Proxy.newProxyInstance(
                 getClass().getClassLoader(),
-                new Class<?>[] {KeyValue.class},
+                new Class<?>[] {KeyValue.class, JetStreamManagement.class},
                 (_, method, _) -> {
                   if (method.getName().equals("get")) {
                     return null;
                   }
-                  String answer = "{\"error\":{\"code\":400,\"err_code\":" + code + "}}";
+                  int error = method.getName().equals("update") ? code : BucketCalls.NO_MESSAGE;
+                  String answer = "{\"error\":{\"code\":400,\"err_code\":" + error + "}}";
                   new PublishAck(NatsMessage.builder().subject("s").data(answer).build());
                   throw new AssertionError("jnats accepted " + answer);
                 });
-    assertThatThrownBy(() -> BucketCalls.update(new BucketCalls.OfLibrary(bucket), "k", old -> old))
+    var library = new BucketCalls.OfLibrary(bucket, (JetStreamManagement) bucket);
+    assertThatThrownBy(() -> BucketCalls.update(library, "k", old -> old))
         .isInstanceOf(fails ? NotDoneException.class : JetStreamApiException.class);
   }
 

@@ -39,6 +39,7 @@ record RedisClient(Jedis master, int awaited, String answeredBy) implements Oper
       local function is(expected) return tonumber(call('GET', key)) == expected end
       if f == 'read' or f == 'count' then return call('GET', key)
       elseif f == 'write' then call('SET', key, value)
+      elseif f == 'delete' then call('DEL', key)
       elseif f == 'cas' then
         if not is(value[1]) then return '!mismatch' end
         call('SET', key, value[2])

@@ -40,6 +40,7 @@ final class SqlOperations {
     INSERT(VALUES, "INSERT INTO %s VALUES (?, ?)"),
     UPDATE(VALUES, "UPDATE %s SET v = ? WHERE k = ?"),
     WRITE(VALUES, "INSERT INTO %s VALUES (?, ?) %s v = ?"),
+    DELETE(VALUES, "DELETE FROM %s WHERE k = ?"),
     CAS(VALUES, "UPDATE %s SET v = ? WHERE k = ? AND v = ?"),
     INCREASE(VALUES, "INSERT INTO %1$s VALUES (?, 1) %2$s v = %1$s.v + 1"),
     LIST(LISTS, "SELECT v FROM %s WHERE k = ?"),
@@ -77,6 +78,7 @@ final class SqlOperations {
       case OperationClient.SET_UP -> createTables();
       case "read", "count" -> result = first(Sql.READ, key);
       case "write" -> change(Sql.WRITE, key, value, value);
+      case "delete" -> change(Sql.DELETE, key);
       case "cas" -> change(Sql.CAS, list.getLast(), key, list.getFirst());
       case "increase" -> change(Sql.INCREASE, key);
       case "add" -> change(Sql.ADD, key, value);
