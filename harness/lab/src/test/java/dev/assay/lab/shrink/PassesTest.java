@@ -1,5 +1,7 @@
 package dev.assay.lab.shrink;
 
+import dev.assay.core.run.Variety;
+import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.history.Actor;
@@ -31,14 +33,32 @@ class PassesTest {
   private final List<Entry> evidence = new ArrayList<>();
   private boolean virtual;
 
+  @Test
+  void idleTimeAndPaddingGoIfTheViolationNeedsOnlyTheBallast() throws Exception {
+    Map<String, Object> cues =
+        Map.of("stretch", 1L, "await", List.of("quiet:9"), "until", List.of("ballast:9", "quiet:8"));
+    var whole =
+        new ShrinkCandidate(
+            SPEC.withVariety(Variety.USUAL.withValueBytes(500)),
+            List.of(new PlannedFault(0, "kill", 10, 15, cues)));
+    ShrinkCandidate small = shrink(whole, it -> it.plan().toString().contains("ballast:9"));
+    assertThat(small.spec().variety()).isEqualTo(Variety.USUAL);
+    assertThat(small.plan().toString()).contains("ballast:9").doesNotContain("quiet");
+  }
+
   private ShrinkCandidate shrink(List<PlannedFault> plan, Integer... needed) throws Exception {
+    return shrink(new ShrinkCandidate(SPEC, plan), it -> it.ids().containsAll(List.of(needed)));
+  }
+
+  private ShrinkCandidate shrink(ShrinkCandidate whole, Predicate<ShrinkCandidate> fails)
+      throws Exception {
     Oracle oracle =
         new Oracle() {
           @Override
           public Optional<Failure> run(Variant variant) {
             tried.add(variant.candidate());
             return Optional.of(new Failure(variant, history, evidence))
-                .filter(it -> it.candidate().ids().containsAll(List.of(needed)));
+                .filter(it -> fails.test(it.candidate()));
           }
 
           @Override
@@ -54,7 +74,7 @@ class PassesTest {
           @Override
           public void adopted(Failure best) {}
         };
-    var original = new Failure(new Variant(new ShrinkCandidate(SPEC, plan)), history, evidence);
+    var original = new Failure(new Variant(whole), history, evidence);
     Reducer reducer = new Reducer(original, false, oracle, new Trials(1, Trials.UNLIMITED));
     reducer.reduce(Passes.GUESSES, Passes.USUAL);
     assertThat(reducer.isComplete()).isTrue();

@@ -16,6 +16,7 @@ class SnapshotInstallsTest {
         "{\"level\":\"info\",\"msg\":\"received and saved database snapshot\"}",
         "2 [commit: 300] restored snapshot [index: 300, term: 2]",
         "Full resync from master: 8a3f:1201",
+        "[INF] Catchup for stream 'APP > KV_assay' complete (took 2ms)",
         "Snapshot is installed at commit index: 90"
       })
   void aSnapshotFromAnotherNodeCounts(String line) {
@@ -30,6 +31,7 @@ class SnapshotInstallsTest {
         "Reading snapshot /data/snapshot.0",
         "sending the snapshot of slot 812 to node 3",
         "error while installing snapshot: disk full",
+        "[WRN] Catchup for stream 'APP > KV_assay' stalled",
         "received a stale snapshot",
         "installed state machine"
       })

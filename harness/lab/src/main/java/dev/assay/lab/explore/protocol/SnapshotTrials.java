@@ -1,5 +1,6 @@
 package dev.assay.lab.explore.protocol;
 
+import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.core.plan.Stretch;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.trial.Load;
@@ -26,7 +27,7 @@ public final class SnapshotTrials extends StretchTrials {
   private final SnapshotLoads loads;
   private int finished;
 
-  /** The load of the trial that is being drawn, and whether it replaces the usual writes. */
+  /** The load of the trial that is being drawn, and whether snapshots need one. */
   private Load load = Load.NONE;
 
   private boolean needed;
@@ -60,7 +61,7 @@ public final class SnapshotTrials extends StretchTrials {
   Trial opening(Trial empty, Draw draw) {
     Load least = loads.next().orElse(Load.NONE);
     needed = !least.equals(Load.NONE);
-    load = loads.working().isPresent() ? beyond(least) : least;
+    load = loads.hasWorked(least) ? beyond(least) : least;
     Trial trial = empty;
     if (load.ballast() > 0) {
       boolean fits = target.largestValue(trial.workload()) >= load.valueBytes();
@@ -71,8 +72,8 @@ public final class SnapshotTrials extends StretchTrials {
 
   /** Every second trial has large values, and every eighth has idle time, which costs the most. */
   private Load beyond(Load least) {
-    boolean large = finished % 2 == 1 && largestValue() > 0;
-    boolean old = finished % 8 == 4 && target.isDeterministic();
+    boolean large = finished % 2 == 0 && largestValue() > 0;
+    boolean old = finished % 8 == 3 && target.isDeterministic();
     return large || old
         ? new Load(
             large ? largestValue() : least.valueBytes(),
@@ -90,7 +91,9 @@ public final class SnapshotTrials extends StretchTrials {
   Stretch stretch(long index, long number, Draw draw) {
     boolean exact = target.isDeterministic();
     if (number == (exact ? LOADED : 1)) {
-      var absence = new Walks.Absence(load.ballast(), load.quietSeconds(), needed);
+      // The usual waits for a compaction follow, unless they are known to be in vain.
+      boolean outruns = needed && (!exact || !mayCompact() || load.quietSeconds() > 0);
+      var absence = new Walks.Absence(load.ballast(), load.quietSeconds(), outruns);
       return draw.walks().snapshots(number, absence, exact, draw.random());
     }
     return needed
@@ -104,8 +107,12 @@ public final class SnapshotTrials extends StretchTrials {
     boolean own = outcome.job().purpose() == Purpose.SNAPSHOTS;
     boolean installed = outcome.feedback().activity().snapshotsInstalled() > 0;
     finished += own ? 1 : 0;
-    if (own) {
-      loads.note(Load.of(outcome.job().trial()), installed);
+    Load tried = Load.of(outcome.job().trial());
+    if (!own && installed) {
+      loads.noteChance(tried);
+    } else if (own && (installed || outcome.status() != Status.INVALID)) {
+      // A violation may have ended the trial before its node returned.
+      loads.note(tried, installed);
     }
     if (!mayCompact()) {
       loads.note(Load.NONE, false);
