@@ -1,5 +1,7 @@
 package dev.assay.lab.explore;
 
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cluster.disk.DiskPlayback.Call;
@@ -112,6 +114,25 @@ final class ScopeTest {
             new TrialSchedule(claiming, job.trial())
                 .text()
                 .matches("(?s).*partition-\\w+ 800 6010 .*"));
+  }
+
+  @Test
+  void mostTrialsDeleteKeysIfTheClientCanAndSomeDoNot() {
+    Target usual = Searches.target(3, true);
+    Scope scope =
+        new Scope(false, 0, false, true, Map.of(), Scope.Sharing.NONE, Map::of, new NonVoters(), _ -> 0, List.of(), List.of("deletes"));
+    Target able =
+        new Target(usual.place(), usual.workloads(), usual.kinds(), true, usual.states(), usual.catalog(), scope);
+    assertThat(deleting(able, "register")).isBetween(50L, 85L);
+    assertThat(deleting(able, "set")).isZero();
+    assertThat(deleting(usual, "register")).isZero();
+  }
+
+  private static long deleting(Target target, String workload) {
+    return LongStream.range(0, 100)
+        .mapToObj(seed -> target.varied(Trial.of(workload), new SplittableRandom(seed)))
+        .filter(trial -> new TrialSchedule(target, trial).text().contains("with=deletes"))
+        .count();
   }
 
   @Test
