@@ -30,7 +30,7 @@ class SnapshotLoadTest {
     Target usual = Searches.virtual();
     var scope =
         new Scope(
-            false, 0, false, true, Map.of(), Scope.Sharing.NONE, Map::of, new NonVoters(), _ -> largestValue);
+            false, 0, false, true, Map.of(), Scope.Sharing.NONE, Map::of, new NonVoters(), _ -> largestValue, List.of(), List.of());
     var target =
         new Target(
             usual.place(), usual.workloads(), usual.kinds(), true, usual.states(), usual.catalog(), scope);
