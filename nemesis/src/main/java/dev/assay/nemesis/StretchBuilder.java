@@ -14,10 +14,9 @@ import dev.assay.core.plan.Role;
 import dev.assay.core.plan.Step;
 import dev.assay.core.plan.Stretch;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -36,7 +35,7 @@ final class StretchBuilder {
   private final RandomGenerator random;
   private final List<Step> steps = new ArrayList<>();
   private final List<Condition> cues = new ArrayList<>();
-  private final Set<Integer> active = new LinkedHashSet<>();
+  private final Map<Integer, Fault> active = new LinkedHashMap<>();
   private int faults;
 
   /** The percentage of waits that a maintenance action precedes. */
@@ -105,7 +104,7 @@ final class StretchBuilder {
   }
 
   boolean canAct() {
-    return kinds.stream().anyMatch(ActionNames::isAction);
+    return !ActionNames.among(kinds).isEmpty();
   }
 
   /** Gives most stretches maintenance actions between all their further steps. */
@@ -277,17 +276,18 @@ final class StretchBuilder {
 
   private List<Integer> add(String kind, FaultTarget target, Map<String, Object> parameters) {
     var origin = new Fault.InStretch(number, PlanCodec.STEP_NANOS);
-    steps.add(
-        new Step.Inject(dueCues(), new Fault(faults, kind, target, parameters, origin), List.of()));
-    active.add(faults);
+    var fault = new Fault(faults, kind, target, parameters, origin);
+    steps.add(PlanCodec.begin(dueCues(), fault, List.of()));
+    active.put(faults, fault);
     return List.of(faults++);
   }
 
   /** Heals those of the faults that are still active. */
   void heal(List<Integer> ids) {
     for (int id : ids) {
-      if (active.remove(id)) {
-        steps.add(new Step.Heal(dueCues(), id, List.of()));
+      Fault fault = active.remove(id);
+      if (fault != null) {
+        steps.add(PlanCodec.end(dueCues(), fault, List.of()));
       }
     }
   }
@@ -304,7 +304,7 @@ final class StretchBuilder {
 
   /** Heals the remaining faults, newest first. */
   Stretch build() {
-    heal(List.copyOf(active).reversed());
+    heal(List.copyOf(active.keySet()).reversed());
     return new Stretch(number, steps);
   }
 }

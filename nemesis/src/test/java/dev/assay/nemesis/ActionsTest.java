@@ -95,16 +95,16 @@ final class ActionsTest {
     List<String> kinds = Walks.usable(List.of("action-compact", "kill", "partition"));
     Walks walks = new Walks(kinds, new Walks.Server(3, false, true), Odds.MEAN);
     RandomGenerator random = new Seed(1).random();
-    List<Step.Inject> steps = new ArrayList<>();
+    List<Step.Begin> steps = new ArrayList<>();
     for (int at = 1; at <= 30; at++) {
       for (Step step : Plan.of(new Plan(walks.random(at, random).steps()).stored()).steps()) {
-        if (step instanceof Step.Inject inject && inject.conditions().contains(Cue.EVENT)) {
+        if (step instanceof Step.Begin inject && inject.conditions().contains(Cue.EVENT)) {
           steps.add(inject);
         }
       }
     }
     assertThat(steps)
-        .anyMatch(it -> it.fault().isAction())
+        .anyMatch(Step.Act.class::isInstance)
         .anyMatch(it -> it.fault().kind().equals("kill") && it.conditions().contains(Cue.ACTED));
   }
 

@@ -182,7 +182,7 @@ final class WalksTest {
 
     void take(Step step) {
       step.conditions().forEach(condition -> await((Cue) condition));
-      if (step instanceof Step.Inject inject) {
+      if (step instanceof Step.Begin inject) {
         out.put(
             inject.fault().id(),
             roles(inject.fault()).stream()
@@ -191,7 +191,7 @@ final class WalksTest {
                 .filter(node -> faultsStack || isIn(node))
                 .toList());
       } else {
-        out.remove(Plan.faultOf(step));
+        out.remove(step.id());
       }
     }
 

@@ -50,7 +50,7 @@ public final class ExercisedChecker implements Checker {
     List<String> askedFor = FaultTally.kindsAskedFor(history);
     List<RecordedFault> recorded = RecordedFault.all(history);
     List<String> notes = new ArrayList<>(untested(Events.run(history)));
-    Map<String, String> leftOut = LeftOutFaults.of(recorded);
+    Map<String, String> leftOut = LeftOutFaults.of(recorded, RecordedFault.faults(history));
     for (FaultTally fault : faults) {
       if (leftOut.containsKey(fault.kind())) {
         notes.add(leftOut(fault.kind()));
@@ -58,7 +58,7 @@ public final class ExercisedChecker implements Checker {
         notes.add("The fault %s had no occasion, and was left out.".formatted(fault.kind()));
       } else if (fault.proven() == 0 && askedFor.contains(fault.kind())) {
         gaps.add(neverProven(fault, recorded));
-      } else if (!ActionNames.isAction(fault.kind())) {
+      } else if (FaultTally.faults(faults).contains(fault)) {
         skipped(fault, recorded).ifPresent(notes::add);
       }
       if (fault.proven() > fault.healed()) {
@@ -85,7 +85,7 @@ public final class ExercisedChecker implements Checker {
     return Boolean.TRUE.equals(Events.run(history).get(Events.OPTIONAL))
         && kind.proven() == 0
         && all.stream().filter(it -> it.kind.equals(kind.kind())).allMatch(RecordedFault::isNothing)
-        && all.stream().anyMatch(it -> it.proven != null && !it.isAction());
+        && RecordedFault.faults(history).stream().anyMatch(RecordedFault::isProven);
   }
 
   private static String leftOut(String kind) {
@@ -118,8 +118,7 @@ public final class ExercisedChecker implements Checker {
   }
 
   private static Guarantee valid(List<Entry> history, List<FaultTally> all, List<String> notes) {
-    List<FaultTally> faults =
-        all.stream().filter(each -> !ActionNames.isAction(each.kind())).toList();
+    List<FaultTally> faults = FaultTally.faults(all);
     int proven = faults.stream().mapToInt(FaultTally::proven).sum();
     long kinds = faults.stream().filter(fault -> fault.proven() > 0).count();
     int actions = all.stream().mapToInt(FaultTally::proven).sum() - proven;

@@ -2,9 +2,9 @@ package dev.assay.checker.exercise;
 
 import dev.assay.checker.exercise.AnsweredOperations.AskedNode;
 import dev.assay.checker.exercise.MajorityWindows.FaultMoment;
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -99,11 +99,10 @@ public final class FailoverCoverage {
       client(entry);
     } else if (entry.type() == EntryType.EVENT) {
       event(entry, Events.fields(entry));
-    } else if (ActionNames.isAction(entry.f())) {
-      if (RecordedFault.isActionMoment(entry)) {
-        removals.values().forEach(each -> each.waitingSinceNanos = -1);
-      }
-    } else if (Events.fields(entry).get(FaultFields.FAULT) instanceof Long fault) {
+    } else if (NemesisEntry.of(entry).isOfAction()) {
+      removals.values().forEach(each -> each.waitingSinceNanos = -1);
+    } else if (NemesisEntry.of(entry) != NemesisEntry.OTHER
+        && Events.fields(entry).get(FaultFields.FAULT) instanceof Long fault) {
       fault(fault, entry);
     }
   }

@@ -1,5 +1,6 @@
 package dev.assay.checker.exercise;
 
+import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import java.util.ArrayList;
@@ -25,6 +26,11 @@ public record FaultTally(String kind, int asked, int applied, int proven, int he
     return kinds.entrySet().stream().map(each -> of(each.getKey(), each.getValue())).toList();
   }
 
+  /** The tallies of faults among these, without those of maintenance actions. */
+  static List<FaultTally> faults(List<FaultTally> all) {
+    return all.stream().filter(each -> !ActionNames.isAction(each.kind)).toList();
+  }
+
   private static FaultTally of(String kind, List<RecordedFault> faults) {
     List<RecordedFault> proven = faults.stream().filter(fault -> fault.proven != null).toList();
     return new FaultTally(
@@ -40,8 +46,8 @@ public record FaultTally(String kind, int asked, int applied, int proven, int he
    * nemesis neither proved them healed nor reported that there was nothing to heal.
    */
   static Set<String> notOver(List<Entry> history) {
-    return RecordedFault.all(history).stream()
-        .filter(fault -> !fault.isOver() && !fault.isAction())
+    return RecordedFault.faults(history).stream()
+        .filter(fault -> !fault.isOver())
         .map(fault -> fault.kind)
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -27,15 +27,13 @@ public final class LeftOutFaults {
   }
 
   /** Empty if no fault at all was proven, since such a run must not pass. */
-  static Map<String, String> of(List<RecordedFault> faults) {
-    boolean onlyActions = faults.stream().allMatch(RecordedFault::isAction);
+  static Map<String, String> of(List<RecordedFault> all, List<RecordedFault> faults) {
     Map<String, String> kinds = new TreeMap<>();
-    if (faults.stream()
-        .anyMatch(fault -> fault.proven != null && (onlyActions || !fault.isAction()))) {
-      faults.stream()
+    if ((faults.isEmpty() ? all : faults).stream().anyMatch(RecordedFault::isProven)) {
+      all.stream()
           .filter(RecordedFault::isDispensable)
           .forEach(fault -> kinds.putIfAbsent(fault.kind, fault.proof()));
-      faults.stream()
+      all.stream()
           .filter(fault -> !fault.isDispensable() && !fault.isNothing())
           .forEach(fault -> kinds.remove(fault.kind));
     }

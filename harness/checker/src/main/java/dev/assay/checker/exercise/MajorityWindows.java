@@ -2,6 +2,7 @@ package dev.assay.checker.exercise;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.Links;
+import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -165,7 +166,7 @@ final class MajorityWindows {
 
   /** Tracks phases, deaths and stalls. Clients work only in the main phase. */
   private void add(Entry entry) {
-    if (RecordedFault.isActionMoment(entry)) {
+    if (NemesisEntry.of(entry).isOfAction()) {
       at(entry, () -> acting = true);
       at(entry, () -> acting = false);
     }

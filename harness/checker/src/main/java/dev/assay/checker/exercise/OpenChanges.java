@@ -21,7 +21,7 @@ final class OpenChanges {
   /** Whether such changes can explain that the whole cluster did not serve after {@code healed}. */
   static boolean excuse(List<Entry> history, Entry healed) {
     List<RecordedFault> changes =
-        RecordedFault.all(history).stream()
+        RecordedFault.faults(history).stream()
             .filter(fault -> FaultKind.of(fault.kind).equals(Optional.of(FaultKind.MEMBERSHIP)))
             .toList();
     Set<String> out = new TreeSet<>();

@@ -73,8 +73,7 @@ public final class ProgressChecker implements Checker {
   }
 
   private static Guarantee judge(List<Entry> history) {
-    List<RecordedFault> faults =
-        RecordedFault.all(history).stream().filter(fault -> !fault.isAction()).toList();
+    List<RecordedFault> faults = RecordedFault.faults(history);
     long failover = Events.run(history).get(Events.FAILOVER) instanceof Long millis ? millis : -1;
     if (CoreProgress.isAskedFor(history, faults)) {
       Guarantee core = CoreProgress.judge(history, faults);

@@ -57,7 +57,12 @@ public final class RecordedFault {
     this.asked = asked;
   }
 
-  /** All faults, in the order in which they were begun. */
+  /** The faults, without the maintenance actions, in the order in which they were begun. */
+  public static List<RecordedFault> faults(List<Entry> history) {
+    return all(history).stream().filter(each -> !each.isAction()).toList();
+  }
+
+  /** The faults and the actions, in the order in which they were begun. */
   public static List<RecordedFault> all(List<Entry> history) {
     return all(history, otherNodes(Events.run(history)));
   }
@@ -163,22 +168,8 @@ public final class RecordedFault {
     return QualifiedName.isUnqualified(kind) && FaultKind.of(kind).filter(property).isPresent();
   }
 
-  public boolean isAction() {
+  boolean isAction() {
     return ActionNames.isAction(kind);
-  }
-
-  /**
-   * Whether a maintenance action begins or succeeds at this entry. It may set off an election, so
-   * the time for a failover counts from there.
-   */
-  static boolean isActionMoment(Entry entry) {
-    if (!(entry.actor() instanceof Actor.Nemesis) || !ActionNames.isAction(entry.f())) {
-      return false;
-    }
-    Map<?, ?> fields = Events.fields(entry);
-    return FaultFields.BEGIN.equals(fields.get(FaultFields.PHASE))
-        && (entry.type() == EntryType.INVOKE
-            || Boolean.TRUE.equals(fields.get(FaultFields.PROVEN)));
   }
 
   boolean isCore() {

@@ -126,7 +126,7 @@ public final class CatchesUp extends Rule {
     if (recovery <= 0
         || harnessFailed
         || Events.of(history, Events.END).findAny().isEmpty()
-        || RecordedFault.all(history).stream().anyMatch(it -> !it.isOver() && !it.isAction())) {
+        || RecordedFault.faults(history).stream().anyMatch(it -> !it.isOver())) {
       return Optional.empty();
     }
     CatchUp nodes = new CatchUp(name, TimeUnit.MILLISECONDS.toNanos(recovery));

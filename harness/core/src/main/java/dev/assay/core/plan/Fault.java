@@ -1,12 +1,11 @@
 package dev.assay.core.plan;
 
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.QualifiedName;
 import java.util.Map;
 
 /**
- * What a step injects.
+ * What a step begins: a fault, or a maintenance action.
  *
  * @param kind the command-line name: {@code partition}, {@code etcd:kill-leader}, ...
  * @param parameters those of the kind, such as {@code delayMillis}
@@ -29,10 +28,6 @@ public record Fault(
   /** The group of nodes that it targets; empty for the main group. */
   public String group() {
     return QualifiedName.parse(kind).group();
-  }
-
-  public boolean isAction() {
-    return ActionNames.isAction(kind);
   }
 
   public FaultKind definition() {

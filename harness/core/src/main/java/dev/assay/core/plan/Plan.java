@@ -56,11 +56,10 @@ public record Plan(List<Step> steps, @Nullable Options schedule) {
     return schedule != null && schedule.duringStart;
   }
 
-  /** The faults, in the order of their injections. */
+  /** The faults and actions, in the order in which they begin. */
   public List<Fault> faults() {
     return steps.stream()
-        .flatMap(
-            step -> step instanceof Step.Inject inject ? Stream.of(inject.fault()) : Stream.empty())
+        .flatMap(step -> step instanceof Step.Begin it ? Stream.of(it.fault()) : Stream.empty())
         .toList();
   }
 
@@ -82,7 +81,7 @@ public record Plan(List<Step> steps, @Nullable Options schedule) {
     faults().stream()
         .filter(fault -> fault.origin().equals(origin))
         .forEach(fault -> ids.add(fault.id()));
-    return new Plan(steps.stream().filter(step -> ids.contains(faultOf(step))).toList(), schedule);
+    return new Plan(steps.stream().filter(step -> ids.contains(step.id())).toList(), schedule);
   }
 
   /** The stretches, ordered by number. */
@@ -90,11 +89,11 @@ public record Plan(List<Step> steps, @Nullable Options schedule) {
     Map<Integer, Long> numbers = new TreeMap<>();
     Map<Long, List<Step>> numbered = new TreeMap<>();
     for (Step step : steps) {
-      if (step instanceof Step.Inject inject
-          && inject.fault().origin() instanceof Fault.InStretch in) {
-        numbers.put(inject.fault().id(), in.number());
+      if (step instanceof Step.Begin begin
+          && begin.fault().origin() instanceof Fault.InStretch in) {
+        numbers.put(begin.fault().id(), in.number());
       }
-      Long number = numbers.get(faultOf(step));
+      Long number = numbers.get(step.id());
       if (number != null) {
         numbered.computeIfAbsent(number, _ -> new ArrayList<>()).add(step);
       }
@@ -138,11 +137,11 @@ public record Plan(List<Step> steps, @Nullable Options schedule) {
     List<Condition> due = new ArrayList<>();
     Fault.Origin origin = Fault.Single.PLANNED;
     for (Step step : steps) {
-      if (step instanceof Step.Inject inject && !inject.fault().origin().equals(origin)) {
-        origin = inject.fault().origin();
+      if (step instanceof Step.Begin begin && !begin.fault().origin().equals(origin)) {
+        origin = begin.fault().origin();
         due.clear();
       }
-      if (faultOf(step) == id) {
+      if (step.id() == id) {
         step.conditions().stream()
             .filter(each -> each instanceof Cue || each instanceof Times.After)
             .forEach(due::add);
@@ -153,14 +152,5 @@ public record Plan(List<Step> steps, @Nullable Options schedule) {
       }
     }
     return new Plan(kept, schedule);
-  }
-
-  /** The id of the fault that a step injects or heals; -1 if it only waits. */
-  public static int faultOf(Step step) {
-    return switch (step) {
-      case Step.Inject inject -> inject.fault().id();
-      case Step.Heal heal -> heal.id();
-      case Step.Wait _ -> -1;
-    };
   }
 }

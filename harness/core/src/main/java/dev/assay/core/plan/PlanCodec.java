@@ -1,5 +1,6 @@
 package dev.assay.core.plan;
 
+import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.Aim;
 import dev.assay.core.fault.FaultAction;
@@ -153,14 +154,37 @@ public final class PlanCodec {
     List<Condition> conditions = new ArrayList<>(time);
     if (!edge.begins) {
       conditions.addAll(conditions(line, Place.BEFORE_HEAL));
-      return new Step.Heal(conditions, line.id(), conditions(line, Place.AFTER_HEAL));
+      return end(conditions, fault(line, origin), conditions(line, Place.AFTER_HEAL));
     }
     if (!groups.isEmpty()) {
       conditions.add(new FirstRoles.Assigned(groups));
     }
     conditions.addAll(conditions(line, Place.BEFORE_INJECTION));
-    return new Step.Inject(
-        conditions, fault(line, origin), conditions(line, Place.AFTER_INJECTION));
+    return begin(conditions, fault(line, origin), conditions(line, Place.AFTER_INJECTION));
+  }
+
+  /** The first step of a line, whose kind and parameters decide the type. */
+  public static Step.Begin begin(List<Condition> conditions, Fault fault, List<Condition> outcome) {
+    if (ActionNames.isAction(fault.kind())) {
+      return new Step.Act(conditions, fault, outcome);
+    }
+    return changesMembers(fault, FaultAction.DURING_LEAVE)
+        ? new Step.Leave(conditions, fault, outcome)
+        : new Step.Inject(conditions, fault, outcome);
+  }
+
+  /** The second step of a line. */
+  public static Step.End end(List<Condition> conditions, Fault fault, List<Condition> outcome) {
+    if (ActionNames.isAction(fault.kind())) {
+      return new Step.Mark(conditions, fault.id(), outcome);
+    }
+    return changesMembers(fault, FaultAction.DURING_JOIN)
+        ? new Step.Join(conditions, fault.id(), outcome)
+        : new Step.Heal(conditions, fault.id(), outcome);
+  }
+
+  private static boolean changesMembers(Fault fault, String flag) {
+    return Boolean.TRUE.equals(fault.parameters().get(flag)) && fault.changesMembersInStretch();
   }
 
   private static List<Condition> conditions(PlannedFault line, Place place) {
@@ -205,15 +229,15 @@ public final class PlanCodec {
     return line.figure(FaultAction.WAIT_MILLIS, MOST_WAIT_MILLIS) * 1_000_000;
   }
 
-  /** One line for each fault, in the order of their injections. */
+  /** One line for each fault or action, in order. Without a second step, it lasts for one step. */
   static List<PlannedFault> write(Plan plan) {
     Map<Integer, PlannedFault> lines = new LinkedHashMap<>();
     Fault.Origin origin = Fault.Single.PLANNED;
     long clock = 0;
     for (Step step : plan.steps()) {
       clock += origin instanceof Fault.InStretch ? STEP_NANOS : 0;
-      if (step instanceof Step.Inject inject && !inject.fault().origin().equals(origin)) {
-        origin = inject.fault().origin();
+      if (step instanceof Step.Begin begin && !begin.fault().origin().equals(origin)) {
+        origin = begin.fault().origin();
         clock = origin instanceof Fault.InStretch in ? in.atNanos() : 0;
       }
       for (Condition each : step.conditions()) {
@@ -225,18 +249,18 @@ public final class PlanCodec {
               default -> clock;
             };
       }
-      if (step instanceof Step.Inject inject) {
-        lines.put(inject.fault().id(), begun(inject, clock, plan.schedule()));
-      } else if (step instanceof Step.Heal heal) {
+      if (step instanceof Step.Begin begin) {
+        lines.put(begin.id(), begun(begin, clock, plan.schedule()));
+      } else if (step instanceof Step.End last) {
         long end = clock;
-        lines.computeIfPresent(heal.id(), (_, line) -> ended(line, heal, end));
+        lines.computeIfPresent(last.id(), (_, line) -> ended(line, last, end));
       }
     }
     return List.copyOf(lines.values());
   }
 
   private static PlannedFault begun(
-      Step.Inject step, long atNanos, Plan.@Nullable Options schedule) {
+      Step.Begin step, long atNanos, Plan.@Nullable Options schedule) {
     Fault fault = step.fault();
     Map<String, Object> stored = new TreeMap<>(fault.parameters());
     flag(stored, FAILOVER, fault.origin() == Fault.Single.FAILOVER);
@@ -251,10 +275,10 @@ public final class PlanCodec {
     write(fault.target(), stored);
     step.conditions().forEach(each -> each.write(Place.BEFORE_INJECTION, stored));
     step.outcome().forEach(each -> each.write(Place.AFTER_INJECTION, stored));
-    return new PlannedFault(fault.id(), fault.kind(), atNanos, 0, stored);
+    return new PlannedFault(fault.id(), fault.kind(), atNanos, STEP_NANOS, stored);
   }
 
-  private static PlannedFault ended(PlannedFault line, Step.Heal step, long atNanos) {
+  private static PlannedFault ended(PlannedFault line, Step.End step, long atNanos) {
     Map<String, Object> stored = new TreeMap<>(line.parameters());
     step.conditions().forEach(each -> each.write(Place.BEFORE_HEAL, stored));
     step.outcome().forEach(each -> each.write(Place.AFTER_HEAL, stored));

@@ -45,15 +45,14 @@ public record Stretch(long number, List<Step> steps) {
     for (Step step : steps) {
       executed.add(
           switch (step) {
-            case Step.Inject(var conditions, Fault fault, var outcome) -> {
-              int id = firstId + ids.indexOf(fault.id());
-              yield new Step.Inject(
-                  conditions,
-                  new Fault(id, fault.kind(), fault.target(), fault.parameters(), origin),
-                  outcome);
+            case Step.Begin begin -> {
+              Fault was = begin.fault();
+              int id = firstId + ids.indexOf(was.id());
+              var fault = new Fault(id, was.kind(), was.target(), was.parameters(), origin);
+              yield PlanCodec.begin(begin.conditions(), fault, begin.outcome());
             }
-            case Step.Heal(var conditions, int id, var outcome) ->
-                new Step.Heal(conditions, firstId + ids.indexOf(id), outcome);
+            case Step.End end ->
+                end.with(end.conditions(), firstId + ids.indexOf(end.id()), end.outcome());
             case Step.Wait wait -> wait;
           });
     }

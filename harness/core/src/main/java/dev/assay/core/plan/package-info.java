@@ -1,7 +1,8 @@
 /**
  * Fault plans. A plan is a list of <em>steps</em>; each step awaits its <em>conditions</em>, and
- * then injects a fault into a <em>target</em> or heals one. {@link dev.assay.core.plan.PlanCodec}
- * translates steps to and from the form in which files store them.
+ * then injects a fault into a <em>target</em> or heals one. Other steps start a maintenance action
+ * or a membership change in the background. {@link dev.assay.core.plan.PlanCodec} translates steps
+ * to and from the form in which files store them.
  *
  * <p>A step starts when the step before it has completed, unless it is due at a time of the run.
  * Files store both steps of a fault as one {@code PlannedFault}. Five producers write steps. {@code

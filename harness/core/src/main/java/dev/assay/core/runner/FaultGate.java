@@ -1,11 +1,10 @@
 package dev.assay.core.runner;
 
 import dev.assay.checker.exercise.FailoverCoverage;
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
@@ -41,9 +40,8 @@ final class FaultGate {
 
   /** Receives every history entry. */
   void accept(Entry entry) {
-    if (entry.actor() instanceof Actor.Nemesis
-        && entry.type() == EntryType.INFO
-        && !ActionNames.isAction(entry.f())) {
+    NemesisEntry step = NemesisEntry.of(entry);
+    if (step == NemesisEntry.INJECTED || step == NemesisEntry.HEALED) {
       lastEndNanos = turns.now();
       lastHit = Events.texts(Events.fields(entry), "nodes");
       servingSinceNanos = -1;

@@ -1,7 +1,7 @@
 package dev.assay.core.runner;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.core.plan.Fault;
+import dev.assay.core.plan.Step;
 import dev.assay.core.spi.Driver;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -80,12 +80,12 @@ final class FaultTurns {
     }
   }
 
-  void await(Fault fault, long atNanos, long lastsNanos, Runnable begin) {
-    if (fault.isAction()) {
+  void await(Step.Begin step, long atNanos, long lastsNanos, Runnable begin) {
+    if (step instanceof Step.Act) {
       driver.at(originNanos + atNanos, () -> admitAction(begin));
       return;
     }
-    Turn turn = new Turn(fault.id(), fault.definition().track(), lastsNanos, begin);
+    Turn turn = new Turn(step.id(), step.fault().definition().track(), lastsNanos, begin);
     driver.at(
         originNanos + atNanos,
         () -> {

@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Executes the steps of all plans, and records each injection and heal. It knows only the driver's
  * clock, so it works on real and on virtual time. A fault whose injection was never answered is
- * still healed, since it may be in effect. After a failed heal no further step is taken. No step
- * waits for a maintenance action, which ends by itself. Confined to the driver.
+ * still healed, since it may be in effect. After a failed heal no further step is taken. Work in
+ * the background is among the view's running steps. Confined to the driver.
  */
 final class Interpreter {
   private final Driver driver;
@@ -67,10 +67,14 @@ final class Interpreter {
     ENDING
   }
 
-  /** A fault from the time at which it is due until it is healed. */
+  /** A fault or an action, from the time at which it is due until it is over. */
   private static final class Active {
     private final Fault fault;
     private final PlannedFault stored;
+
+    /** Whether it lasts until it is healed. An action ends by itself, and impairs no node. */
+    private final boolean lasts;
+
     private State state = State.WAITING;
 
     /** Null unless the nemesis was asked. */
@@ -79,11 +83,12 @@ final class Interpreter {
     /** Completes the step that injects it, without further waiting. */
     private Runnable hurry = () -> {};
 
-    /** The step of its heal, if that has caught up with the injection. */
-    private Runnable afterInjection = () -> {};
+    /** The step that ends it, if that has caught up with its work in the background. */
+    private Runnable waiting = () -> {};
 
-    private Active(Fault fault, PlannedFault stored) {
-      this.fault = fault;
+    private Active(Step.Begin step, PlannedFault stored) {
+      this.fault = step.fault();
+      this.lasts = !(step instanceof Step.Act);
       this.stored = stored;
     }
   }
@@ -178,7 +183,7 @@ final class Interpreter {
   }
 
   private void heal(Active fault, Consumer<Runnable> outcome, Runnable done) {
-    if (fault.state == State.ENDING || (fault.state == State.BEGINNING && fault.fault.isAction())) {
+    if (fault.state == State.ENDING || (fault.state == State.BEGINNING && !fault.lasts)) {
       return;
     }
     fault.hurry.run();
@@ -229,7 +234,9 @@ final class Interpreter {
     asked.putAll(PlanCodec.invocation(fault.stored, fault.aim));
     addDown(asked, alone ? turns.gate().stillDown() : List.of());
     journal.nemesis(EntryType.INVOKE, kind, op, asked, "");
-    MemberSteps.requested(view, fault.fault, fault.aim);
+    if (fault.aim != null && fault.fault.changesMembersInStretch()) {
+      view.changing(fault.fault.id(), fault.aim.first());
+    }
     boolean[] answered = {false};
     BiConsumer<FaultReport, String> answer =
         (report, error) -> {
@@ -238,7 +245,7 @@ final class Interpreter {
           Reported reported = new Reported(fault.fault, begins, report, driver.now() - since);
           if (!answered[0]) {
             answered[0] = true;
-            note(reported);
+            note(fault, begins, report);
             outcome.accept(() -> {
               Map<String, Object> value = fields(fault, begins);
               report.addTo(value);
@@ -255,8 +262,7 @@ final class Interpreter {
   }
 
   private boolean isAlone(Active fault) {
-    return !fault.fault.isAction()
-        && active.values().stream().filter(each -> !each.fault.isAction()).count() == 1;
+    return fault.lasts && active.values().stream().filter(each -> each.lasts).count() == 1;
   }
 
   private void ask(
@@ -274,14 +280,13 @@ final class Interpreter {
     }
   }
 
-  private void note(Reported reported) {
-    if (reported.fault.isAction()) {
-      view.acting(reported.fault.id(), false);
-    } else if (reported.begins) {
-      view.begun(reported.fault.definition(), reported.report);
-      MemberSteps.injected(view, reported.fault, reported.report);
+  private void note(Active work, boolean begins, FaultReport report) {
+    if (!work.lasts) {
+      view.finished(work.fault.id());
+    } else if (begins) {
+      view.begun(work.fault.definition(), report);
     } else {
-      view.healed(reported.fault.id());
+      view.healed(work.fault.id());
     }
   }
 
@@ -352,28 +357,40 @@ final class Interpreter {
         condition.await(
             this,
             () -> {
-              if (time && !closed && step instanceof Step.Inject) {
+              if (time && !closed && step instanceof Step.Begin) {
                 var _ = due();
               }
               await(at + 1);
             });
-      } else if (step instanceof Step.Inject inject) {
-        inject.fault().target().locate(inject.fault(), this, aim -> inject(inject, aim));
-      } else if (step instanceof Step.Heal heal && needsHeal(active.get(heal.id()))) {
-        Active fault = Objects.requireNonNull(active.get(heal.id()));
-        if (fault.state == State.BEGINNING && MemberSteps.isAside(fault.fault, true)) {
-          fault.afterInjection = () -> await(at);
-        } else {
-          Runnable done = MemberSteps.ending(fault.fault, false, this, sequence::completed);
-          heal(fault, then -> awaitAll(heal.outcome(), then), done);
-        }
+      } else if (step instanceof Step.Begin begin) {
+        begin.fault().target().locate(begin.fault(), this, aim -> inject(begin, aim));
+      } else if (step instanceof Step.End end && active.containsKey(end.id())) {
+        end(end, Objects.requireNonNull(active.get(end.id())));
       } else {
         skip();
       }
     }
 
-    private static boolean needsHeal(@Nullable Active fault) {
-      return fault != null && !fault.fault.isAction();
+    private void end(Step.End end, Active work) {
+      if (end instanceof Step.Mark) {
+        skip();
+      } else if (view.isRunning(end.id())) {
+        work.waiting = () -> await(end.conditions().size());
+      } else {
+        Runnable done = end instanceof Step.Join ? inBackground(work) : sequence::completed;
+        heal(work, then -> awaitAll(end.outcome(), then), done);
+      }
+    }
+
+    /** Completes the step without its work, and returns what to run when that is done. */
+    private Runnable inBackground(Active work) {
+      view.started(step.id(), work.fault.definition());
+      driver.post(sequence::completed);
+      work.waiting = () -> {};
+      return () -> {
+        view.finished(step.id());
+        work.waiting.run();
+      };
     }
 
     private void awaitAll(List<Condition> conditions, Runnable then) {
@@ -386,21 +403,18 @@ final class Interpreter {
       }
     }
 
-    private Fault fault() {
-      return ((Step.Inject) step).fault();
-    }
-
     private Active due() {
       return active.computeIfAbsent(
-          fault().id(),
+          step.id(),
           id -> {
-            Active due = new Active(fault(), Objects.requireNonNull(sequence.stored.get(id)));
+            var due =
+                new Active((Step.Begin) step, Objects.requireNonNull(sequence.stored.get(id)));
             due.hurry = () -> notApplied("the fault's time ran out before it took effect");
             return due;
           });
     }
 
-    private void inject(Step.Inject inject, Aim aim) {
+    private void inject(Step.Begin inject, Aim aim) {
       Fault fault = inject.fault();
       if (aim.first().isEmpty() && fault.definition().hitsLeader()) {
         miss("no node reported being the leader");
@@ -429,7 +443,12 @@ final class Interpreter {
                 };
             awaitAll(fault.state == State.ENDING ? List.of() : outcome, fault.hurry);
           };
-      Runnable done = MemberSteps.ending(fault.fault, true, this, sequence::completed);
+      Runnable done =
+          switch ((Step.Begin) step) {
+            case Step.Inject _ -> sequence::completed;
+            case Step.Leave _ -> inBackground(fault);
+            case Step.Act _ -> () -> heal(fault, Runnable::run, () -> {});
+          };
       call(
           fault,
           true,
@@ -437,17 +456,10 @@ final class Interpreter {
           awaited,
           () -> {
             fault.state = fault.state == State.BEGINNING ? State.ACTIVE : fault.state;
-            if (fault.fault.isAction()) {
-              heal(fault, Runnable::run, () -> {});
-            } else {
-              done.run();
-              fault.afterInjection.run();
-            }
+            done.run();
           });
-      if (fault.fault.isAction()) {
-        view.acting(fault.fault.id(), true);
-
-        driver.post(sequence::completed);
+      if (step instanceof Step.Act) {
+        var _ = inBackground(fault);
       }
     }
 
@@ -459,7 +471,7 @@ final class Interpreter {
     public void miss(String why) {
       if (!closed && !acted) {
         notApplied(why);
-        turns.release(fault().id());
+        turns.release(step.id());
       }
     }
 
@@ -489,12 +501,12 @@ final class Interpreter {
 
     @Override
     public void awaitTurn(long atNanos, long lastsNanos, Runnable then) {
-      turns.await(fault(), atNanos, lastsNanos, then);
+      turns.await((Step.Begin) step, atNanos, lastsNanos, then);
     }
 
     @Override
     public void awaitFailover(Runnable then) {
-      turns.awaitEnd(Plan.faultOf(step), then);
+      turns.awaitEnd(step.id(), then);
     }
 
     @Override
@@ -524,9 +536,10 @@ final class Interpreter {
         found.accept(Objects.requireNonNullElse(center, ""));
         return;
       }
+      Fault fault = ((Step.Begin) step).fault();
       view.findLeader(
-          fault().group(),
-          fault().definition().hitsLeader(),
+          fault.group(),
+          fault.definition().hitsLeader(),
           leader -> {
             center = leader;
             found.accept(leader);

@@ -1,11 +1,8 @@
 package dev.assay.core.runner;
 
-import dev.assay.checker.fault.ActionNames;
-import dev.assay.checker.fault.FaultFields;
-import dev.assay.checker.history.Actor;
+import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
-import dev.assay.checker.history.Events;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +47,7 @@ public final class OperationChoice {
 
   /** An action ends by itself, at no fixed place among the steps. */
   public static boolean isStep(Entry entry) {
-    return entry.actor() instanceof Actor.Nemesis
-        && entry.type() == EntryType.INVOKE
-        && !(ActionNames.isAction(entry.f())
-            && FaultFields.END.equals(Events.fields(entry).get(FaultFields.PHASE)));
+    return entry.type() == EntryType.INVOKE && NemesisEntry.of(entry) != NemesisEntry.OTHER;
   }
 
   boolean sends(Scheduler.OpenOperation open) {

@@ -1,7 +1,7 @@
 package dev.assay.core.runner;
 
 import dev.assay.checker.exercise.FaultWindows;
-import dev.assay.checker.fault.ActionNames;
+import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -43,10 +43,7 @@ final class RecoveryClock {
   void accept(Entry entry) {
     if (entry.actor() instanceof Actor.Client(int process)) {
       client(process, entry);
-    } else if (entry.type() == EntryType.INFO
-        && "end".equals(Events.fields(entry).get("phase"))
-        && !ActionNames.isAction(entry.f())
-        && !FaultWindows.nothingDone(entry)) {
+    } else if (NemesisEntry.of(entry) == NemesisEntry.HEALED && !FaultWindows.nothingDone(entry)) {
       healedNanos = entry.time();
       healedIndex = entry.index();
       serving.clear();

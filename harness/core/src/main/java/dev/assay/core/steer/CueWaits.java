@@ -2,6 +2,7 @@ package dev.assay.core.steer;
 
 import static dev.assay.core.steer.Steering.MILLI;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.Activity;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.view.Pace;
@@ -193,8 +194,9 @@ public final class CueWaits {
    * @param rollCall see {@link ClientSteering#check}
    */
   public static BooleanSupplier recover(Steering run, boolean rollCall) {
-    if (run.changes > 0) {
-      return run.inTurn(List.of(() -> () -> run.changes == 0, () -> recover(run, rollCall)));
+    if (run.view.isRunning(FaultKind.MEMBERSHIP)) {
+      BooleanSupplier changed = () -> !run.view.isRunning(FaultKind.MEMBERSHIP);
+      return run.inTurn(List.of(() -> changed, () -> recover(run, rollCall)));
     }
     long since = run.driver.now();
     run.events.unwatch();
@@ -308,12 +310,12 @@ public final class CueWaits {
   }
 
   public static BooleanSupplier acted(Steering run) {
-    return run.within(2 * run.patienceNanos(), () -> !run.view.isActing());
+    return run.within(2 * run.patienceNanos(), () -> !run.view.isRunning(FaultKind.ACTION));
   }
 
   /** The nemesis' deadline ends it. */
   public static BooleanSupplier changed(Steering run) {
-    return () -> run.isHurried() || run.changes == 0;
+    return () -> run.isHurried() || !run.view.isRunning(FaultKind.MEMBERSHIP);
   }
 
   public static BooleanSupplier patient(Steering run) {

@@ -1,5 +1,6 @@
 package dev.assay.core.steer;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.Traffic;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.view.ClusterView;
@@ -44,9 +45,6 @@ public final class Steering {
 
   /** Until this time, the present wait only lets time pass, and needs few looks. */
   long restEndNanos;
-
-  /** The removals and joins that are under way. */
-  int changes;
 
   /**
    * Until this time, a new member may lack its vote; and whether a majority has stalled before it.
@@ -138,7 +136,7 @@ public final class Steering {
           public void actionsChanged() {
             events.stepCompleted();
             // An action may have moved the leadership.
-            elections.askSoon(view.isActing() ? List.of() : view.voters());
+            elections.askSoon(view.isRunning(FaultKind.ACTION) ? List.of() : view.voters());
             driver.post(Steering.this::advance);
           }
 
@@ -248,15 +246,6 @@ public final class Steering {
   void lag(long nanos) {
     lagNanos = nanos;
     traffic.lag(nanos);
-  }
-
-  /** Notes that a removal or a join is under way while further steps are taken. */
-  public void changeBegun() {
-    changes++;
-  }
-
-  public void changeEnded() {
-    changes--;
   }
 
   /** Notes that a member has joined. The system has its recovery time to give it a vote. */

@@ -1,6 +1,7 @@
 package dev.assay.core.view;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultReport;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.spi.Cluster;
@@ -37,7 +38,12 @@ public final class ClusterView {
   private final Reachability reach;
   private final Map<String, Node> nodes = new TreeMap<>();
   private final List<Listener> listeners = new ArrayList<>();
-  private final Set<Integer> actions = new TreeSet<>();
+
+  /** The kinds of the steps that work in the background, by id. */
+  private final Map<Integer, FaultKind> running = new TreeMap<>();
+
+  /** The ids of the membership changes that stretches have begun and not ended. */
+  private final Set<Integer> changes = new TreeSet<>();
 
   /** The voters, with the one that was elected last in front. */
   private final List<String> succession;
@@ -312,22 +318,41 @@ public final class ClusterView {
       node(name).claims = false;
     }
     listeners.forEach(Listener::faultsChanged);
+    FaultAction action = report.action();
+    if (action != null && changes.contains(action.id())) {
+      action.nodes().forEach(name -> changing(action.id(), name, report.proven()));
+    }
   }
 
-  /** Notes that a maintenance action has begun, or has ended. It leaves the cluster whole. */
-  public void acting(int id, boolean running) {
-    if (running ? actions.add(id) : actions.remove(id)) {
+  /** Notes that a step's work goes on in the background. */
+  public void started(int id, FaultKind kind) {
+    running.put(id, kind);
+    if (kind == FaultKind.ACTION) {
       listeners.forEach(Listener::actionsChanged);
     }
   }
 
-  /** Whether a maintenance action is running. */
-  public boolean isActing() {
-    return !actions.isEmpty();
+  public void finished(int id) {
+    if (running.remove(id) == FaultKind.ACTION) {
+      listeners.forEach(Listener::actionsChanged);
+    }
   }
 
-  /** A stretch is removing or adding this node, or has {@code removed} it. */
-  public void changing(int id, String name, boolean removed) {
+  public boolean isRunning(int id) {
+    return running.containsKey(id);
+  }
+
+  public boolean isRunning(FaultKind kind) {
+    return running.containsValue(kind);
+  }
+
+  /** A stretch is removing or adding this node, so the quorum is uncertain. */
+  public void changing(int id, String name) {
+    changes.add(id);
+    changing(id, name, false);
+  }
+
+  private void changing(int id, String name, boolean removed) {
     member = name;
     reach.changing(id, removed ? List.of(name) : List.of());
     if (removed) {
@@ -343,6 +368,7 @@ public final class ClusterView {
   }
 
   public void healed(int id) {
+    changes.remove(id);
     reach.healed(id);
     listeners.forEach(Listener::faultsChanged);
   }

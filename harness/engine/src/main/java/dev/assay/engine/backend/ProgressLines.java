@@ -1,7 +1,7 @@
 package dev.assay.engine.backend;
 
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultFields;
+import dev.assay.checker.fault.NemesisEntry;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -74,7 +74,7 @@ final class ProgressLines implements HistorySink {
           && Boolean.TRUE.equals(fields.get(FaultFields.APPLIED))) {
         hit.put(fault, Events.texts(fields, FaultFields.NODES));
         boolean proven = Boolean.TRUE.equals(fields.get(FaultFields.PROVEN));
-        faults += proven && !ActionNames.isAction(entry.f()) ? 1 : 0;
+        faults += proven && NemesisEntry.of(entry) == NemesisEntry.INJECTED ? 1 : 0;
       } else {
         hit.remove(fault);
       }

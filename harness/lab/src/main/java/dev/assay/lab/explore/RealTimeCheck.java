@@ -5,6 +5,7 @@ import dev.assay.core.plan.Condition;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.FaultTarget;
+import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.plan.Role;
 import dev.assay.core.plan.Step;
 import dev.assay.core.plan.Stretch;
@@ -152,13 +153,14 @@ final class RealTimeCheck {
   private static Step translated(Step step, List<String> roles) {
     List<Condition> cues = new ArrayList<>(step.conditions());
     cues.removeIf(each -> each instanceof Cue cue && cue.needsEvents());
-    if (step instanceof Step.Inject(var _, Fault fault, var outcome)
-        && fault.target() instanceof FaultTarget.Current(var hit, var peers)) {
+    if (step instanceof Step.Begin begin
+        && begin.fault().target() instanceof FaultTarget.Current(var hit, var peers)) {
       var target = new FaultTarget.Current(translated(hit, roles), translated(peers, roles));
-      return new Step.Inject(
+      Fault fault = begin.fault();
+      return PlanCodec.begin(
           cues,
           new Fault(fault.id(), fault.kind(), target, fault.parameters(), fault.origin()),
-          outcome);
+          begin.outcome());
     }
     return step.when(cues);
   }

@@ -69,9 +69,8 @@ public record ShrinkCandidate(RunSpec spec, List<PlannedFault> plan) {
     Set<Integer> removed = new TreeSet<>(ids);
     for (int at = 1; at < steps.size(); at++) {
       Step waiting = steps.get(at - 1);
-      if (waiting.conditions().contains(new WithNext())
-          && !removed.contains(Plan.faultOf(waiting))) {
-        removed.remove(Plan.faultOf(steps.get(at)));
+      if (waiting.conditions().contains(new WithNext()) && !removed.contains(waiting.id())) {
+        removed.remove(steps.get(at).id());
       }
     }
     Plan rest = whole;

@@ -69,8 +69,7 @@ public final class UnusedFaults {
     for (int at = 0; at < Math.min(begunStretches, stretches.size()); at++) {
       Stretch stretch = stretches.get(at);
       List<Step> steps = stretch.steps();
-      (at + 1 < begunStretches ? steps : reached(steps))
-          .forEach(step -> unused.remove(Plan.faultOf(step)));
+      (at + 1 < begunStretches ? steps : reached(steps)).forEach(step -> unused.remove(step.id()));
     }
     for (Predicate<Plan> shapes : SHAPE_THE_RUN) {
       List<Integer> ids =
@@ -92,10 +91,10 @@ public final class UnusedFaults {
   private List<Step> reached(List<Step> steps) {
     int next = 0;
     for (int at = 0; at < steps.size(); at++) {
-      next = steps.get(at) instanceof Step.Inject && isBegun(steps.get(at)) ? at + 1 : next;
+      next = steps.get(at) instanceof Step.Begin && isBegun(steps.get(at)) ? at + 1 : next;
     }
     while (next < steps.size()
-        && (!(steps.get(next) instanceof Step.Inject inject) || mayBeSkipped(inject))) {
+        && (!(steps.get(next) instanceof Step.Begin inject) || mayBeSkipped(inject))) {
       next++;
     }
     boolean takenOver = steps.stream().skip(next).anyMatch(this::isBegun);
@@ -115,11 +114,11 @@ public final class UnusedFaults {
   }
 
   private boolean isBegun(Step step) {
-    return begun.contains(Plan.faultOf(step));
+    return begun.contains(step.id());
   }
 
   /** A stretch goes on after a fault whose event did not come. */
-  private static boolean mayBeSkipped(Step.Inject inject) {
+  private static boolean mayBeSkipped(Step.Begin inject) {
     return inject.conditions().contains(Cue.ONLY_AT_EVENT)
         || (inject.fault().target() instanceof FaultTarget.Current(List<Role> roles, var _)
             && roles.stream().anyMatch(Role::isOfEvent));

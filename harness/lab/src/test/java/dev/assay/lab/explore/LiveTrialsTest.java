@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Fault;
-import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.Step;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.crash.CrashMutator;
@@ -109,7 +108,7 @@ class LiveTrialsTest {
       for (Fault fault : job.trial().faults()) {
         if (fault.definition().has(FaultKind.Trait.RESTARTS)) {
           assertThat(Trial.roles(fault)).hasSize(1);
-          int end = steps.stream().map(Plan::faultOf).toList().lastIndexOf(fault.id());
+          int end = steps.stream().map(Step::id).toList().lastIndexOf(fault.id());
           assertThat(((Step.Heal) steps.get(end)).outcome())
               .as("seed %d: %s", SEED, job)
               .isNotEmpty();

@@ -2,7 +2,6 @@ package dev.assay.lab.explore;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Fault;
-import dev.assay.core.plan.Plan;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
@@ -141,8 +140,7 @@ final class Searches {
     Trial small = large;
     for (Fault fault : large.faults()) {
       Trial smaller =
-          small.withSteps(
-              small.steps().stream().filter(it -> Plan.faultOf(it) != fault.id()).toList());
+          small.withSteps(small.steps().stream().filter(it -> it.id() != fault.id()).toList());
       small = fails.test(smaller) ? smaller : small;
     }
     return new Outcome.Shrunk(small, true);

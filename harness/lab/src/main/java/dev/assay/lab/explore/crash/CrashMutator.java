@@ -5,7 +5,6 @@ import dev.assay.checker.fault.Parameters;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.NodeSignal;
-import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.plan.Role;
 import dev.assay.core.plan.Step;
@@ -39,10 +38,10 @@ public record CrashMutator(Crash crash, CrashPoint point, Target target, RandomG
 
   public Trial mutate(Trial base) {
     return switch (crash) {
-      case BIT_FLIP, TRUNCATION -> damage(healed(base.first(point.step() + 1).pastActions(), ""));
+      case BIT_FLIP, TRUNCATION -> damage(healed(base.first(point.step() + 1), ""));
       case FAILED_WRITE_BACK ->
           failedWriteBack(base.first(1).working(millis -> Math.min(millis, Scenarios.WORK_MILLIS)));
-      default -> exposed(struck(reach(base).pastActions()));
+      default -> exposed(struck(reach(base)));
     };
   }
 
@@ -70,9 +69,9 @@ public record CrashMutator(Crash crash, CrashPoint point, Target target, RandomG
     // The node cannot serve while its call is blocked, so the step must not wait for it to serve.
     Step cause = base.steps().get(point.step());
     Trial waiting = armed.when(new WithNext());
-    return cause instanceof Step.Inject(var _, Fault fault, var _)
-        ? waiting.begin(fault.kind(), Trial.roles(fault), fault.parameters())
-        : waiting.end(Plan.faultOf(cause));
+    return cause instanceof Step.Begin it
+        ? waiting.begin(it.fault().kind(), Trial.roles(it.fault()), it.fault().parameters())
+        : waiting.end(cause.id());
   }
 
   private Trial armed(Trial before) {

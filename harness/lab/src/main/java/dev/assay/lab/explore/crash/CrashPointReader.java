@@ -11,7 +11,6 @@ import dev.assay.checker.history.Voters;
 import dev.assay.cluster.disk.CallLog;
 import dev.assay.cluster.disk.DiskPlayback;
 import dev.assay.cluster.disk.DiskPlayback.Call;
-import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.Serving;
 import dev.assay.core.plan.Step;
 import dev.assay.core.run.HostClock;
@@ -241,25 +240,18 @@ public final class CrashPointReader {
     phases.add(new Phase(Phases.NORMAL, -1, main, times.getFirst()));
     for (int at = 0, taken = 0; at < trial.steps().size() && taken < steps.size(); at++) {
       String name = trial.phases().get(at);
-      if (name != null && !isFailedAction(steps.get(taken))) {
+      Step step = trial.steps().get(at);
+      if (name != null && !(step instanceof Step.Act && failed(steps.get(taken)))) {
         phases.add(new Phase(name, at, times.get(taken), times.get(taken + 1)));
       }
-      taken += isInvoked(trial.steps().get(at)) ? 1 : 0;
+      taken += step instanceof Step.Wait || step instanceof Step.Mark ? 0 : 1;
     }
     return phases;
   }
 
-  /** An action ends by itself, and not at its second step. */
-  private boolean isInvoked(Step step) {
-    return step instanceof Step.Inject
-        || trial.faults().stream()
-            .anyMatch(fault -> fault.id() == Plan.faultOf(step) && !fault.isAction());
-  }
-
-  private boolean isFailedAction(Entry invocation) {
+  private boolean failed(Entry invocation) {
     return RecordedFault.all(history).stream()
-        .anyMatch(fault ->
-            fault.asked().index() == invocation.index() && fault.isAction() && !fault.isProven());
+        .anyMatch(fault -> fault.asked().index() == invocation.index() && !fault.isProven());
   }
 
   /** The phases after a computed crash; none after a second one, or one in the first start. */
@@ -329,7 +321,7 @@ public final class CrashPointReader {
     List<Place> points = new ArrayList<>();
     Set<String> made = new HashSet<>();
     Set<String> files = new LinkedHashSet<>();
-    boolean down = !trial.first(phase.step() + 1).pastActions().open().isEmpty();
+    boolean down = !trial.first(phase.step() + 1).open().isEmpty();
     String situation = down && subject ? "bare quorum " : phase.step() < 0 ? phase.name() : "";
     String previous = "";
     for (Call call : calls(node, phase.from(), phase.to())) {
@@ -373,8 +365,8 @@ public final class CrashPointReader {
     Step cause = trial.steps().get(phase.step());
     return trial.faults().stream()
         .filter(fault ->
-            fault.id() == Plan.faultOf(cause)
-                && (cause instanceof Step.Heal || fault.definition() != FaultKind.KILL))
+            fault.id() == cause.id()
+                && (cause instanceof Step.End || fault.definition() != FaultKind.KILL))
         .flatMap(fault -> Trial.roles(fault).stream())
         .toList();
   }

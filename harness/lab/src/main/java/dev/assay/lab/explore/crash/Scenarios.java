@@ -158,7 +158,6 @@ public record Scenarios(Target target, List<String> roles) {
             trial
                 .begin(kind, node, Map.of(ActionNames.CHOICE, choice))
                 .phase("the action " + ActionNames.name(kind))
-                .end()
                 .work(WORK_MILLIS);
       }
       all.add(rejoin(trial.begin(KILL, node).end(), ""));

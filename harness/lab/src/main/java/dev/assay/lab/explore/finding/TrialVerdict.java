@@ -1,9 +1,8 @@
 package dev.assay.lab.explore.finding;
 
-import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.exercise.SuspectStretches;
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -81,11 +80,8 @@ public final class TrialVerdict {
 
   /** A crash is meant to interrupt a maintenance action, so those need no proof. */
   private boolean provedAllFaults(Job job) {
-    return run.judgement().faults().stream()
-            .filter(each -> !ActionNames.isAction(each.kind()))
-            .mapToInt(FaultTally::proven)
-            .sum()
-        == job.trial().faults().stream().filter(fault -> !fault.isAction()).count();
+    return RecordedFault.faults(history).stream().filter(RecordedFault::isProven).count()
+        == job.trial().injected().size();
   }
 
   /** Whether the nodes that started first on a crash state have served without the others. */

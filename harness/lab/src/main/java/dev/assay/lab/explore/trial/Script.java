@@ -14,7 +14,9 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,14 +49,14 @@ record Script(
       String phase = trial.phases().getOrDefault(lines.size(), "");
       Map<String, String> parameters = new TreeMap<>();
       String kind = "";
-      if (step instanceof Step.Inject) {
+      if (step instanceof Step.Begin) {
         PlannedFault fault = faults.next();
         kind = fault.kind();
         for (String name : fault.parameters().keySet()) {
           parameters.put(name, String.join("+", fault.texts(name)));
         }
       }
-      int id = step instanceof Step.Wait ? 0 : Plan.faultOf(step);
+      int id = step instanceof Step.Wait ? 0 : step.id();
       lines.add(new Line(id, kind, parameters, Trial.workMillis(step), phase));
     }
     boolean early = trial.plan().runsDuringStart();
@@ -65,35 +67,42 @@ record Script(
   Trial trial() {
     Shape own = shape == null ? new Shape(nodes, null, null, null, seed) : shape;
     Trial trial = new Trial(workload, busy, realTime, own, new Plan(List.of()), Map.of());
-    Iterator<Step> ofFaults = Plan.of(faults()).steps().iterator();
+    var left =
+        Plan.of(faults()).steps().stream()
+            .collect(Collectors.groupingBy(Step::id, Collectors.toCollection(ArrayList::new)));
     for (Line line : steps) {
       trial =
-          line.millis > 0 ? trial.work(line.millis) : trial.plus(Trial.untimed(ofFaults.next()));
+          line.millis > 0
+              ? trial.work(line.millis)
+              : trial.plus(
+                  Trial.untimed(Objects.requireNonNull(left.get(line.fault)).removeFirst()));
       trial = trial.phase(line.phase);
     }
     return duringStart ? trial.duringStart() : trial;
   }
 
-  /** Older journals have some of a fault's parameters in the line of its end. */
+  /**
+   * Older journals have some of a fault's parameters in the line of its end. An action needs none.
+   */
   private List<PlannedFault> faults() {
     Map<Integer, StringBuilder> texts = new LinkedHashMap<>();
     Map<Integer, Long> began = new HashMap<>();
-    List<PlannedFault> faults = new ArrayList<>();
+    Map<Integer, PlannedFault> faults = new LinkedHashMap<>();
     long clock = 0;
     for (Line line : steps) {
       if (line.millis == 0) {
         StringBuilder text =
             texts.computeIfAbsent(line.fault, _ -> new StringBuilder(line.kind + " 0 0"));
         line.parameters.forEach((name, value) -> text.append(" " + name + "=" + value));
-        Long since = began.putIfAbsent(line.fault, clock);
-        if (since != null) {
-          PlannedFault read = FaultLine.parse(text.toString()).with(PlanCodec.STEPWISE, true);
-          faults.add(
-              new PlannedFault(line.fault, read.kind(), since, clock - since, read.parameters()));
-        }
+        began.putIfAbsent(line.fault, clock);
+        long since = began.getOrDefault(line.fault, clock);
+        PlannedFault read = FaultLine.parse(text.toString()).with(PlanCodec.STEPWISE, true);
+        faults.put(
+            line.fault,
+            new PlannedFault(line.fault, read.kind(), since, clock - since, read.parameters()));
       }
       clock += line.millis > 0 ? line.millis * 1_000_000 : PlanCodec.STEP_NANOS;
     }
-    return faults;
+    return List.copyOf(faults.values());
   }
 }

@@ -14,8 +14,9 @@ import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.plan.Role;
 import dev.assay.core.plan.Serving;
 import dev.assay.core.plan.Step;
+import dev.assay.core.plan.Step.Begin;
+import dev.assay.core.plan.Step.End;
 import dev.assay.core.plan.Step.Heal;
-import dev.assay.core.plan.Step.Inject;
 import dev.assay.core.plan.Step.Wait;
 import dev.assay.core.plan.Stretch;
 import dev.assay.core.plan.Times;
@@ -168,12 +169,12 @@ public record Trial(
     return begin(kind.word(), roles, parameters);
   }
 
-  /** The same for a kind by its name, which may be that of a maintenance action. */
+  /** The same for a kind by its name, which may be an action. That has no end. */
   public Trial begin(String kind, List<String> roles, Map<String, Object> parameters) {
     FaultTarget target =
         roles.isEmpty() ? FaultTarget.Named.ANY : new FaultTarget.Fixed(cast(roles));
     Fault fault = new Fault(nextId(), kind, target, parameters, Fault.Single.PLANNED);
-    return plus(new Inject(List.of(), fault, List.of()));
+    return plus(PlanCodec.begin(List.of(), fault, List.of()));
   }
 
   public Trial end(int fault) {
@@ -183,15 +184,6 @@ public record Trial(
   /** Ends the open fault that began last. */
   public Trial end() {
     return end(open().getLast().id());
-  }
-
-  /** Adds the second step of each open maintenance action, which has no effect. */
-  public Trial pastActions() {
-    Trial trial = this;
-    for (Fault fault : open()) {
-      trial = fault.isAction() ? trial.end(fault.id()) : trial;
-    }
-    return trial;
   }
 
   /** Adds a condition to the last step. */
@@ -205,17 +197,14 @@ public record Trial(
   public Trial untilServing(List<String> roles) {
     Step last = steps().getLast();
     long within = PlanCodec.MOST_WAIT_MILLIS * MILLI;
-    Condition serving = new Serving(cast(roles), last instanceof Inject, within);
-    return withLast(withOutcome(last, roles.isEmpty() ? List.of() : List.of(serving)));
-  }
-
-  /** The step, which completes when these conditions hold. */
-  static Step withOutcome(Step step, List<Condition> outcome) {
-    return switch (step) {
-      case Inject inject -> new Inject(inject.conditions(), inject.fault(), outcome);
-      case Heal heal -> new Heal(heal.conditions(), heal.id(), outcome);
-      case Wait wait -> wait;
-    };
+    Condition serving = new Serving(cast(roles), last instanceof Begin, within);
+    List<Condition> outcome = roles.isEmpty() ? List.of() : List.of(serving);
+    return withLast(
+        switch (last) {
+          case Begin begin -> PlanCodec.begin(begin.conditions(), begin.fault(), outcome);
+          case End end -> end.with(end.conditions(), end.id(), outcome);
+          case Wait wait -> wait;
+        });
   }
 
   private Trial withLast(Step other) {
@@ -247,15 +236,18 @@ public record Trial(
     return plan.faults();
   }
 
+  /** Its faults without the maintenance actions. */
+  public List<Fault> injected() {
+    return new Plan(steps().stream().filter(it -> !(it instanceof Step.Act)).toList()).faults();
+  }
+
   /** The faults that have begun and not ended. */
   public List<Fault> open() {
-    List<Fault> open = new ArrayList<>(faults());
-    for (Step step : steps()) {
-      if (step instanceof Heal heal) {
-        open.removeIf(fault -> fault.id() == heal.id());
-      }
-    }
-    return open;
+    return injected().stream().filter(fault -> !isEnded(fault.id())).toList();
+  }
+
+  private boolean isEnded(int id) {
+    return steps().stream().anyMatch(step -> step instanceof End && step.id() == id);
   }
 
   public Set<String> kinds() {
@@ -287,8 +279,13 @@ public record Trial(
 
   /** Its length on a schedule's clock, on which each step of a fault takes the same time. */
   public long millis() {
-    long faultSteps = steps().stream().filter(step -> !(step instanceof Wait)).count();
-    return workMillis() + faultSteps * PlanCodec.STEP_NANOS / MILLI;
+    return workMillis() + steps().stream().mapToLong(this::nanos).sum() / MILLI;
+  }
+
+  /** An action that is a single step takes as long as the two steps of a fault. */
+  private long nanos(Step step) {
+    boolean single = step instanceof Step.Act && !isEnded(step.id());
+    return step instanceof Wait ? 0 : (single ? 2 : 1) * PlanCodec.STEP_NANOS;
   }
 
   /** Its faults as a schedule has them. All must have ended. */
@@ -302,7 +299,7 @@ public record Trial(
       } else {
         Stream<Condition> time = paced ? Stream.of(new Times.After(pause)) : Stream.empty();
         timed.add(step.when(Stream.concat(time, step.conditions().stream()).toList()));
-        pause = PlanCodec.STEP_NANOS;
+        pause = nanos(step);
       }
     }
     return new Plan(timed).stored();
