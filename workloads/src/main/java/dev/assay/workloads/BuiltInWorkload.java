@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,9 @@ public abstract class BuiltInWorkload
 
   /** The {@linkplain #extras() extra} of workloads that can delete their keys. */
   public static final String DELETES = "deletes";
+
+  /** The extra of workloads whose state can {@linkplain Emptying run empty}. */
+  public static final String EMPTYING = "emptying";
 
   private final String name;
   private List<String> operations;
@@ -164,6 +168,11 @@ public abstract class BuiltInWorkload
   @Override
   public Optional<Writes> afterCrash() {
     return Optional.ofNullable(afterCrash);
+  }
+
+  /** The generator, which runs the state empty now and then if that extra is on. */
+  Generator emptying(Predicate<Operation> removes, Generator usual) {
+    return chosen.contains(EMPTYING) ? new Emptying(usual, removes, 0) : usual;
   }
 
   /** Writes to the latest keys in turn, or else to {@code spare}; {@code write} gets a new value. */

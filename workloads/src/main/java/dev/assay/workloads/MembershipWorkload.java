@@ -39,12 +39,13 @@ public final class MembershipWorkload extends BuiltInWorkload {
     description = "Join groups by creating ephemeral znodes, leave the groups, and end sessions";
     suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
     reads = List.of(DIE, MEMBERS);
+    extras = List.of(EMPTYING);
     afterCrash = toLatestKeys("g0", (group, number) -> new Operation(JOIN, group, number));
   }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return new MembershipGenerator(new Dice(seed), 0, Map.of(), ClientPauses.NONE);
+    return emptying(it -> it.f().equals(QUIT), new MembershipGenerator(new Dice(seed), 0, Map.of(), ClientPauses.NONE));
   }
 
   @Override

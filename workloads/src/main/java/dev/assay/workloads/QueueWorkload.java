@@ -59,6 +59,7 @@ public class QueueWorkload extends BuiltInWorkload {
     valueBytes = MESSAGE_BYTES;
     calls = Calls.DATA;
     needs = List.of("dequeue", "enqueue");
+    extras = List.of(EMPTYING);
     afterCrash = toLatestKeys("q0", (key, value) -> new Operation(ENQUEUE, key, value));
   }
 
@@ -74,10 +75,10 @@ public class QueueWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return KEYS.generator(
+    return emptying(it -> it.f().equals(DEQUEUE), KEYS.generator(
         seed,
         concurrency / CLIENTS_PER_QUEUE,
-        (own, number) -> new QueueGenerator(new Dice(own), number * KEYS.operations(), 0));
+        (own, number) -> new QueueGenerator(new Dice(own), number * KEYS.operations(), 0)));
   }
 
   @Override

@@ -49,6 +49,7 @@ public final class ReplicaWorkload extends BuiltInWorkload {
 
   public ReplicaWorkload() {
     super("replicas", CHANGE, LOOK);
+    extras = List.of(EMPTYING);
     afterCrash = (seed, _, first) -> new ReplicaGenerator(new Dice(seed), first, new TreeSet<>());
     reads = List.of(LOOK);
     description =
@@ -58,7 +59,7 @@ public final class ReplicaWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return new ReplicaGenerator(new Dice(seed), 0, new TreeSet<>());
+    return emptying(it -> it.value() instanceof Map<?, ?> change && "delete".equals(change.get("op")), new ReplicaGenerator(new Dice(seed), 0, new TreeSet<>()));
   }
 
   @Override

@@ -56,6 +56,7 @@ public final class RevisionWorkload extends BuiltInWorkload {
     abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
     keyRead = "get";
     reads = List.of("get", "range");
+    extras = List.of(EMPTYING);
     priority = 4;
     features =
         Stream.concat(
@@ -70,7 +71,7 @@ public final class RevisionWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return new Mix(new Dice(seed), features, 0, LARGE_BYTES, new Known(0, Map.of()));
+    return emptying(it -> it.f().equals("delete"), new Mix(new Dice(seed), features, 0, LARGE_BYTES, new Known(0, Map.of())));
   }
 
   /** The second round of reads follows all of the first, so a node that lags shows it. */

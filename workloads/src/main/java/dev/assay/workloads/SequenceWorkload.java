@@ -43,6 +43,7 @@ public final class SequenceWorkload extends BuiltInWorkload {
     description =
         "Create sequential znodes; checks that the numbers in their names are unique and "
             + "increasing";
+    extras = List.of(EMPTYING);
     afterCrash = toLatestKeys("q0", (key, value) -> new Operation(NEXT, key, value));
   }
 
@@ -62,11 +63,11 @@ public final class SequenceWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return KEYS.generator(
+    return emptying(it -> it.f().equals(DROP), KEYS.generator(
         seed,
         ACTIVE_KEYS,
         (own, number) ->
-            new SequenceGenerator(new Dice(own), number * KEYS.operations(), List.of()));
+            new SequenceGenerator(new Dice(own), number * KEYS.operations(), List.of())));
   }
 
   @Override

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -111,7 +112,7 @@ public record TestSetup(
     if (!(workload instanceof BuiltInWorkload ours)) {
       return workload;
     }
-    if (ours.extras().isEmpty()) {
+    if (!ours.extras().contains(BuiltInWorkload.DELETES)) {
       return ours.forClient(system.clients()::operations);
     }
     Set<String> declared = system.clients().operations();
@@ -136,13 +137,12 @@ public record TestSetup(
 
   /** The extras that these clients can perform in some of these workloads. */
   public List<String> extras(RunSpec spec, List<String> names) {
-    boolean wanted =
-        names.stream()
-            .anyMatch(it ->
-                workloads.named(it) instanceof BuiltInWorkload ours && !ours.extras().isEmpty());
-    return wanted && deletes(spec, system.clients().operations())
-        ? List.of(BuiltInWorkload.DELETES)
-        : List.of();
+    return names.stream()
+        .map(workloads::named)
+        .flatMap(it -> it instanceof BuiltInWorkload ours ? ours.extras().stream() : Stream.empty())
+        .distinct()
+        .filter(it -> !it.equals(BuiltInWorkload.DELETES) || deletes(spec, system.clients().operations()))
+        .toList();
   }
 
   /**
