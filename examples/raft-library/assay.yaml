@@ -19,7 +19,7 @@ actions:
     run: exec bash -c 'exec 3<>/dev/tcp/$0/$1; echo transfer >&3; read -r a <&3; echo "$a"; [ "$a" = ok ]' {{host}} {{port}}
     node: leader
 client:
-  program: exec python3 client.py follow delete
+  program: exec python3 client.py follow delete large
   follows: leader
 claims:
   power-loss: true

@@ -42,7 +42,8 @@ def carry_out(f, key, value):
     return {"type": "ok", "value": words[0] if words else None}
 
 
-print(json.dumps({"operations": OPERATIONS}), flush=True)
+# Remove largestValue if your server stores only numbers. With it, values may be long strings.
+print(json.dumps({"operations": OPERATIONS, "largestValue": 16384}), flush=True)
 for line in sys.stdin:
     operation = json.loads(line)
     try:

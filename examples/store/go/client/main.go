@@ -74,7 +74,8 @@ func carryOut(op operation) map[string]any {
 
 func main() {
 	in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
-	out.Encode(map[string]any{"operations": operations, "text": true})
+	// Remove largestValue if your server stores only numbers. With it, values may be long strings.
+	out.Encode(map[string]any{"operations": operations, "text": true, "largestValue": 16384})
 	for {
 		var op operation
 		if in.Decode(&op) != nil {

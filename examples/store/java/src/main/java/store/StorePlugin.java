@@ -42,6 +42,12 @@ public final class StorePlugin implements OwnServer {
     return known;
   }
 
+  /** Remove this if your server stores only numbers. With it, values may be long strings. */
+  @Override
+  public int largestValue() {
+    return 16_384;
+  }
+
   @Override
   public List<String> command(Node node) throws URISyntaxException {
     Path jar = Path.of(getClass().getProtectionDomain().getCodeSource().getLocation().toURI());

@@ -64,8 +64,10 @@ public final class SnapshotTrials extends StretchTrials {
     load = loads.hasWorked(least) ? beyond(least) : least;
     Trial trial = empty;
     if (load.ballast() > 0) {
-      boolean fits = target.largestValue(trial.workload()) >= load.valueBytes();
-      trial = Load.padded(fits ? trial : trial.withWorkload(roomiest), load.valueBytes());
+      // The drawn workload stays, unless its values are too small to bring a snapshot.
+      boolean fits = target.largestValue(trial.workload()) >= least.valueBytes();
+      trial = fits ? trial : trial.withWorkload(roomiest);
+      trial = Load.padded(trial, Math.min(load.valueBytes(), target.largestValue(trial.workload())));
     }
     return target.isDeterministic() ? super.opening(trial, draw) : trial.plus(stretch(0, 1, draw));
   }
