@@ -297,7 +297,8 @@ public final class CrashPointReader {
     List<Place> points = atCalls(phase, node, end, subject);
     points.addAll(torn(phase, node, end).toList());
     boolean works =
-        !disks.isEmpty() && !calls(node, (phase.from() + phase.to()) / 2, phase.to()).isEmpty();
+        phase.name().startsWith(Phases.OF_WORKLOAD)
+            || (!disks.isEmpty() && !calls(node, (phase.from() + phase.to()) / 2, phase.to()).isEmpty());
     if (phase.step() >= 0 && (subject || (works && subjects(phase).isEmpty()))) {
       points.addFirst(
           place(

@@ -62,7 +62,7 @@ public record Scenarios(Target target, List<String> roles) {
     List<Trial> all = new ArrayList<>();
     var order = new WorkloadTurns(target, new Seed(target.place().seed()).fork("recordings"));
     for (String workload : order.inOrder(target.workloads())) {
-      String phase = "the workload " + workload;
+      String phase = Phases.OF_WORKLOAD + workload;
       Trial down = Trial.of(workload).withBusyClients().work(WORK_MILLIS).begin(KILL, away);
       if (workload.equals(target.basicWorkload())) {
         continue;

@@ -9,5 +9,8 @@ public final class Phases {
   public static final String AFTER_UNSYNCED = "recovery from a kill before a sync";
   public static final String RESTART = "restart of all nodes";
 
+  /** Starts the name of a phase that records one workload. */
+  public static final String OF_WORKLOAD = "the workload ";
+
   private Phases() {}
 }

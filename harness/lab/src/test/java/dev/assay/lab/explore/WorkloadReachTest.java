@@ -1,0 +1,83 @@
+package dev.assay.lab.explore;
+
+import dev.assay.lab.Shard;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.core.run.Seed;
+import dev.assay.lab.explore.crash.LearningTrials;
+import dev.assay.lab.explore.crash.StateTrials;
+import dev.assay.lab.explore.protocol.ChainTrials;
+import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Omission;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.UnprovenFaults;
+import dev.assay.lab.explore.trial.WorkloadTurns;
+import dev.assay.report.suite.SuiteTable.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** A search tries every workload, and names those that it has not reached. */
+class WorkloadReachTest {
+  private static final Target TARGET = Searches.target(3, true);
+  private static final Shard WHOLE = new Shard(1, 1);
+
+  private static List<Job> first(int count, Generator generator) {
+    List<Job> jobs = new ArrayList<>();
+    while (jobs.size() < count) {
+      jobs.add(Objects.requireNonNull(generator.next(Searches.turn(Omission.NONE))));
+      generator.started(jobs.getLast());
+    }
+    return jobs;
+  }
+
+  private static List<String> workloads(List<Job> jobs) {
+    return jobs.stream().map(job -> job.trial().workload()).toList();
+  }
+
+  @Test
+  void theFirstFourTrialsOfStretchesHaveAllThreeWorkloads() {
+    assertThat(workloads(first(4, new ChainTrials(TARGET, WHOLE, new UnprovenFaults()))))
+        .containsExactlyInAnyOrder("register", "register", "set", "lock");
+  }
+
+  @Test
+  void onceAllHaveHadATurnTheForemostGetsThreeTrialsOfFour() {
+    WorkloadTurns turns = new WorkloadTurns(TARGET, new Seed(1));
+    List<String> chosen = new ArrayList<>();
+    for (int index = 0; index < 12; index++) {
+      chosen.add(turns.next(TARGET.workloads(), index));
+      turns.started(Trial.of(chosen.getLast()));
+    }
+    assertThat(chosen.subList(4, 12)).containsOnlyOnce("set", "lock");
+  }
+
+  @Test
+  void learningRecordsEachOtherWorkloadUnderAPhaseOfItsOwn() {
+    var learning = new LearningTrials(TARGET, new StateTrials(TARGET, WHOLE), new UnprovenFaults());
+    assertThat(first(6, learning))
+        .filteredOn(job -> !job.trial().workload().equals("set"))
+        .extracting(Job::title)
+        .anyMatch(title -> title.contains("the workload register"))
+        .anyMatch(title -> title.contains("the workload lock"));
+  }
+
+  @Test
+  void theNotesNameWhatEachWorkloadHasNotHad() {
+    WorkloadReach reach = new WorkloadReach();
+    Job stretches = first(1, new ChainTrials(TARGET, WHOLE, new UnprovenFaults())).getFirst();
+    reach.add(Outcome.of(stretches, Status.VALID, true, "", 1));
+    reach.add(Outcome.of(new Job(Purpose.CRASH, Trial.of("set")), Status.VALID, true, "", 1));
+    reach.add(Outcome.of(new Job(Purpose.MIX, Trial.of("lock")), Status.UNKNOWN, true, "", 1));
+    assertThat(reach.notes(TARGET))
+        .containsExactly(
+            "Workloads that were not reached: lock.",
+            "Workloads that have had no fault sequence yet: set.",
+            "Workloads that have had no crash at a crash point yet: register.");
+  }
+}
