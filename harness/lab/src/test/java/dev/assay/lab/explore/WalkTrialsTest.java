@@ -135,7 +135,7 @@ final class WalkTrialsTest {
   void aKindOfFaultThatIsNeverProvenIsGivenUpByAllStretches() {
     OneLane search = new OneLane(TARGET, WHOLE);
     int withReset = 0;
-    for (int trial = 0; trial < 40; trial++) {
+    for (int trial = 0; trial < 80; trial++) {
       Job job = search.start();
       withReset +=
           !job.trial().stretches().isEmpty() && job.trial().kinds().contains("reset") ? 1 : 0;

@@ -14,6 +14,7 @@ import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.lab.explore.trial.WorkloadTurns;
 import dev.assay.core.run.Seed;
+import dev.assay.workloads.Workloads;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -114,8 +115,12 @@ public final class MixedTrials implements Generator {
   private Trial mix(Turn turn) {
     RandomGenerator random = turn.random();
     Target allowed = turn.omission().from(target);
-    // A search has few mixes, and its stretches begin with the foremost workload. These do not.
-    String workload = workloads.next(allowed.workloads(), mixes + 1);
+    // The bugs of a service's own API may need no fault, but many concurrent calls.
+    List<String> special = Workloads.special().stream().filter(allowed.workloads()::contains).toList();
+    String workload =
+        mixes < special.size()
+            ? special.get(mixes)
+            : workloads.next(allowed.workloads(), mixes - special.size());
     Trial trial = target.varied(Trial.of(workload), random).work(2 * PAUSE_MILLIS);
     trial = random.nextBoolean() ? trial.withBusyClients() : trial;
     long outage = Math.clamp(electionMillis * 5 / 4, BRIEF_MILLIS, PlanCodec.MOST_WAIT_MILLIS);
