@@ -46,7 +46,7 @@ def carry_out(f: str, key: str, value: object) -> dict:
 if sys.argv[1:2] == ["campaign"]:  # the action in assay.yaml
     sys.exit(0 if request(sys.argv[2], "campaign") else "the node has lost the election")
 # Remove largestValue if your server stores only numbers. With it, values may be long strings.
-print(json.dumps({"operations": ["read", "write", "cas", "leads"], "largestValue": 512}), flush=True)
+print(json.dumps({"operations": ["read", "write", "delete", "cas", "leads"], "largestValue": 512}), flush=True)
 for line in sys.stdin:
     operation = json.loads(line)
     try:

@@ -122,6 +122,8 @@ def execute(f: str, key: str, value: Any) -> dict[str, Any]:
     mismatch = f == "cas" and held != value[0]
     if f != "read" and not mismatch:
         registers = {**now.registers, key: value[1] if f == "cas" else value}
+        if f == "delete":
+            del registers[key]
         now = State(now.term, [now.term, now.version[1] + 1], registers)
     if not broadcast(now):
         return {"error": "no majority"}
