@@ -37,9 +37,13 @@ public final class SnapshotInstalls {
               "\\bsnapshot[ -](?:is |was )?(?:installed|received)\\b",
               "\\bsnapshot\\b.{0,40}\\bfrom (?:the )?(?:leader|peer|primary|master)\\b",
               "\\bfull resync from\\b",
-              // In NATS, only the sender logs that a follower has fetched a snapshot's messages.
-              "\\bcatchup for stream '[^']*' complete\\b",
+              // Older releases of NATS log only at the sender that a snapshot's messages were fetched.
+              "\\bcatchup for stream '[^']*' complete$",
               "\\brestored snapshot \\[index"));
+
+  /** Later releases of NATS log this at both ends. */
+  private static final Pattern AT_BOTH_ENDS =
+      Pattern.compile("Catchup for stream '[^'\\n]*' complete \\(took ");
 
   /** The line is about a snapshot that was not installed, or it is the sender's. */
   private static final Pattern OTHERWISE =
@@ -49,18 +53,27 @@ public final class SnapshotInstalls {
 
   private SnapshotInstalls() {}
 
-  /**
-   * A server may log several lines for one snapshot, so only its most frequent template counts. A
-   * missing or unreadable log has none.
-   */
-  public static long in(Path log) {
+  /** The installations in the logs of a cluster's nodes. A missing or unreadable log has none. */
+  public static long in(List<Path> logs) {
+    long installs = 0;
+    long ends = 0;
+    for (Path log : logs) {
+      String text = read(log);
+      installs += count(text);
+      ends += AT_BOTH_ENDS.matcher(text).results().count();
+    }
+    return installs + Math.ceilDiv(ends, 2);
+  }
+
+  private static String read(Path log) {
     try (InputStream in = Files.newInputStream(log)) {
-      return count(new String(in.readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1));
+      return new String(in.readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1);
     } catch (IOException _) {
-      return 0;
+      return "";
     }
   }
 
+  /** A server may log several lines for one snapshot, so only its most frequent template counts. */
   static long count(String log) {
     Map<Integer, Long> templates = new HashMap<>();
     log.toLowerCase(Locale.ROOT)

@@ -112,7 +112,7 @@ public record Activity(
     return new Activity(
         elections(history, crash),
         restarts(history, crash),
-        nodes.stream().mapToLong(node -> SnapshotInstalls.in(files.nodeLog(node))).sum(),
+        SnapshotInstalls.in(nodes.stream().map(files::nodeLog).toList()),
         memberships,
         history.stream().filter(each -> isAcknowledged(each) && each.index() > crash).count(),
         proven,

@@ -1,5 +1,10 @@
 package dev.assay.report.history;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.util.List;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -16,7 +21,7 @@ class SnapshotInstallsTest {
         "{\"level\":\"info\",\"msg\":\"received and saved database snapshot\"}",
         "2 [commit: 300] restored snapshot [index: 300, term: 2]",
         "Full resync from master: 8a3f:1201",
-        "[INF] Catchup for stream 'APP > KV_assay' complete (took 2ms)",
+        "[INF] Catchup for stream 'APP > KV_assay' complete",
         "Snapshot is installed at commit index: 90"
       })
   void aSnapshotFromAnotherNodeCounts(String line) {
@@ -43,5 +48,13 @@ class SnapshotInstallsTest {
   void severalLinesOnOneSnapshotCountOnce() {
     String one = "receiving snapshot %d%ninstalled snapshot %d%n";
     assertThat(SnapshotInstalls.count(one.formatted(1, 1) + one.formatted(7, 7))).isEqualTo(2);
+  }
+
+  @Test
+  void aCatchUpThatBothEndsLogCountsOnce(@TempDir Path folder) throws IOException {
+    String line = "[INF] Catchup for stream 'APP > KV_assay' complete (took 2ms)\n";
+    Path sender = Files.writeString(folder.resolve("n1"), line + line);
+    Path receiver = Files.writeString(folder.resolve("n2"), line + line);
+    assertThat(SnapshotInstalls.in(List.of(sender, receiver, folder.resolve("n3")))).isEqualTo(2);
   }
 }
