@@ -1,5 +1,11 @@
 package dev.assay.workloads;
 
+import dev.assay.checker.Limits;
+import dev.assay.checker.exercise.ExercisedChecker;
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.verdict.Guarantee;
+import java.util.ArrayList;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.history.Entry;
@@ -126,6 +132,23 @@ class WholeRunTest {
     if (name.equals("register")) {
       assertThat(judgement.guarantees().getFirst().details()).containsEntry("configurations", 0L);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, VALID, Deletes were not tested", "60, UNKNOWN, delete operation"})
+  void deletesThatNeverSucceedAreAGapOnlyIfManyWritesDo(int writes, Verdict verdict, String text) {
+    List<Entry> lines = new ArrayList<>();
+    Map<String, Object> description = Map.of("workload", "register");
+    lines.add(Entry.line(0, EntryType.EVENT, new Actor.Nemesis(), "run", description));
+    for (long at = 0; at <= writes; at++) {
+      String f = at == 0 ? "delete" : "write";
+      for (EntryType type : List.of(EntryType.INVOKE, at == 0 ? EntryType.FAIL : EntryType.OK)) {
+        lines.add(Entry.line(lines.size(), type, new Actor.Client(0), f, at));
+      }
+    }
+    Guarantee exercised = new ExercisedChecker().check(lines, Limits.DEFAULT).getFirst();
+    assertThat(exercised.verdict()).isEqualTo(verdict);
+    assertThat(exercised.reason()).contains(text);
   }
 
   @Test

@@ -31,14 +31,18 @@ import java.util.stream.Stream;
 public final class ExercisedChecker implements Checker {
   private static final String NAME = "exercised";
 
+  /** Among this many successful writes, a client that can delete has deleted some keys too. */
+  private static final int WRITES_WITH_DELETES = 50;
+
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
     if (!Events.crashes(history).isEmpty()) {
       return List.of(afterCrash(history));
     }
     List<String> gaps = new ArrayList<>();
+    List<String> notes = new ArrayList<>(untested(Events.run(history)));
     try {
-      gaps.addAll(operationGaps(history));
+      gaps.addAll(operationGaps(history, notes));
     } catch (HistoryException e) {
       gaps.add("the history cannot be checked: " + e.getMessage());
     }
@@ -49,7 +53,6 @@ public final class ExercisedChecker implements Checker {
     List<FaultTally> faults = FaultTally.of(history);
     List<String> askedFor = FaultTally.kindsAskedFor(history);
     List<RecordedFault> recorded = RecordedFault.all(history);
-    List<String> notes = new ArrayList<>(untested(Events.run(history)));
     Map<String, String> leftOut = LeftOutFaults.of(recorded, RecordedFault.faults(history));
     for (FaultTally fault : faults) {
       if (leftOut.containsKey(fault.kind())) {
@@ -228,7 +231,20 @@ public final class ExercisedChecker implements Checker {
     return new Guarantee(NAME, Verdict.UNKNOWN, "", reason, story, List.of(), details);
   }
 
-  private static List<String> operationGaps(List<Entry> history) {
+  /**
+   * Whether registers were deleted only during an outage. Deletes are rare and begin late, so that
+   * may happen in a short run, and is no sign of a broken client.
+   */
+  private static boolean deletesHadNoChance(List<Entry> history) {
+    return String.valueOf(Events.run(history).get("workload")).matches("register(-local)?")
+        && history.stream()
+                .dropWhile(line -> !line.f().equals("delete"))
+                .filter(line -> line.type() == EntryType.OK && line.f().equals("write"))
+                .count()
+            < WRITES_WITH_DELETES;
+  }
+
+  private static List<String> operationGaps(List<Entry> history, List<String> notes) {
     long finalPhase = Events.finalPhase(history);
     Map<String, int[]> kinds = new TreeMap<>();
     for (OperationRecord operation : Operations.ofClients(history)) {
@@ -246,7 +262,9 @@ public final class ExercisedChecker implements Checker {
         .filter(kind -> !kinds.containsKey(kind))
         .forEach(kind -> gaps.add("no client invoked the operation %s".formatted(kind)));
     kinds.forEach((kind, counts) -> {
-      if (counts[1] == 0) {
+      if (counts[1] == 0 && kind.equals("delete") && deletesHadNoChance(history)) {
+        notes.add("Deletes were not tested: none succeeded.");
+      } else if (counts[1] == 0) {
         gaps.add(
             counts[0] == 1
                 ? "the only %s operation before the final phase did not succeed".formatted(kind)
