@@ -74,7 +74,8 @@ record DeletedKeys(
   }
 
   private Next change(Next.Emit usual, RandomGenerator random) {
-    int deleted = random.nextInt(MOST_PRESENT);
+    // The first keys go sooner, so that even a run of a dozen writes has a delete.
+    int deleted = random.nextInt(Math.clamp(keys, 1, MOST_PRESENT));
     if (deleted < present.size()) {
       return instead(usual, new Operation("delete", present.get(deleted), null), keys);
     }
