@@ -17,7 +17,7 @@ enum { PORT = 7000, MOST_NODES = 9, MOST_CLIENTS = 256, MOST_KEYS = 1 << 18 };
 enum { BATCH = 14, BURST = 8, OUTBOX = 4096 };
 /* In microseconds. A follower votes for no other node for longer than a lease lasts. */
 enum { HEARTBEAT = 50000, LEASE = 200000, ELECTION = 300000, PATIENCE = 1000000 };
-enum { PRE_VOTE, PRE_VOTE_REPLY, VOTE, VOTE_REPLY, APPEND, APPEND_REPLY, REQUEST, READ_REPLY };
+enum { PRE_VOTE, PRE_VOTE_REPLY, VOTE, VOTE_REPLY, APPEND, APPEND_REPLY, REQUEST, READ_REPLY, SURVEY, SURVEY_REPLY };
 enum { FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER };
 
 struct message {
@@ -36,8 +36,15 @@ static struct cell { char key[KEY_BYTES]; int64_t value; } cells[MOST_KEYS];
 /* The first two sockets are the node's own; a request is 0 unless one is open. */
 static struct pollfd sockets[MOST_CLIENTS];
 static struct { int64_t request, deadline; } clients[MOST_CLIENTS];
+/* Each client's latest request, and whether it succeeded. */
+static struct session { uint32_t client, serial; bool done; } sessions[MOST_KEYS];
+/* A node that may have lost data is in repair. It asks all others how far their logs reach. */
+static bool repairing, surveyed;
+static int64_t started, next_survey;
+static struct message surveys[MOST_NODES];
 
 bool bug(const char *name) { return strcmp(chosen_bug, name) == 0; }
+bool distrusts(const char *disk) { return getenv("DISTRUST") && strcmp(getenv("DISTRUST"), disk) == 0; }
 
 static int64_t micros(clockid_t clock) {
   struct timespec time;
@@ -82,10 +89,21 @@ static struct cell *cell(const char *key) {
   errx(1, "too many keys");
 }
 
+static struct session *session(uint32_t client) {
+  for (int step = 0; step < MOST_KEYS; step++) {
+    struct session *found = sessions + (client + step) % MOST_KEYS;
+    if (!found->client || found->client == client) return found;
+  }
+  errx(1, "too many clients");
+}
+
 static void apply(const struct entry *entry) {
   struct cell *target = cell(entry->key);
-  bool done = entry->kind == WRITE || (entry->kind == CAS && *target->key && target->value == entry->expected);
-  if (done) strcpy(target->key, entry->key), target->value = entry->value;
+  struct session *own = session(entry->client);
+  bool repeated = entry->client && (bug("late-request") ? entry->serial == own->serial : entry->serial <= own->serial);
+  bool done = repeated ? own->done : entry->kind == WRITE || (entry->kind == CAS && *target->key && target->value == entry->expected);
+  if (done && !repeated) strcpy(target->key, entry->key), target->value = entry->value;
+  if (entry->client && !repeated) *own = (struct session){entry->client, entry->serial, done};
   if (entry->kind != NOTHING && entry->origin == self) answer(entry->request, done ? "ok\n" : "fail mismatch\n");
 }
 
@@ -132,6 +150,27 @@ static void on_request(struct message *in) {
   }
 }
 
+/* Whether a log with this end has all that this node may have acknowledged, and then lost. */
+static bool covers_loss(int64_t index_term, int64_t index) {
+  for (int at = 0; repairing && at < nodes; at++)
+    if (surveys[at].index_term > index_term || (surveys[at].index_term == index_term && surveys[at].index > index)) return false;
+  return true;
+}
+
+/* Until all others have answered, the node does not know in which terms it has voted. */
+static void repair(void) {
+  int answers = 0;
+  int64_t newest = term;
+  for (int at = 0; at < nodes; at++) {
+    answers += surveys[at].type == SURVEY_REPLY;
+    newest = max(newest, surveys[at].term);
+    if (at != self && now() >= next_survey) post(at, (struct message){.type = SURVEY, .sent = started});
+  }
+  if (now() >= next_survey) next_survey = now() + HEARTBEAT;
+  if (!surveyed && answers == nodes - 1) surveyed = true, set_term(newest, self);
+  if (surveyed && covers_loss(entries[last].term, last)) repairing = false, mark_complete();
+}
+
 static void campaign(int as);
 
 static void count_vote(int from) {
@@ -163,6 +202,7 @@ static void on_vote(const struct message *in) {
   if (role == LEADER || now() < heard + ELECTION) return;
   if (in->type == VOTE && in->term > term) set_term(in->term, -1), role = FOLLOWER, leader = -1;
   bool current = in->index_term > entries[last].term || (in->index_term == entries[last].term && in->index >= last);
+  current &= bug("empty-vote") || covers_loss(in->index_term, in->index);
   bool unbound = in->type == PRE_VOTE ? in->term > term : in->term == term && (vote < 0 || vote == in->from);
   if (current && unbound && in->type == VOTE) set_term(term, in->from), postpone_election();
   post(in->from, (struct message){.type = in->type + 1, .ok = current && unbound, .term = current && unbound ? in->term : term});
@@ -189,6 +229,10 @@ static void on_append(const struct message *in) {
 }
 
 static void on_message(struct message *in) {
+  if (in->type == SURVEY)
+    post(in->from, (struct message){.type = SURVEY_REPLY, .term = term, .index = last, .index_term = entries[last].term, .sent = in->sent});
+  if (in->type == SURVEY_REPLY && in->sent == started) surveys[in->from] = *in;
+  if (repairing && !surveyed) return;
   bool is_reply = in->type == VOTE_REPLY || in->type == APPEND_REPLY || (in->type == PRE_VOTE_REPLY && !in->ok);
   if (is_reply && in->term > term) follow(in->term, -1);
   if (in->type == PRE_VOTE || in->type == VOTE) on_vote(in);
@@ -200,6 +244,7 @@ static void on_message(struct message *in) {
   if (in->type == APPEND_REPLY && role == LEADER && in->term == term && in->sent != 0) {
     typeof(*peers) *peer = peers + in->from;
     peer->acknowledged = max(peer->acknowledged, in->sent);
+    if (!in->ok && getenv("DISTRUST")) peer->match = min(peer->match, in->index);
     if (in->ok) peer->match = max(peer->match, in->index);
     else peer->next = max(peer->match, min(in->index, peer->next - 1)) + 1;
   }
@@ -239,10 +284,15 @@ static void on_client(int at) {
   struct entry entry = {.origin = self, .request = last_request = max(last_request + 1, now())};
   clients[at].request = entry.request, clients[at].deadline = now() + PATIENCE;
   long first = 0, second = 0;
-  int fields = sscanf(line, "%15s %47s %ld %ld", name, entry.key, &first, &second);
+  int skipped = 0;
+  sscanf(line, "#%u.%u %n", &entry.client, &entry.serial, &skipped);
+  int fields = sscanf(line + skipped, "%15s %39s %ld %ld", name, entry.key, &first, &second);
   entry.kind = !strcmp(name, "read") ? READ : !strcmp(name, "write") ? WRITE : !strcmp(name, "cas") ? CAS : NOTHING;
   entry.expected = first, entry.value = entry.kind == CAS ? second : first;
+  char state[64];
+  snprintf(state, sizeof state, "ok {\"leads\": %s, \"applied\": %ld}\n", role == LEADER ? "true" : "false", (long)applied);
   if (!strcmp(name, "leads")) answer(entry.request, role == LEADER ? "ok true\n" : "ok false\n");
+  else if (!strcmp(name, "state")) answer(entry.request, state);
   else if (entry.kind == NOTHING || fields != entry.kind + 1) answer(entry.request, "fail unsupported\n");
   else if (leader < 0) answer(entry.request, "fail no leader\n");
   else on_request(&(struct message){.type = REQUEST, .term = term, .count = 1, .entries = {entry}});
@@ -279,11 +329,13 @@ int main(int count, char **words) {
   recover(strcmp(words[2], "preallocate") == 0);
   for (int at = 0; at < MOST_CLIENTS; at++) sockets[at] = (struct pollfd){.fd = -1, .events = POLLIN};
   sockets[0].fd = listen_on(SOCK_DGRAM), sockets[1].fd = listen_on(SOCK_STREAM);
-  heard = now();
+  started = heard = now();
+  repairing = distrusts("always") || (distrusts("empty") && (bug("forgotten-repair") ? term == 0 : !is_complete()));
   postpone_election();
   for (;;) {
     receive();
-    if (role != LEADER && now() >= deadline) campaign(PRE_CANDIDATE);
+    if (repairing) repair();
+    if (role != LEADER && !repairing && now() >= deadline) campaign(PRE_CANDIDATE);
     flush();
     if (role == LEADER) lead();
     while (applied < commit) apply(entries + ++applied);

@@ -152,8 +152,16 @@ void set_entry(int64_t index, const struct entry *entry) {
   append(index);
 }
 
+bool is_complete(void) { return access("complete", F_OK) == 0; }
+
+void mark_complete(void) {
+  flush();
+  close(create("complete", 0));
+  sync_folder();
+}
+
 void flush(void) {
-  if (dirty) sync_file(log_file);
+  if (dirty && !distrusts("always")) sync_file(log_file);
   dirty = false;
   if (since_snapshot >= SNAPSHOT_EVERY) take_snapshot();
 }

@@ -1,5 +1,7 @@
 package dev.assay.nemesis;
 
+import dev.assay.checker.fault.FaultFields;
+import java.util.ArrayList;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Effect;
 import dev.assay.checker.fault.FaultKind.Track;
@@ -33,7 +35,11 @@ public final class ClusterNemesis implements Nemesis {
   /** Retries end well before the runner's deadline for an injection, which hides their reason. */
   private static final long RETRY_NANOS = 30_000_000_000L;
 
+  /** How long a fault that loses data waits until an earlier one's node has caught up. */
+  private static final long CATCH_UP_NANOS = 5_000_000_000L;
+
   private final ClusterView view;
+  private final LostData lost;
   private final Cluster cluster;
   private final Driver driver;
   private final Set<String> optional;
@@ -61,6 +67,9 @@ public final class ClusterNemesis implements Nemesis {
     /** The injections that were started and not skipped. Without any, there is nothing to heal. */
     private int injections;
 
+    /** Why it hits other nodes than it was aimed at; else empty. */
+    private String diverted = "";
+
     private int attempts;
     private boolean answered;
     private boolean ending;
@@ -81,8 +90,21 @@ public final class ClusterNemesis implements Nemesis {
           action.nodes().stream().filter(node -> stops && !back.contains(node)).toList();
       if (!answered) {
         answered = true;
-        begun.accept(new FaultReport(explained(evidence), action, stopped));
+        begun.accept(new FaultReport(withLosses(explained(evidence)), action, stopped));
       }
+    }
+
+    private boolean erases() {
+      return action.nodes().stream().anyMatch(node -> lost.isLimited(kind, node));
+    }
+
+    /** Adds what the checkers must know about nodes that lack data. */
+    private Evidence withLosses(Evidence seen) {
+      List<String> behind = new ArrayList<>(lost.behind());
+      behind.removeAll(kind.effect() == Effect.STOPS ? action.nodes() : List.of());
+      Evidence all = new Evidence(seen.proven(), seen.proof() + diverted, seen.details());
+      all = behind.isEmpty() ? all : all.with(Events.STILL_DOWN, behind);
+      return erases() && !seen.wasSkipped() ? all.with(FaultFields.ERASES, true) : all;
     }
 
     private Evidence explained(Evidence evidence) {
@@ -108,6 +130,8 @@ public final class ClusterNemesis implements Nemesis {
     this.cluster = view.cluster();
     this.driver = view.driver();
     this.optional = new TreeSet<>(optional);
+    this.lost = new LostData(view);
+    view.listen(lost);
   }
 
   @Override
@@ -118,7 +142,35 @@ public final class ClusterNemesis implements Nemesis {
       begun.rolling = new Rolling(view, begun.action, evidence -> rolled(begun, evidence));
       begun.rolling.next();
     } else {
+      admit(begun);
+    }
+  }
+
+  /**
+   * Spares the nodes that must not lose data now. If that leaves none, a fault whose moment does not
+   * matter waits, and at last hits a node that lacks data already.
+   */
+  private void admit(Active begun) {
+    List<String> aimed = begun.action.nodes();
+    List<String> hit = lost.allowed(begun.kind, aimed);
+    if (hit.isEmpty() && !aimed.isEmpty() && !begun.aim.exact() && !begun.ending) {
+      if (lost.mayCatchUp(aimed.getFirst()) && driver.now() - begun.sinceNanos < CATCH_UP_NANOS) {
+        driver.after(ATTEMPT_PAUSE_NANOS / 5, () -> admit(begun));
+        return;
+      }
+      hit = lost.allowed(begun.kind, lost.recovering(aimed.getFirst())).stream().limit(1).toList();
+    }
+    List<String> spared = new ArrayList<>(aimed);
+    spared.removeAll(hit);
+    String why =
+        "spared %s, because only a minority may lack data at once".formatted(String.join(", ", spared));
+    if (spared.isEmpty()) {
       attempt(begun, begun.action);
+    } else if (hit.isEmpty()) {
+      begun.answer(Evidence.inapplicableNow(why), List.of());
+    } else {
+      begun.diverted = "; " + why;
+      attempt(begun, begun.action.on(hit));
     }
   }
 
@@ -171,6 +223,7 @@ public final class ClusterNemesis implements Nemesis {
     if (!begun.ending) {
       begun.action = action;
       begun.injections++;
+      lost.begun(action.id(), begun.kind, action.nodes());
       cluster.inject(action, evidence -> driver.post(() -> injected(begun, action, evidence)));
     }
   }
@@ -183,6 +236,7 @@ public final class ClusterNemesis implements Nemesis {
       return;
     }
     if (evidence.wasSkipped()) {
+      lost.skipped(action.id());
       begun.answer(evidence, List.of());
       return;
     }
@@ -190,7 +244,7 @@ public final class ClusterNemesis implements Nemesis {
         begun.kind.has(Trait.BRIEF) && !begun.aim.exact()
             ? action.nodes()
             : Targets.early(begun.fault, action);
-    if (begun.ending || back.isEmpty()) {
+    if (begun.ending || back.isEmpty() || begun.erases()) {
       begun.answer(evidence, List.of());
       flap(begun, action);
       return;
@@ -247,7 +301,11 @@ public final class ClusterNemesis implements Nemesis {
 
   private void finish(Active ended, Consumer<FaultReport> done) {
     Consumer<Evidence> healed =
-        evidence -> done.accept(new FaultReport(evidence, ended.action, List.of()));
+        evidence -> {
+          lost.healed(ended.action.id());
+          Evidence all = ended.erases() ? evidence.with(FaultFields.ERASES, true) : evidence;
+          done.accept(new FaultReport(all, ended.action, List.of()));
+        };
     Flapping flapped = ended.flapping;
     if (flapped != null) {
       flapped.stop();
@@ -255,6 +313,7 @@ public final class ClusterNemesis implements Nemesis {
     if (ended.restarted != null) {
       healed.accept(ended.restarted);
     } else if (ended.injections == 0) {
+      lost.skipped(ended.action.id());
       done.accept(FaultReport.notApplied("the fault never took effect"));
     } else {
       cluster.heal(

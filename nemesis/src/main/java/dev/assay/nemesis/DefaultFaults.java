@@ -1,5 +1,6 @@
 package dev.assay.nemesis;
 
+import java.util.ArrayList;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.run.RunSpec;
@@ -16,23 +17,31 @@ public final class DefaultFaults {
 
   static final String DISCLAIMED = "the description claims power-loss: false";
 
+  private static final List<PowerLoss> CLAIMS = List.of(PowerLoss.CLAIMED, PowerLoss.MINORITY);
+
   private DefaultFaults() {}
 
   /**
-   * {@code mixed}; a power loss wherever it is claimed and possible, except in side services; and
+   * {@code mixed}; each loss of power or data wherever it is claimed and possible, except in side services; and
    * {@code membership} if the main group supports it.
    */
   public static List<String> words(int nodes, Means means) {
     List<String> kinds =
         means.addressed("", nodes).stream()
-            .filter(group -> group.means().powerLoss() == PowerLoss.CLAIMED)
+            .filter(group -> CLAIMS.contains(group.means().powerLoss()))
             .filter(group -> means.lack(FaultKind.POWER_LOSS, group).isEmpty())
             .map(DefaultFaults::powerLoss)
             .toList();
     Group main = means.addressed("", nodes).getFirst();
     boolean changes = means.lack(FaultKind.MEMBERSHIP, main).isEmpty();
     List<String> members = changes ? List.of(FaultKind.MEMBERSHIP.word()) : List.of();
-    return Stream.of(List.of("mixed"), means.naming(kinds), means.naming(members))
+    List<String> losses = new ArrayList<>();
+    for (Group group : means.addressed("", nodes)) {
+      Stream.of(FaultKind.values())
+          .filter(kind -> kind.has(FaultKind.Trait.CLAIMED) && means.lack(kind, group).isEmpty())
+          .forEach(kind -> losses.add(new QualifiedName(group.name(), kind.word()).toString()));
+    }
+    return Stream.of(List.of("mixed"), means.naming(kinds), means.naming(members), means.naming(losses))
         .flatMap(List::stream)
         .toList();
   }
@@ -52,7 +61,7 @@ public final class DefaultFaults {
   private static String reason(RunSpec spec, Means means) {
     boolean canClaim = !spec.own().file().isEmpty() && means.policy().keepsData();
     return switch (means.powerLoss()) {
-      case CLAIMED -> "claimed, but not listed in defaults.faults";
+      case CLAIMED, MINORITY -> "claimed, but not listed in defaults.faults";
       case DISCLAIMED -> DISCLAIMED;
       case UNSTATED ->
           canClaim

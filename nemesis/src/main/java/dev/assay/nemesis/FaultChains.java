@@ -104,6 +104,9 @@ final class FaultChains extends Moves {
     if (steps.can(FaultKind.MEMBERSHIP)) {
       chains.add(this::changeMembers);
     }
+    if (!LostDisk.kinds(steps).isEmpty()) {
+      chains.add(new LostDisk(steps, random)::write);
+    }
     return chains;
   }
 

@@ -245,6 +245,9 @@ public final class FaultKinds {
       if (!own.policy.keepsData() && kind.needsKeptData(group.size)) {
         return "the system keeps no data across restarts";
       }
+      if (kind == FaultKind.POWER_LOSS && own.powerLoss == PowerLoss.MINORITY && group.size < 3) {
+        return "only a minority may lose power, so at least 3 nodes are needed";
+      }
       if (!own.actions.contains(action(kind))) {
         return own.lacking.getOrDefault(action(kind), "this cluster does not support it");
       }
@@ -287,6 +290,18 @@ public final class FaultKinds {
         requirePossible(QualifiedName.parse(word), nodes, means);
       }
       kinds.addAll(possible);
+    }
+    return List.copyOf(kinds);
+  }
+
+  /**
+   * As {@link #expand(List, int, Means)} for a search, in which {@code all} includes {@code
+   * late-request}. In a run it does not, so that seeds keep their plans.
+   */
+  public static List<String> searched(List<String> words, int nodes, Means means) {
+    Set<String> kinds = new TreeSet<>(expand(words, nodes, means));
+    if (words.contains("all")) {
+      kinds.addAll(possible(FaultKind.LATE_REQUEST.word(), nodes, means));
     }
     return List.copyOf(kinds);
   }

@@ -30,6 +30,9 @@ final class StretchBuilder {
   /** Awaits a snapshot. A server that needs more writes for one is too costly to test so. */
   static final Cue COMPACTION = Cue.compaction(700);
 
+  /** Where that is allowed, one in this many crashes of a single node also empties its disk. */
+  private static final int WIPED = 4;
+
   private final long number;
   private final List<String> kinds;
   private final RandomGenerator random;
@@ -137,6 +140,10 @@ final class StretchBuilder {
 
   List<Integer> remove(Way way, List<Role> roles) {
     List<FaultKind> fitting = fitting(way, roles);
+    boolean crash = (way == Way.KILL || way == Way.POWER) && roles.size() == 1;
+    if (crash && can(FaultKind.DISK_WIPE) && random.nextInt(WIPED) == 0) {
+      return inject(FaultKind.DISK_WIPE, roles, Map.of());
+    }
     return fitting.isEmpty() || roles.isEmpty()
         ? List.of()
         : inject(

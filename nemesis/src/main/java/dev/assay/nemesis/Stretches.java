@@ -36,6 +36,8 @@ public record Stretches(List<String> kinds, int voters, List<String> nonVoters, 
             FaultKind.PARTITION_BRIDGE,
             FaultKind.KILL_ALL,
             FaultKind.MEMBERSHIP,
+            FaultKind.DISK_WIPE,
+            FaultKind.DISK_ROLLBACK,
             FaultKind.CLOCK_JUMP,
             FaultKind.CLOCK_RATE,
             FaultKind.DATAGRAMS));

@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 public record Walks(List<String> kinds, Server server, Odds odds) {
   /** The kinds of fault that walks use, and chains do not. */
   public static final List<String> OWN_KINDS =
-      FaultKind.words(List.of(FaultKind.RESET, FaultKind.HOLD_THREAD, FaultKind.DEAD_CONNECTION));
+      FaultKind.words(List.of(FaultKind.RESET, FaultKind.HOLD_THREAD, FaultKind.DEAD_CONNECTION, FaultKind.LATE_REQUEST));
 
   /**
    * What earlier runs have shown of the server.
@@ -115,6 +115,16 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
    */
   public Stretch lostReply(long number, RandomGenerator random) {
     return write(number, random, Walk::lostReply);
+  }
+
+  /** A client's request arrives after its retry; empty if that is not possible. */
+  public Optional<Stretch> lateRequest(long number, RandomGenerator random) {
+    StretchBuilder steps = builder(number, random);
+    if (!steps.can(FaultKind.LATE_REQUEST)) {
+      return Optional.empty();
+    }
+    new LateRequest(steps, server.nodes, random).write();
+    return Optional.of(steps.build());
   }
 
   /** A first stretch that measures an election, and changes the members without another fault. */

@@ -79,6 +79,7 @@ final class ParameterUses {
                   RESET,
                   DATAGRAMS,
                   DEAD_CONNECTION,
+                  FaultKind.LATE_REQUEST,
                   HOLD_THREAD)));
 
   private ParameterUses() {}

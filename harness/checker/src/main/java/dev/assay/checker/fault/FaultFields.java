@@ -38,5 +38,11 @@ public final class FaultFields {
   /** There instead: the cluster has not added the node in its recovery time, without any fault. */
   public static final String REFUSED = "refused";
 
+  /** True in the proof of a power loss that may take acknowledged data from its nodes. */
+  public static final String ERASES = "erases";
+
+  /** True in the proof of a heal which shows that the fault never reached the server. */
+  public static final String IN_VAIN = "inVain";
+
   private FaultFields() {}
 }

@@ -13,6 +13,7 @@ import static dev.assay.checker.fault.FaultKind.Track.RING;
 import static dev.assay.checker.fault.FaultKind.Trait.ALL_ONLY;
 import static dev.assay.checker.fault.FaultKind.Trait.AT_DISK_CALL;
 import static dev.assay.checker.fault.FaultKind.Trait.BRIEF;
+import static dev.assay.checker.fault.FaultKind.Trait.CLAIMED;
 import static dev.assay.checker.fault.FaultKind.Trait.IN_DISK;
 import static dev.assay.checker.fault.FaultKind.Trait.MAY_CRASH;
 import static dev.assay.checker.fault.FaultKind.Trait.MOMENTARY;
@@ -181,7 +182,16 @@ public enum FaultKind {
       on(RESOURCES).draws(HeldCalls::draw).with(ALL_ONLY)),
   DEAD_CONNECTION(
       "Silently drop all packets of one TCP connection between nodes, while new connections work",
-      on(NETWORK).leastNodes(2).hits(SPLIT).with(ALL_ONLY));
+      on(NETWORK).leastNodes(2).hits(SPLIT).with(ALL_ONLY)),
+  DISK_WIPE(
+      "Kill a node, delete all its data, and restart it later",
+      on(PROCESS).effect(STOPS).leastNodes(3).with(RESTARTS, CLAIMED, ALL_ONLY)),
+  DISK_ROLLBACK(
+      "Kill a node, replace its data with an older copy, and restart it later",
+      on(PROCESS).effect(STOPS).leastNodes(3).draws(Parameters::age).with(RESTARTS, CLAIMED, ALL_ONLY)),
+  LATE_REQUEST(
+      "Hold one client's request to some nodes back, and deliver it after the client's retry",
+      on(NETWORK).hits(CLIENT_LINKS).draws(Parameters::every).with(NAMED_ONLY));
 
   /** The names of the {@linkplain #groups groups of kinds}. */
   public static final List<String> GROUPS = FaultNames.groups();
@@ -294,6 +304,8 @@ public enum FaultKind {
     NEEDS_CLIENTS,
     /** A schedule may aim the fault at a single disk call. */
     AT_DISK_CALL,
+    /** The fault loses synced data, so it needs a claim of its name, and hits only a minority. */
+    CLAIMED,
     /** The name {@code disk} selects the kind, instead of the name of its track. */
     IN_DISK,
     /** Apart from its own name, only {@code all} selects the kind. */

@@ -43,6 +43,9 @@ public final class Parameters {
   /** For a monotonic clock: the percentage of the claimed drift by which it is fast or slow. */
   public static final String OF_CLAIM = "percentOfClaim";
 
+  /** For a rollback: the time between the copy and the kill. */
+  public static final String AGE_MILLIS = "ageMillis";
+
   /** The drawn parameters that a schedule replaces with its roles, or leaves out. */
   public static final List<String> OF_TARGETS = List.of(ORDER, SIZE, EARLY, LEADER, FLAP_MILLIS);
 
@@ -97,6 +100,14 @@ public final class Parameters {
 
   void any() {
     put(SIZE, 1L + random.nextInt(nodes));
+  }
+
+  void every() {
+    put(SIZE, nodes);
+  }
+
+  void age() {
+    put(AGE_MILLIS, 100L + random.nextInt(1_400), "[1-9]\\d{0,3}|[12]\\d{4}");
   }
 
   void direction() {

@@ -91,7 +91,11 @@ public record NodeState(Entry entry, boolean leads, Map<String, String> values) 
 
   /** The named value, if it is a decimal integer or a hexadecimal one after {@code 0x}. */
   Optional<BigInteger> integer(String name) {
-    String text = whole(name);
+    return parseInteger(whole(name));
+  }
+
+  /** The same for a reported text. */
+  public static Optional<BigInteger> parseInteger(String text) {
     try {
       return Optional.of(
           text.startsWith("0x") ? new BigInteger(text.substring(2), 16) : new BigInteger(text));

@@ -1,5 +1,6 @@
 package dev.assay.cli.run;
 
+import java.util.stream.Stream;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cluster.docker.ContainerReaper;
@@ -71,7 +72,8 @@ public final class DoctorCommand extends Subcommand.WithResults {
   private int checkHosts(List<Hosts.Checked> checked) {
     for (Hosts.Checked host : checked) {
       Faults faults = Doctor.of(host.capabilities());
-      faults.kinds().remove(ActionKind.MEMBERSHIP.word());
+      Stream.of(ActionKind.MEMBERSHIP, ActionKind.DISK_WIPE, ActionKind.DISK_ROLLBACK)
+          .forEach(kind -> faults.kinds().remove(kind.word()));
       Map<String, Object> fields = json(faults);
       fields.putAll(
           Map.of("host", host.name(), "address", host.address(), "problem", host.problem()));

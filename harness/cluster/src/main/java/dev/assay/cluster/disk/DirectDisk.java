@@ -1,5 +1,6 @@
 package dev.assay.cluster.disk;
 
+import dev.assay.cluster.fault.DataFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -406,6 +407,21 @@ public final class DirectDisk {
         if (!name.equals(PROBE) && remove(name, isFolder(name)) != 0) {
           throw new IOException("cannot delete " + name);
         }
+      }
+    }
+    var _ = syncAll();
+  }
+
+  /** Fills the empty disk of a stopped node from a copy, durably. */
+  public void restore(Path copy) throws IOException {
+    for (Path entry : DataFolder.entries(copy)) {
+      Path source = copy.resolve(entry);
+      String name = FileNames.of(source).substring(FileNames.of(copy).length() + 1);
+      if (!Files.isSymbolicLink(source)) {
+        DataFolder.copy(copy, List.of(entry), root);
+        adopt(name, root.resolve(entry));
+      } else if (symlink(Files.readSymbolicLink(source).toString(), name) != 0) {
+        throw new IOException("cannot restore the link " + name);
       }
     }
     var _ = syncAll();

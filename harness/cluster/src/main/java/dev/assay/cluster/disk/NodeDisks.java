@@ -117,6 +117,11 @@ public final class NodeDisks implements AutoCloseable {
         : List.of(new DiskFaults(disks, processes), new DamageFaults(disks, processes));
   }
 
+  /** These faults work on plain folders too. */
+  public FaultFamily dataFaults(NodeFaults processes) {
+    return new DataFaults(disks, processes);
+  }
+
   /** Unmounts the disks. The nodes must have exited. */
   @Override
   public void close() {

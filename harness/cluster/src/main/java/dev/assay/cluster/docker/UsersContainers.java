@@ -1,5 +1,6 @@
 package dev.assay.cluster.docker;
 
+import dev.assay.cluster.disk.DataFaults;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisks;
@@ -26,6 +27,7 @@ public record UsersContainers(List<String> ids, int clientPort) {
     Stream.of(
             NodeDisks.actions(),
             NodeClocks.actions(),
+            DataFaults.KINDS,
             Set.of(ActionKind.UPGRADE, ActionKind.MEMBERSHIP, ActionKind.DATAGRAMS),
             DeadConnections.KINDS)
         .flatMap(Set::stream)

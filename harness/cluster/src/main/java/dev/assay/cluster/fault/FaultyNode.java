@@ -128,6 +128,13 @@ public interface FaultyNode {
     }
   }
 
+  /** Fills a stopped node's empty data directory from a copy, durably. */
+  default void restoreData(Path copy) throws IOException {
+    Path data = statusPlan().folder().resolve("data");
+    DataFolder.copy(copy, DataFolder.entries(copy), data);
+    DataFolder.sync(data);
+  }
+
   /** One server process of the node, from start to exit. */
   interface Life {
     /** The process id on the host. */

@@ -1,5 +1,7 @@
 package dev.assay.cluster.node;
 
+import dev.assay.cluster.disk.DataFaults;
+import dev.assay.core.fault.LossLimit;
 import dev.assay.checker.history.Events;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.Parallel;
@@ -87,6 +89,9 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     families.addAll(devices.disks().faults(processes));
     families.addAll(devices.clocks().faults(processes));
     limiter.ifPresent(limits -> families.add(new ResourceFaults(processes, limits)));
+    if (topology.groups().stream().anyMatch(group -> !group.server().lostDisks().isEmpty())) {
+      families.add(devices.disks().dataFaults(processes));
+    }
     if (topology.groups().stream().anyMatch(group -> !NodeVersions.of(group).older().isEmpty())) {
       families.add(new UpgradeFaults(processes));
     }
@@ -103,7 +108,8 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   protected static Capabilities ofNodes(String noDisks, String noCgroups) {
     return Capabilities.of(Set.of(ActionKind.KILL, ActionKind.STOP, ActionKind.PAUSE), "")
         .and(Capabilities.of(Set.of(ActionKind.MEMBERSHIP, ActionKind.UPGRADE), ""))
-        .and(Capabilities.of(Set.of(ActionKind.HOLD_THREAD), "it needs --cluster virtual"))
+        .and(Capabilities.of(DataFaults.KINDS, ""))
+        .and(Capabilities.of(Set.of(ActionKind.HOLD_THREAD, ActionKind.LATE_REQUEST), "it needs --cluster virtual"))
         .and(Capabilities.of(NodeDisks.actions(), noDisks))
         .and(Capabilities.of(NodeClocks.actions(), NodeClocks.lack()))
         .and(Capabilities.of(ResourceFaults.KINDS, noCgroups));
@@ -122,6 +128,11 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   @Override
   public final boolean learnsVoters() {
     return true;
+  }
+
+  @Override
+  public final Optional<LossLimit> lossLimit(String node) {
+    return node(node).server().lossLimit();
   }
 
   /** Whether a node counts toward the majority of its group. */

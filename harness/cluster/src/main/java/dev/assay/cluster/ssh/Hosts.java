@@ -1,5 +1,6 @@
 package dev.assay.cluster.ssh;
 
+import dev.assay.cluster.disk.DataFaults;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.Parallel;
@@ -44,6 +45,7 @@ public final class Hosts {
               lacking.putIfAbsent(kind, "on host " + each.host().name() + " " + why));
     }
     lacking.put(ActionKind.MEMBERSHIP, "it is not supported with --hosts");
+    DataFaults.KINDS.forEach(kind -> lacking.put(kind, "it is not supported with --hosts"));
     return connected.getFirst().facts.capabilities().without(lacking);
   }
 

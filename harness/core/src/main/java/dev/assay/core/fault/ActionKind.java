@@ -51,13 +51,22 @@ public enum ActionKind {
   DISK_FULL,
   DISK_READONLY,
 
+  /** Kills the node, and restores the data that it had {@code ageMillis} earlier. */
+  DISK_ROLLBACK,
+
   /** Each sync takes {@code syncMillis} more. */
   DISK_SLOW,
+
+  /** Kills the node, and deletes its data. */
+  DISK_WIPE,
 
   /** Holds the thread that makes the {@code nth} of some {@code calls}, for {@code holdMillis}. */
   HOLD_THREAD,
   /** Sends SIGKILL to the process. */
   KILL,
+
+  /** Holds a client's next request, and delivers it at the heal. */
+  LATE_REQUEST,
 
   /** Drops {@code lossPercent} of datagrams; connections last {@code lifeMillis} on average. */
   LOSS,

@@ -1,5 +1,6 @@
 package dev.assay.core.spi;
 
+import dev.assay.core.fault.LossLimit;
 import dev.assay.checker.history.ExitReport;
 import dev.assay.checker.invariant.NodeState;
 import dev.assay.core.fault.Evidence;
@@ -37,6 +38,11 @@ public interface Cluster extends AutoCloseable {
   /** Whether {@link #voters} follows the nodes' answers, so that no plan was drawn for them. */
   default boolean learnsVoters() {
     return false;
+  }
+
+  /** Present if the node's group survives a loss of data only on a minority. */
+  default Optional<LossLimit> lossLimit(String node) {
+    return Optional.empty();
   }
 
   /** Starts all nodes. Passes an empty string to {@code done} once they run, or else the error. */

@@ -1,5 +1,6 @@
 package dev.assay.core.system;
 
+import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.MaintenanceAction;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.DurableFiles;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** The optional parts of a {@link ServerDefinition}. */
@@ -61,6 +63,9 @@ public final class Abilities {
 
   /** Claims to survive a power loss in which only a sync of its folder makes a name durable. */
   public record SyncsFolders() {}
+
+  /** Claims to survive these faults, which take synced data from a minority of the voters. */
+  public record LostDisks(Set<ActionKind> faults) {}
 
   /** Claims its failover time whenever a majority is fully connected, whatever else is cut. */
   public record PartialPartitions() {}

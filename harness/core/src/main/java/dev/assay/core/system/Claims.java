@@ -22,6 +22,8 @@ public record Claims(
   public enum PowerLoss {
     /** The default run does, and so do the groups of faults that include it. */
     CLAIMED,
+    /** The same, but only a minority may lose power before it has caught up again. */
+    MINORITY,
     /** Only the groups of faults that include it do. */
     UNSTATED,
     /** No run does. */

@@ -1,7 +1,9 @@
 package dev.assay.core.system;
 
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.LossLimit;
 import dev.assay.core.spi.MaintenanceAction;
 import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.Membership;
@@ -10,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +90,18 @@ public record ServerDefinition(
         .orElse("");
   }
 
+  /** The faults that take synced data from a node, and that it claims to survive. */
+  public Set<ActionKind> lostDisks() {
+    return ability(Abilities.LostDisks.class).map(Abilities.LostDisks::faults).orElse(Set.of());
+  }
+
+  /** Present if it claims to survive any loss of data on only a minority. */
+  public Optional<LossLimit> lossLimit() {
+    boolean power = claims.powerLoss() == Claims.PowerLoss.MINORITY;
+    String position = ability(ClaimedInvariants.class).orElse(ClaimedInvariants.NONE).catchesUp();
+    return Optional.of(new LossLimit(power, position)).filter(_ -> power || !lostDisks().isEmpty());
+  }
+
   /** The actions that no cluster can apply to this server, with the reasons. */
   public Map<ActionKind, String> unsupportedActions() {
     Map<ActionKind, String> all = new TreeMap<>();
@@ -104,6 +119,11 @@ public record ServerDefinition(
     }
     if (ability(Abilities.ClockDrift.class).isEmpty()) {
       all.put(ActionKind.CLOCK_RATE, name + " has no claim on clock drift (claims.clock-drift)");
+    }
+    for (ActionKind loss : List.of(ActionKind.DISK_WIPE, ActionKind.DISK_ROLLBACK)) {
+      if (!lostDisks().contains(loss)) {
+        all.put(loss, "%s does not claim to survive a loss of synced data".formatted(name));
+      }
     }
     all.putAll(excluded);
     return all;

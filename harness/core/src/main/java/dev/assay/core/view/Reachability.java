@@ -29,6 +29,7 @@ public final class Reachability {
   private final Map<String, Set<String>> cut = new TreeMap<>();
   private final Set<Integer> deadConnections = new TreeSet<>();
   private List<String> withQuorum;
+  private boolean lacksData;
 
   private record Effect(List<String> stopped, boolean dead, List<Link> links) {}
 
@@ -90,8 +91,14 @@ public final class Reachability {
     return active.isEmpty();
   }
 
+  /** While a node has lost data and has not caught up, only the whole cluster must serve. */
+  public void lackingData(boolean lacks) {
+    lacksData = lacks;
+  }
+
+  /** Whether a connection is dead, and the nodes must serve all the same. */
   public boolean hasDeadConnection() {
-    return !deadConnections.isEmpty();
+    return !deadConnections.isEmpty() && !lacksData;
   }
 
   /** Whether the node is neither dead nor paused. */
@@ -153,7 +160,8 @@ public final class Reachability {
    */
   public boolean sparesQuorum() {
     List<String> rest = withQuorum;
-    return 2 * rest.size() > voters.size()
+    return !lacksData
+        && 2 * rest.size() > voters.size()
         && rest.size() < voters.size()
         && voters.stream()
             .filter(node -> !rest.contains(node) && runs(node))

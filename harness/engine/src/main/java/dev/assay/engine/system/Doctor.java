@@ -62,7 +62,8 @@ public final class Doctor {
       if (!can.actions().contains(action)
           && action != ActionKind.RING_CHANGE
           && action != ActionKind.ACTION
-          && action != ActionKind.HOLD_THREAD) {
+          && action != ActionKind.HOLD_THREAD
+          && action != ActionKind.LATE_REQUEST) {
         String lack = can.lacking().getOrDefault(action, UNKNOWN);
         FaultKinds.of(action).forEach(kind -> faults.lacking.put(kind, lack));
       }

@@ -97,6 +97,7 @@ public record DescribedSystem(
             Abilities.IsolatedLogWrites.class,
             own.isolatedLogWrites() ? new Abilities.IsolatedLogWrites() : null)
         .with(ClaimedInvariants.class, own.invariants())
+        .with(Abilities.LostDisks.class, own.lostDisks())
         .with(Abilities.ClockDrift.class, own.clockDrift().orElse(null))
         .with(
             Abilities.SyncsFolders.class, own.syncsFolders() ? new Abilities.SyncsFolders() : null)

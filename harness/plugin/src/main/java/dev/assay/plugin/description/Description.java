@@ -1,5 +1,7 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.fault.ActionKind;
+import java.util.TreeSet;
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultNames;
@@ -82,6 +84,7 @@ public final class Description {
       Duration recovery,
       boolean keepsData,
       PowerLoss powerLoss,
+      Abilities.LostDisks lostDisks,
       String checkedFiles,
       boolean isolatedLogWrites,
       Optional<Abilities.ClockDrift> clockDrift,
@@ -218,7 +221,8 @@ public final class Description {
     var _ =
         claims.withKeys(
             "registers transactions failover recovery keeps-data power-loss checked-files"
-                + " isolated-log-writes clock-drift file-system partial-partitions invariants");
+                + " isolated-log-writes clock-drift file-system partial-partitions invariants"
+                + " disk-wipe disk-rollback");
     boolean keepsData = claims.get("keeps-data").optional(YamlValue::bool).orElse(true);
     return new Claims(
         word(claims.get("registers"), "model", List.of("linearizable", "sequential", "none"))
@@ -231,6 +235,7 @@ public final class Description {
             .get("power-loss")
             .optional(value -> powerLoss(value, keepsData))
             .orElse(PowerLoss.UNSTATED),
+        lostDisks(claims, keepsData),
         claims.get("checked-files").optional(Description::glob).orElse(""),
         claims.get("isolated-log-writes").optional(YamlValue::bool).orElse(false),
         claims.get("clock-drift").optional(Description::drift),
@@ -255,8 +260,25 @@ public final class Description {
   }
 
   private static PowerLoss powerLoss(YamlValue value, boolean keepsData) {
+    if (value.scalar().equals("minority")) {
+      value.require(keepsData, "cannot be minority with keeps-data: false");
+      return PowerLoss.MINORITY;
+    }
+    value.require(value.scalar().matches("(?i)true|false"), "expected true, false or minority");
     value.require(keepsData || !value.bool(), "cannot be true with keeps-data: false");
     return value.bool() ? PowerLoss.CLAIMED : PowerLoss.DISCLAIMED;
+  }
+
+  private static Abilities.LostDisks lostDisks(YamlValue claims, boolean keepsData) {
+    Set<ActionKind> faults = new TreeSet<>();
+    for (ActionKind fault : List.of(ActionKind.DISK_WIPE, ActionKind.DISK_ROLLBACK)) {
+      YamlValue value = claims.get(fault.word());
+      if (value.optional(YamlValue::bool).orElse(false)) {
+        value.require(keepsData, "cannot be true with keeps-data: false");
+        faults.add(fault);
+      }
+    }
+    return new Abilities.LostDisks(faults);
   }
 
   private static Duration failover(YamlValue value) {

@@ -118,6 +118,11 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
     dispatcher.add(List.of(new WireFaults(kernel), new GuestClockFaults(nodes, processes)));
     dispatcher.add(List.of(new ThreadFaults(name -> node(name).guest)));
     dispatcher.add(List.of(new DeadConnections(new DeadWires(kernel.network))));
+    dispatcher.add(List.of(new LateRequests(kernel.network, this::isOfStatus)));
+  }
+
+  private boolean isOfStatus(Address dialled) {
+    return nodes.values().stream().anyMatch(node -> statusPort(node.address()) == dialled.port());
   }
 
   private void addGuests(List<PlannedNode> planned, Layout layout, Set<ActionKind> actions)
@@ -166,6 +171,7 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
         .and(Capabilities.of(GuestClockFaults.KINDS, ""))
         .and(Capabilities.of(ThreadFaults.KINDS, ""))
         .and(Capabilities.of(DeadConnections.KINDS, ""))
+        .and(Capabilities.of(LateRequests.KINDS, ""))
         .without(
             damage.stream()
                 .collect(

@@ -283,4 +283,13 @@ final class VirtualNode implements FaultyNode {
       disk.erase();
     }
   }
+
+  @Override
+  public void restoreData(Path copy) throws IOException {
+    if (disk == null) {
+      FaultyNode.super.restoreData(copy);
+    } else {
+      disk.restore(copy);
+    }
+  }
 }

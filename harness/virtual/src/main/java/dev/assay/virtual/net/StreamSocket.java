@@ -334,6 +334,11 @@ public final class StreamSocket extends InternetSocket {
     return bytes;
   }
 
+  /** How many bytes the process has read. */
+  long taken() {
+    return taken;
+  }
+
   private boolean hasRoom() {
     return unread <= window() / 2;
   }

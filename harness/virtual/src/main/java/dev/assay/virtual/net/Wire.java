@@ -37,6 +37,9 @@ public final class Wire {
   /** Those that wait for a connection's data. */
   final List<DyingConnection> dying = new ArrayList<>();
 
+  /** Those that wait for a client's request, or hold one. */
+  final List<HeldRequest> requests = new ArrayList<>();
+
   private final Link link;
   private final Map<Integer, Active> troubles = new TreeMap<>();
   private final Set<Lane> stalled = new LinkedHashSet<>();
@@ -196,6 +199,12 @@ public final class Wire {
           || lane.equals(active.caught)) {
         stalled.add(lane);
         lane.stalled(active.trouble instanceof LinkTrouble.Cut);
+        return false;
+      }
+    }
+    for (HeldRequest request : requests) {
+      if (request.holds(lane, bytes)) {
+        lane.stalled(false);
         return false;
       }
     }

@@ -115,7 +115,7 @@ public record CrashMutator(Crash crash, CrashPoint point, Target target, RandomG
     if (may && (othersDown || random.nextInt(down ? 4 : 2) == 0)) {
       return takeOver(trial);
     }
-    if (crash == Crash.ERROR && started && target.can(FaultKind.POWER_LOSS)) {
+    if (crash == Crash.ERROR && started && target.canBlackOut()) {
       // What the error has kept from the disk is still in the node's memory.
       trial = trial.begin(FaultKind.POWER_LOSS, target.roles(false));
     }

@@ -99,7 +99,7 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
   List<StateCut> at(List<Place> places, Path recording) throws IOException {
     List<DiskLoss> losses =
         Stream.of(DiskLoss.values())
-            .filter(loss -> loss == DiskLoss.KILL ? !mapped() : target.can(FaultKind.POWER_LOSS))
+            .filter(loss -> loss == DiskLoss.KILL ? !mapped() : target.canBlackOut())
             .toList();
     Map<String, StateCut> distinct = new LinkedHashMap<>();
     try (RecordedDisks playback = new RecordedDisks(recording)) {

@@ -16,6 +16,8 @@ final class CommonCause {
   static final List<String> DESTRUCTIVE =
       FaultKind.words(
           List.of(
+              FaultKind.DISK_WIPE,
+              FaultKind.DISK_ROLLBACK,
               FaultKind.BIT_FLIP,
               FaultKind.TRUNCATE,
               FaultKind.DISK_ERROR,

@@ -42,9 +42,9 @@ public final class MixedTrials implements Generator {
           Track.PROCESS,
           Track.DISK);
 
-  /** These need steps around them, which the crash search provides. */
+  /** These need steps around them, which other generators provide. */
   private static final List<FaultKind> UNMIXED =
-      List.of(FaultKind.CORE, FaultKind.MEMBERSHIP, FaultKind.BIT_FLIP, FaultKind.TRUNCATE);
+      List.of(FaultKind.CORE, FaultKind.MEMBERSHIP, FaultKind.BIT_FLIP, FaultKind.TRUNCATE, FaultKind.LATE_REQUEST);
 
   /** The length of a fault that need not outlast an election, and the least of one that must. */
   private static final long BRIEF_MILLIS = 1_500;

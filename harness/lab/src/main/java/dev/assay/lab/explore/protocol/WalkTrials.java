@@ -23,7 +23,7 @@ public final class WalkTrials extends StretchTrials {
 
   /**
    * Of five stretches, one is dense, and one cuts the leader off with the non-voters, if there are
-   * any. One in ten skips minutes. The others are random walks.
+   * any. Of ten, one skips minutes, and one has a late request. The others are random walks.
    */
   @Override
   Stretch stretch(long index, long number, Draw draw) {
@@ -31,6 +31,9 @@ public final class WalkTrials extends StretchTrials {
     Stretch skip = index % 10 == 9 ? walks.timeSkip(number, draw.random()) : null;
     if (skip != null && !skip.steps().isEmpty()) {
       return skip;
+    }
+    if (index % 10 == 2) {
+      return walks.lateRequest(number, draw.random()).orElseGet(() -> walks.random(number, draw.random()));
     }
     return switch ((int) (index % 5)) {
       case 1 -> walks.dense(number, draw.random());

@@ -1,5 +1,7 @@
 package dev.assay.lab.explore.trial;
 
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.system.Claims;
 import static dev.assay.core.spi.Workload.Ability.CRASH_STATES;
 
 import dev.assay.core.run.RunSpec;
@@ -15,8 +17,18 @@ import java.util.Set;
  *
  * @param obstacle why it cannot; else empty
  * @param bareMajority whether the system claims to serve with only a majority of its nodes
+ * @param blackouts whether all nodes may lose power at once, as they do in a crash state
  */
-public record StateSupport(String obstacle, boolean bareMajority) {
+public record StateSupport(String obstacle, boolean bareMajority, boolean blackouts) {
+  public StateSupport(String obstacle, boolean bareMajority) {
+    this(obstacle, bareMajority, true);
+  }
+
+  /** Whether a node may still lack data after this fault, so that a bare majority need not serve. */
+  public boolean isSpoiledBy(FaultKind kind) {
+    return kind.has(FaultKind.Trait.CLAIMED) || (kind == FaultKind.POWER_LOSS && !blackouts);
+  }
+
   /** The hosting in which every cluster has the same addresses, however many run at once. */
   public static final String CLUSTER = "namespace";
 
@@ -31,6 +43,6 @@ public record StateSupport(String obstacle, boolean bareMajority) {
     } else if (workloads.stream().noneMatch(CRASH_STATES::suits)) {
       obstacle = "no workload of the search supports them";
     }
-    return new StateSupport(obstacle, system.claims().failoverMillis() != 0);
+    return new StateSupport(obstacle, system.claims().failoverMillis() != 0, system.claims().powerLoss() != Claims.PowerLoss.MINORITY);
   }
 }

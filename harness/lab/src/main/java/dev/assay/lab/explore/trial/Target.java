@@ -87,7 +87,7 @@ public record Target(
     }
     FaultKinds.Means means = setup.means(place);
     List<String> kinds =
-        UsageException.unlessGiven(() -> FaultKinds.expand(faults, place.nodes(), means));
+        UsageException.unlessGiven(() -> FaultKinds.searched(faults, place.nodes(), means));
     UsageException.refuse(kinds.isEmpty(), "explore needs faults: name at least one in --faults");
     Map<String, String> unavailable = FaultKinds.leftOut(faults, place.nodes(), means, kinds, "");
     return new Target(
@@ -165,12 +165,18 @@ public record Target(
             .map(Fault::definition)
             .noneMatch(kind ->
                 kind.track() == FaultKind.Track.CLOCK
+                    || states.isSpoiledBy(kind)
                     || kind == FaultKind.MEMBERSHIP
                     || kind == FaultKind.UPGRADE);
   }
 
   public boolean can(FaultKind kind) {
     return kinds.contains(kind.word());
+  }
+
+  /** Whether all nodes may lose power at once. */
+  public boolean canBlackOut() {
+    return can(FaultKind.POWER_LOSS) && states.blackouts();
   }
 
   /** Whether the nodes' disk calls are observed. */
