@@ -232,7 +232,7 @@ static void on_message(struct message *in) {
   if (in->type == SURVEY)
     post(in->from, (struct message){.type = SURVEY_REPLY, .term = term, .index = last, .index_term = entries[last].term, .sent = in->sent});
   if (in->type == SURVEY_REPLY && in->sent == started) surveys[in->from] = *in;
-  if (repairing && !surveyed) return;
+  if (repairing && !surveyed && !bug("empty-vote")) return;
   bool is_reply = in->type == VOTE_REPLY || in->type == APPEND_REPLY || (in->type == PRE_VOTE_REPLY && !in->ok);
   if (is_reply && in->term > term) follow(in->term, -1);
   if (in->type == PRE_VOTE || in->type == VOTE) on_vote(in);

@@ -31,14 +31,36 @@ class DefaultFaultsTest {
   }
 
   private static Means means(PowerLoss claim) {
-    Set<ActionKind> actions = new TreeSet<>(FaultKinds.actions());
+    Set<ActionKind> actions = unclaimed();
     actions.remove(ActionKind.MEMBERSHIP);
     return means(claim, actions);
   }
 
+  /** A system has the others only if it claims them. */
+  private static Set<ActionKind> unclaimed() {
+    Set<ActionKind> actions = new TreeSet<>(FaultKinds.actions());
+    actions.removeAll(Set.of(ActionKind.DISK_WIPE, ActionKind.DISK_ROLLBACK));
+    return actions;
+  }
+
+  @Test
+  void claimedLossesOfAMinorityAreDefaultFaultsFromThreeNodesOn() {
+    Means claiming = means(PowerLoss.MINORITY, FaultKinds.actions());
+    assertThat(DefaultFaults.words(3, claiming)).contains(LOSS, "disk-wipe", "disk-rollback");
+    assertThat(DefaultFaults.words(2, claiming)).containsExactly("mixed");
+  }
+
+  @Test
+  void onlyASearchTakesLateRequestsForPartOfAll() {
+    Means means = means(PowerLoss.UNSTATED);
+    assertThat(FaultKinds.expand(List.of("all"), 3, means)).doesNotContain("late-request");
+    assertThat(FaultKinds.searched(List.of("all"), 3, means)).contains("late-request");
+    assertThat(FaultKinds.searched(List.of("mixed"), 3, means)).doesNotContain("late-request");
+  }
+
   @Test
   void aSystemThatCanChangeItsMembersGetsThatByDefault() {
-    Means able = means(PowerLoss.UNSTATED, FaultKinds.actions());
+    Means able = means(PowerLoss.UNSTATED, unclaimed());
     assertThat(DefaultFaults.words(3, able)).containsExactly("mixed", "membership");
     assertThat(DefaultFaults.words(2, able)).containsExactly("mixed");
   }

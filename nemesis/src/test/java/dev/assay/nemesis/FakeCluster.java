@@ -1,5 +1,7 @@
 package dev.assay.nemesis;
 
+import dev.assay.core.fault.LossLimit;
+import java.util.Optional;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
@@ -31,6 +33,7 @@ final class FakeCluster implements Cluster {
   int skipsAfter = Integer.MAX_VALUE;
   Evidence skip = Evidence.skipped("no file");
   long statusMillis = 1;
+  Optional<LossLimit> lossLimit = Optional.empty();
   private final Driver driver;
 
   /** Who waits for which moment. */
@@ -48,6 +51,11 @@ final class FakeCluster implements Cluster {
   @Override
   public List<String> nodes() {
     return NODES;
+  }
+
+  @Override
+  public Optional<LossLimit> lossLimit(String node) {
+    return lossLimit;
   }
 
   @Override
