@@ -1,7 +1,6 @@
 package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultFields;
-import java.util.ArrayList;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Effect;
 import dev.assay.checker.fault.FaultKind.Track;
@@ -17,6 +16,7 @@ import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Nemesis;
 import dev.assay.core.view.ClusterView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -147,8 +147,8 @@ public final class ClusterNemesis implements Nemesis {
   }
 
   /**
-   * Spares the nodes that must not lose data now. If that leaves none, a fault whose moment does not
-   * matter waits, and at last hits a node that lacks data already.
+   * Spares the nodes that must not lose data now. If that leaves none, a fault whose moment does
+   * not matter waits, and at last hits a node that lacks data already.
    */
   private void admit(Active begun) {
     List<String> aimed = begun.action.nodes();
@@ -163,7 +163,8 @@ public final class ClusterNemesis implements Nemesis {
     List<String> spared = new ArrayList<>(aimed);
     spared.removeAll(hit);
     String why =
-        "spared %s, because only a minority may lack data at once".formatted(String.join(", ", spared));
+        "spared %s, because only a minority may lack data at once"
+            .formatted(String.join(", ", spared));
     if (spared.isEmpty()) {
       attempt(begun, begun.action);
     } else if (hit.isEmpty()) {

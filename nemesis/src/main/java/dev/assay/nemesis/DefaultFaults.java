@@ -1,12 +1,12 @@
 package dev.assay.nemesis;
 
-import java.util.ArrayList;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.Claims.PowerLoss;
 import dev.assay.nemesis.FaultKinds.Group;
 import dev.assay.nemesis.FaultKinds.Means;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,8 +22,8 @@ public final class DefaultFaults {
   private DefaultFaults() {}
 
   /**
-   * {@code mixed}; each loss of power or data wherever it is claimed and possible, except in side services; and
-   * {@code membership} if the main group supports it.
+   * {@code mixed}; each loss of power or data wherever it is claimed and possible, except in side
+   * services; and {@code membership} if the main group supports it.
    */
   public static List<String> words(int nodes, Means means) {
     List<String> kinds =
@@ -41,7 +41,8 @@ public final class DefaultFaults {
           .filter(kind -> kind.has(FaultKind.Trait.CLAIMED) && means.lack(kind, group).isEmpty())
           .forEach(kind -> losses.add(new QualifiedName(group.name(), kind.word()).toString()));
     }
-    return Stream.of(List.of("mixed"), means.naming(kinds), means.naming(members), means.naming(losses))
+    return Stream.of(
+            List.of("mixed"), means.naming(kinds), means.naming(members), means.naming(losses))
         .flatMap(List::stream)
         .toList();
   }

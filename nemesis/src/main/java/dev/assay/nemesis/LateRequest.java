@@ -22,8 +22,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * A client's write is held until the client has retried it or given up, and its key was overwritten.
- * All clients use one key, so that the late write shows if it takes effect.
+ * A client's write is held until the client has retried it or given up, and its key was
+ * overwritten. All clients use one key, so that the late write shows if it takes effect.
  */
 final class LateRequest extends Moves {
   private final int nodes;
@@ -37,9 +37,9 @@ final class LateRequest extends Moves {
     List<Role> all =
         IntStream.range(0, nodes).mapToObj(at -> at == 0 ? LEADER : Role.follower(at)).toList();
     // Reads that are under way must not be caught instead.
-    steps.await(keysPerLeader(0), A_LEADER, writes(1), IDLE_CLIENTS, percentOfElection(5), WRITE_BURST);
-    List<Integer> held =
-        steps.weaken(FaultKind.LATE_REQUEST, any(List.of(LEADER), all), Map.of());
+    steps.await(
+        keysPerLeader(0), A_LEADER, writes(1), IDLE_CLIENTS, percentOfElection(5), WRITE_BURST);
+    List<Integer> held = steps.weaken(FaultKind.LATE_REQUEST, any(List.of(LEADER), all), Map.of());
     steps.await(IDLE_CLIENTS, PATIENT, ANSWERS);
     if (random.nextInt(3) == 0) {
       // A crash would end the connection.

@@ -56,7 +56,8 @@ final class LostData implements ClusterView.Listener {
   /** Whether this kind loses data on the node, and is allowed only for a minority. */
   boolean isLimited(FaultKind kind, String node) {
     return limit(node)
-        .filter(it -> kind.has(FaultKind.Trait.CLAIMED) || (kind == FaultKind.POWER_LOSS && it.power()))
+        .filter(
+            it -> kind.has(FaultKind.Trait.CLAIMED) || (kind == FaultKind.POWER_LOSS && it.power()))
         .isPresent();
   }
 
@@ -76,7 +77,8 @@ final class LostData implements ClusterView.Listener {
     for (String node : nodes) {
       List<String> voters = voters(node);
       boolean limited =
-          isLimited(kind, node) || (loses(kind, node) && behind().stream().anyMatch(voters::contains));
+          isLimited(kind, node)
+              || (loses(kind, node) && behind().stream().anyMatch(voters::contains));
       long others = voters.stream().filter(it -> !it.equals(node) && lacking.contains(it)).count();
       if (!limited || !voters.contains(node) || 2 * (others + 1) < voters.size()) {
         allowed.add(node);

@@ -44,7 +44,9 @@ final class LostDisk extends Moves {
     Role victim = any(VOTER, VOTER, LEADER);
     List<Integer> down =
         steps.inject(
-            kind, List.of(victim), older ? Map.of(Parameters.AGE_MILLIS, any(100L, 500L)) : Map.of());
+            kind,
+            List.of(victim),
+            older ? Map.of(Parameters.AGE_MILLIS, any(100L, 500L)) : Map.of());
     steps.await(ONLY_READS);
     if (random.nextBoolean()) {
       // The node restarts once more while it catches up.

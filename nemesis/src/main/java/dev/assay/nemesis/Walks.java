@@ -14,7 +14,12 @@ import java.util.random.RandomGenerator;
 public record Walks(List<String> kinds, Server server, Odds odds) {
   /** The kinds of fault that walks use, and chains do not. */
   public static final List<String> OWN_KINDS =
-      FaultKind.words(List.of(FaultKind.RESET, FaultKind.HOLD_THREAD, FaultKind.DEAD_CONNECTION, FaultKind.LATE_REQUEST));
+      FaultKind.words(
+          List.of(
+              FaultKind.RESET,
+              FaultKind.HOLD_THREAD,
+              FaultKind.DEAD_CONNECTION,
+              FaultKind.LATE_REQUEST));
 
   /**
    * What earlier runs have shown of the server.

@@ -1,16 +1,16 @@
 package dev.assay.nemesis;
 
-import dev.assay.core.fault.LossLimit;
-import java.util.Optional;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.LossLimit;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 

@@ -188,7 +188,11 @@ public enum FaultKind {
       on(PROCESS).effect(STOPS).leastNodes(3).with(RESTARTS, CLAIMED, ALL_ONLY)),
   DISK_ROLLBACK(
       "Kill a node, replace its data with an older copy, and restart it later",
-      on(PROCESS).effect(STOPS).leastNodes(3).draws(Parameters::age).with(RESTARTS, CLAIMED, ALL_ONLY)),
+      on(PROCESS)
+          .effect(STOPS)
+          .leastNodes(3)
+          .draws(Parameters::age)
+          .with(RESTARTS, CLAIMED, ALL_ONLY)),
   LATE_REQUEST(
       "Hold one client's request to some nodes back, and deliver it after the client's retry",
       on(NETWORK).hits(CLIENT_LINKS).draws(Parameters::every).with(NAMED_ONLY));

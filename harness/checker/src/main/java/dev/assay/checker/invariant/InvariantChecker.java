@@ -27,7 +27,13 @@ import java.util.TreeSet;
 public final class InvariantChecker implements Checker {
   /** After these, a node may rightly start with older data, or with none. */
   private static final List<String> ERASING =
-      FaultKind.words(List.of(FaultKind.MEMBERSHIP, FaultKind.BIT_FLIP, FaultKind.TRUNCATE, FaultKind.DISK_WIPE, FaultKind.DISK_ROLLBACK));
+      FaultKind.words(
+          List.of(
+              FaultKind.MEMBERSHIP,
+              FaultKind.BIT_FLIP,
+              FaultKind.TRUNCATE,
+              FaultKind.DISK_WIPE,
+              FaultKind.DISK_ROLLBACK));
 
   /** Whether the entry belongs to a fault that deletes or damages a node's data. */
   public static boolean erases(Entry entry) {

@@ -32,9 +32,9 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code disk-wipe} and {@code disk-rollback}: kills a node, and empties its data folder or restores
- * an older copy of it. The copy is taken while the node is paused, like a snapshot of its volume.
- * As proof, the folder is read before and after the change. Healing restarts the node.
+ * {@code disk-wipe} and {@code disk-rollback}: kills a node, and empties its data folder or
+ * restores an older copy of it. The copy is taken while the node is paused, like a snapshot of its
+ * volume. As proof, the folder is read before and after the change. Healing restarts the node.
  */
 public final class DataFaults implements FaultFamily {
   public static final Set<ActionKind> KINDS =
@@ -123,7 +123,8 @@ public final class DataFaults implements FaultFamily {
       throws IOException, InterruptedException {
     FaultyNode node = processes.node(action.nodes().getFirst());
     if (!node.excuses().isEmpty()) {
-      return Evidence.inapplicableNow("another fault may make the disk of " + node.name() + " fail");
+      return Evidence.inapplicableNow(
+          "another fault may make the disk of " + node.name() + " fail");
     }
     Evidence killed = processes.kill(action);
     if (node.running().isPresent()) {
@@ -215,10 +216,16 @@ public final class DataFaults implements FaultFamily {
   private static String size(Path folder) throws IOException {
     List<Path> entries = entries(folder);
     long files =
-        entries.stream().filter(it -> !Files.isDirectory(folder.resolve(it), NOFOLLOW_LINKS)).count();
+        entries.stream()
+            .filter(it -> !Files.isDirectory(folder.resolve(it), NOFOLLOW_LINKS))
+            .count();
     return files == 0
         ? "no file"
         : String.format(
-            Locale.ROOT, "%,d bytes in %d %s", bytes(folder, entries), files, files == 1 ? "file" : "files");
+            Locale.ROOT,
+            "%,d bytes in %d %s",
+            bytes(folder, entries),
+            files,
+            files == 1 ? "file" : "files");
   }
 }

@@ -1,8 +1,8 @@
 package dev.assay.cluster.docker;
 
-import dev.assay.cluster.disk.DataFaults;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.clock.NodeClocks;
+import dev.assay.cluster.disk.DataFaults;
 import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.DeadConnections;
 import dev.assay.core.fault.ActionKind;

@@ -36,7 +36,10 @@ public final class DataFolder {
   public static void copy(Path from, List<Path> entries, Path to) throws IOException {
     for (Path entry : entries) {
       Files.copy(
-          from.resolve(entry), to.resolve(entry), NOFOLLOW_LINKS, StandardCopyOption.COPY_ATTRIBUTES);
+          from.resolve(entry),
+          to.resolve(entry),
+          NOFOLLOW_LINKS,
+          StandardCopyOption.COPY_ATTRIBUTES);
     }
   }
 

@@ -1,13 +1,12 @@
 package dev.assay.cluster.node;
 
-import dev.assay.cluster.disk.DataFaults;
-import dev.assay.core.fault.LossLimit;
 import dev.assay.checker.history.Events;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.assertion.AssertionFile;
 import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.clock.NodeClocks;
+import dev.assay.cluster.disk.DataFaults;
 import dev.assay.cluster.disk.NodeDisks;
 import dev.assay.cluster.fault.FaultDispatcher;
 import dev.assay.cluster.fault.FaultFamily;
@@ -23,6 +22,7 @@ import dev.assay.cluster.resource.ResourceFaults;
 import dev.assay.cluster.resource.ResourceLimiter;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.LossLimit;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.spi.MaintenanceAction;
@@ -109,7 +109,10 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     return Capabilities.of(Set.of(ActionKind.KILL, ActionKind.STOP, ActionKind.PAUSE), "")
         .and(Capabilities.of(Set.of(ActionKind.MEMBERSHIP, ActionKind.UPGRADE), ""))
         .and(Capabilities.of(DataFaults.KINDS, ""))
-        .and(Capabilities.of(Set.of(ActionKind.HOLD_THREAD, ActionKind.LATE_REQUEST), "it needs --cluster virtual"))
+        .and(
+            Capabilities.of(
+                Set.of(ActionKind.HOLD_THREAD, ActionKind.LATE_REQUEST),
+                "it needs --cluster virtual"))
         .and(Capabilities.of(NodeDisks.actions(), noDisks))
         .and(Capabilities.of(NodeClocks.actions(), NodeClocks.lack()))
         .and(Capabilities.of(ResourceFaults.KINDS, noCgroups));

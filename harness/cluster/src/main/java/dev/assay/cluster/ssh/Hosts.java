@@ -1,9 +1,9 @@
 package dev.assay.cluster.ssh;
 
-import dev.assay.cluster.disk.DataFaults;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.Parallel;
+import dev.assay.cluster.disk.DataFaults;
 import dev.assay.cluster.packet.LinkEnd;
 import dev.assay.cluster.packet.PacketRules;
 import dev.assay.core.fault.ActionKind;

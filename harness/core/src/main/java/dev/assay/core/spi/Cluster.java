@@ -1,10 +1,10 @@
 package dev.assay.core.spi;
 
-import dev.assay.core.fault.LossLimit;
 import dev.assay.checker.history.ExitReport;
 import dev.assay.checker.invariant.NodeState;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.LossLimit;
 import dev.assay.core.fault.Traffic;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.assay.core.system;
 
-import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.LossLimit;
 import dev.assay.core.spi.MaintenanceAction;

@@ -1,12 +1,11 @@
 package dev.assay.plugin.description;
 
-import dev.assay.core.fault.ActionKind;
-import java.util.TreeSet;
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultNames;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.txn.Consistency;
+import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.NodeGroups;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Bounds;
@@ -23,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 

@@ -80,16 +80,20 @@ final class LateRequests implements FaultFamily {
     }
     HeldRequest request = ended.request;
     String when =
-        "after %s, when the client %s".formatted(
-            EvidenceText.millis(MonotonicClock.nanos() - ended.sinceNanos),
-            request.isOpenAtSender() ? "still had its connection open" : "had closed its connection");
+        "after %s, when the client %s"
+            .formatted(
+                EvidenceText.millis(MonotonicClock.nanos() - ended.sinceNanos),
+                request.isOpenAtSender()
+                    ? "still had its connection open"
+                    : "had closed its connection");
     request.release();
     var _ = Deadline.in(READ_LIMIT).poll(() -> request.wasRead() || !request.isOpenAtReceiver());
     if (!request.hasArrived()) {
       return new Evidence(
           true,
           "the request was released %s, but did not reach %s%s"
-              .formatted(when, request.host(), request.isOpenAtReceiver() ? "" : ", which had closed it"),
+              .formatted(
+                  when, request.host(), request.isOpenAtReceiver() ? "" : ", which had closed it"),
           Map.of(FaultFields.IN_VAIN, true));
     }
     String fate = request.wasRead() ? "has read the request" : "has the request in its socket";

@@ -58,7 +58,9 @@ public final class HeldRequest {
     return Objects.requireNonNull(sender).peer();
   }
 
-  /** The name of the receiving host. This and the methods below need a connection that is caught. */
+  /**
+   * The name of the receiving host. This and the methods below need a connection that is caught.
+   */
   public String host() {
     return receiver().host.name;
   }

@@ -1,6 +1,5 @@
 package dev.assay.lab.explore.crash;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.cluster.disk.DiskImage;
 import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.cluster.disk.DiskPlayback;

@@ -4,6 +4,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.core.plan.PlanCodec;
+import dev.assay.core.run.Seed;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.lab.explore.trial.Generator;
 import dev.assay.lab.explore.trial.Job;
@@ -44,7 +45,12 @@ public final class MixedTrials implements Generator {
 
   /** These need steps around them, which other generators provide. */
   private static final List<FaultKind> UNMIXED =
-      List.of(FaultKind.CORE, FaultKind.MEMBERSHIP, FaultKind.BIT_FLIP, FaultKind.TRUNCATE, FaultKind.LATE_REQUEST);
+      List.of(
+          FaultKind.CORE,
+          FaultKind.MEMBERSHIP,
+          FaultKind.BIT_FLIP,
+          FaultKind.TRUNCATE,
+          FaultKind.LATE_REQUEST);
 
   /** The length of a fault that need not outlast an election, and the least of one that must. */
   private static final long BRIEF_MILLIS = 1_500;
@@ -141,7 +147,6 @@ public final class MixedTrials implements Generator {
     }
     return trial;
   }
-
 
   /** Skips kinds that the trial has. On a tie, prefers a kind that always hits the leader. */
   private Optional<FaultKind> leastUsed(

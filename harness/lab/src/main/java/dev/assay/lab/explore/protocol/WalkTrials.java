@@ -33,7 +33,9 @@ public final class WalkTrials extends StretchTrials {
       return skip;
     }
     if (index % 10 == 2) {
-      return walks.lateRequest(number, draw.random()).orElseGet(() -> walks.random(number, draw.random()));
+      return walks
+          .lateRequest(number, draw.random())
+          .orElseGet(() -> walks.random(number, draw.random()));
     }
     return switch ((int) (index % 5)) {
       case 1 -> walks.dense(number, draw.random());

@@ -62,7 +62,8 @@ public enum Crash {
         && target.triesCrashes()
         && switch (this) {
           case KILL, POWER_LOSS -> true;
-          case BLACKOUT -> point.event().isEmpty() && target.place().nodes() > 1 && target.canBlackOut();
+          case BLACKOUT ->
+              point.event().isEmpty() && target.place().nodes() > 1 && target.canBlackOut();
           case ERROR -> point.atDiskCall();
           case LASTING_ERROR ->
               point.atDiskCall()

@@ -1,11 +1,11 @@
 package dev.assay.lab.explore.trial;
 
-import dev.assay.checker.fault.FaultKind;
-import dev.assay.core.system.Claims;
 import static dev.assay.core.spi.Workload.Ability.CRASH_STATES;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.Workload;
+import dev.assay.core.system.Claims;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.Sharding;
 import dev.assay.engine.backend.Backends;
@@ -24,7 +24,9 @@ public record StateSupport(String obstacle, boolean bareMajority, boolean blacko
     this(obstacle, bareMajority, true);
   }
 
-  /** Whether a node may still lack data after this fault, so that a bare majority need not serve. */
+  /**
+   * Whether a node may still lack data after this fault, so that a bare majority need not serve.
+   */
   public boolean isSpoiledBy(FaultKind kind) {
     return kind.has(FaultKind.Trait.CLAIMED) || (kind == FaultKind.POWER_LOSS && !blackouts);
   }
@@ -43,6 +45,9 @@ public record StateSupport(String obstacle, boolean bareMajority, boolean blacko
     } else if (workloads.stream().noneMatch(CRASH_STATES::suits)) {
       obstacle = "no workload of the search supports them";
     }
-    return new StateSupport(obstacle, system.claims().failoverMillis() != 0, system.claims().powerLoss() != Claims.PowerLoss.MINORITY);
+    return new StateSupport(
+        obstacle,
+        system.claims().failoverMillis() != 0,
+        system.claims().powerLoss() != Claims.PowerLoss.MINORITY);
   }
 }
