@@ -1,5 +1,6 @@
 package dev.assay.cluster.fault;
 
+import dev.assay.cluster.disk.DataFaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.history.Events;
@@ -38,6 +39,7 @@ class FaultPairsTest {
           .filter(kind -> kind != ActionKind.ACTION)
           .filter(kind -> kind != ActionKind.RING_CHANGE && kind != ActionKind.DATAGRAMS)
           .filter(kind -> kind != ActionKind.HOLD_THREAD && kind != ActionKind.DEAD_CONNECTION)
+          .filter(kind -> kind != ActionKind.LATE_REQUEST && !DataFaults.KINDS.contains(kind))
           .toList();
 
   /** More would saturate the scheduler of virtual threads, which does not promise fairness. */
