@@ -1,7 +1,5 @@
 package dev.assay.workloads;
 
-import dev.assay.core.spi.Workload;
-import java.util.function.IntSupplier;
 import dev.assay.checker.Checker;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.judge.WorkloadCheckers;
@@ -13,6 +11,7 @@ import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
+import dev.assay.core.spi.Workload;
 import dev.assay.core.system.Clients;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -103,10 +103,12 @@ public abstract class BuiltInWorkload
     /** Sends and polls, which a tree does not have. */
     LOG,
     /** Keys with revisions, and watch streams, which a tree does not have. */
-    REVISIONS;
+    REVISIONS,
+    /** A generator of ids, which may be any values. */
+    IDS;
 
     boolean isDeclared() {
-      return this == LOG || this == REVISIONS;
+      return this == LOG || this == REVISIONS || this == IDS;
     }
   }
 
@@ -175,7 +177,9 @@ public abstract class BuiltInWorkload
     return chosen.contains(EMPTYING) ? new Emptying(usual, removes, 0) : usual;
   }
 
-  /** Writes to the latest keys in turn, or else to {@code spare}; {@code write} gets a new value. */
+  /**
+   * Writes to the latest keys in turn, or else to {@code spare}; {@code write} gets a new value.
+   */
   static Writes toLatestKeys(String spare, BiFunction<String, Long, Operation> write) {
     return (seed, keys, first) ->
         Generators.numbered(

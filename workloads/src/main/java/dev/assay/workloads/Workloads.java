@@ -71,9 +71,12 @@ public final class Workloads {
     return where(each -> each.calls == Calls.TRANSACTIONS);
   }
 
-  /** The workloads that need a client with logs. */
-  public static List<BuiltInWorkload> ofLogs() {
-    return builtIn().stream().filter(each -> each.calls == Calls.LOG).toList();
+  /** The workloads that a suite adds to the {@link #names} if a system supports them. */
+  public static List<String> additional() {
+    return Stream.concat(
+            where(each -> each.calls == Calls.LOG || each.calls == Calls.IDS).stream(),
+            special().stream())
+        .toList();
   }
 
   /** The workloads that only a client which declares their operations can run. */
@@ -108,6 +111,9 @@ public final class Workloads {
     Arguments.refuse(
         named(name).calls == Calls.REVISIONS,
         "the workload " + name + " needs revisions that the reference server lacks");
+    Arguments.refuse(
+        named(name).calls == Calls.IDS,
+        "the workload " + name + " needs a generator of ids that the reference server lacks");
     Arguments.refuse(
         named(name) instanceof EtcdLockWorkload,
         "the workload " + name + " needs a lock service that the reference server lacks");

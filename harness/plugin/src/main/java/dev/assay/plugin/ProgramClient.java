@@ -29,6 +29,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -375,6 +376,18 @@ public final class ProgramClient implements OwnClient, OperationClient {
               .formatted(f, Completion.shown(lastLine)));
     }
     return completion.value();
+  }
+
+  /** Keeps every digit of a fraction, since rounding could make two values equal. */
+  @Nullable Object callForExactValue(String f, String key)
+      throws IOException, InterruptedException {
+    var _ = callForAnyValue(f, key, null);
+    Map<?, ?> line =
+        MAPPER
+            .readerFor(Map.class)
+            .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+            .readValue(lastLine);
+    return line.get("value");
   }
 
   private IOException distrusted(String mistake) {

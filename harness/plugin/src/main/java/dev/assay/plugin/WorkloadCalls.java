@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a workload's operations into client calls, for one process, one at a time. */
@@ -49,6 +50,7 @@ interface WorkloadCalls {
       case BANK -> new BankCalls(scope, process);
       case LOG -> new LogCalls(scope);
       case REVISIONS -> new RevisionCalls(scope);
+      case IDS -> new Ids(scope);
       case NONE -> throw new IllegalArgumentException(workload + " needs a tree of znodes");
     };
   }
@@ -88,6 +90,34 @@ interface WorkloadCalls {
           client instanceof ProgramClient program
               ? program.callForAnyValue(operation.f(), key, operation.value())
               : client.call(operation.f(), key, operation.value()));
+    }
+  }
+
+  /** A generator of ids. A probe has another key, because no checker sees a probe's id. */
+  record Ids(String scope) implements WorkloadCalls {
+    private static final String GENERATE = "generate";
+
+    /** The text of a Java array, which differs even for equal contents. */
+    private static final Pattern ARRAY = Pattern.compile("\\[+([A-Z]|L[\\w.$]+;)@\\p{XDigit}+");
+
+    @Override
+    public void probe(OperationClient client) throws Exception {
+      var _ = id(client, scope + "-" + SET_UP);
+    }
+
+    @Override
+    public Object execute(OperationClient client, Operation operation) throws Exception {
+      Object id = id(client, scope + "-ids");
+      if (id == null || ARRAY.matcher(id.toString()).matches()) {
+        throw Answers.wrong("an id, such as a number or a string", id);
+      }
+      return HistoryValues.plain(id);
+    }
+
+    private static @Nullable Object id(OperationClient client, String key) throws Exception {
+      return client instanceof ProgramClient program
+          ? program.callForExactValue(GENERATE, key)
+          : client.call(GENERATE, key, null);
     }
   }
 

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.spi.Operation;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +75,43 @@ class ProgramClientTest {
               Map.of(
                   "id", 1L, "f", "read", "key", "run-k", "value", value, "timeoutMillis", MILLIS));
     }
+  }
+
+  private static @Nullable Object generated(OperationClient client) throws Exception {
+    return WorkloadCalls.of("unique-ids", "run", 0)
+        .execute(client, new Operation("generate", null, null));
+  }
+
+  @Test
+  void idsThatDifferStayDifferentAndEqualOnesStayEqual() throws Exception {
+    List<String> ids =
+        List.of(
+            "1",
+            "\"1\"",
+            "18446744073709551616",
+            "18446744073709551617",
+            "1700000000.000000001",
+            "1700000000.000000002",
+            "[1,2]",
+            "{\"node\":1,\"time\":2}");
+    List<@Nullable Object> recorded = new ArrayList<>();
+    for (String id : ids) {
+      try (ProgramClient client = saying("{\"id\":$id,\"type\":\"ok\",\"value\":" + id + "}")) {
+        recorded.add(generated(client));
+        assertThat(generated(client)).isEqualTo(recorded.getLast());
+      }
+    }
+    assertThat(recorded).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void neitherAMissingValueNorAJavaArrayIsAnId() throws Exception {
+    try (ProgramClient client = saying("{\"id\":$id,\"type\":\"ok\"}")) {
+      assertThatThrownBy(() -> generated(client)).hasMessageContaining("an id, such as");
+    }
+    assertThatThrownBy(() -> generated((_, _, _) -> new byte[1]))
+        .hasMessageContaining("an id, such as");
+    assertThat(generated((_, _, _) -> new UUID(0, 1))).isEqualTo(new UUID(0, 1).toString());
   }
 
   @Test

@@ -108,8 +108,9 @@ public final class CheckRegistry {
         .inRuns(_ -> new TotalQueueChecker(true));
     model("pn-counter", _ -> new PnCounterChecker()).operations("add read");
     model(
-        "unique-ids",
-        _ -> new UnrelatedOperations(new UniqueIdsChecker(), Set.of("generate"), false));
+            "unique-ids",
+            _ -> new UnrelatedOperations(new UniqueIdsChecker(), Set.of("generate"), false))
+        .alsoWorkload();
     model("kv", _ -> NonVacuous.needing("get", linearizable(new KeyValueModel())));
     model("kafka", _ -> new KafkaChecker()).alsoWorkload();
     model("znodes", _ -> linearizable(new ZnodeModel()))

@@ -9,7 +9,6 @@ import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StartDate;
 import dev.assay.core.run.TimeRange;
-import dev.assay.core.spi.Workload;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
@@ -162,11 +161,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     List<String> named = Descriptions.workloads(workloads, first.own());
     List<String> usual = new ArrayList<>(Workloads.names());
     usual.addAll(transactions ? Workloads.transactional() : List.of());
-    Workloads.ofLogs().stream()
-        .map(Workload::name)
-        .filter(log -> tested.stream().anyMatch(system -> !system.unserved().containsKey(log)))
-        .forEach(usual::add);
-    Workloads.special().stream()
+    Workloads.additional().stream()
         .filter(name -> tested.stream().anyMatch(system -> !system.unserved().containsKey(name)))
         .forEach(usual::add);
     List<String> chosen = named.isEmpty() ? catalog.withOwn(usual) : named;

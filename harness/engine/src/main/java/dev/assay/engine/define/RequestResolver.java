@@ -85,8 +85,13 @@ final class RequestResolver {
             : base.faults();
     List<String> workloads = Descriptions.workloads(request.workloads, request.own);
     List<Resolved> all = new ArrayList<>();
-    for (String workload : or(workloads, List.of(base.workload()))) {
+    for (String workload : workloads) {
       all.add(new Resolved(drawn(base, placed(base), workload, words), null));
+    }
+    if (workloads.isEmpty()) {
+      Placed placed = placed(base);
+      String workload = placed.setup().defaultWorkload(base.workload());
+      all.add(new Resolved(drawn(base, placed, workload, words), null));
     }
     return all;
   }

@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,7 +141,8 @@ public record TestSetup(
         .map(workloads::named)
         .flatMap(it -> it instanceof BuiltInWorkload ours ? ours.extras().stream() : Stream.empty())
         .distinct()
-        .filter(it -> !it.equals(BuiltInWorkload.DELETES) || deletes(spec, system.clients().operations()))
+        .filter(it ->
+            !it.equals(BuiltInWorkload.DELETES) || deletes(spec, system.clients().operations()))
         .toList();
   }
 
@@ -168,10 +169,25 @@ public record TestSetup(
     served.removeAll(unserved.keySet());
     UsageException.refuse(
         why != null,
-        "the system %s does not support the workload %s: %s; supported workloads: %s"
-            .formatted(system.name(), spec.workload(), why, String.join(", ", served)));
+        "the system %s does not support the workload %s: %s; %s"
+            .formatted(
+                system.name(),
+                spec.workload(),
+                why,
+                served.isEmpty()
+                    ? "it supports no other either, so see docs/operations.md for what each needs"
+                    : "supported workloads: " + String.join(", ", served)));
     String missing = hosting.missing(system, spec.settings());
     EnvironmentException.refuse(!missing.isEmpty(), missing);
+  }
+
+  /** The usual workload, unless the client has no registers and supports only one other. */
+  String defaultWorkload(String usual) {
+    List<String> served = new ArrayList<>(workloads.withOwn(Workloads.strict()));
+    served.removeAll(unserved().keySet());
+    return served.size() == 1 && !system.clients().operations().contains("read")
+        ? served.getFirst()
+        : usual;
   }
 
   /** The workloads that cannot be run on the system, each with the reason. */

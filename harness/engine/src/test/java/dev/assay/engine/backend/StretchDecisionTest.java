@@ -157,9 +157,10 @@ class StretchDecisionTest {
         .containsExactlyElementsOf(
             words(
                 "append counter list-append register register-local revisions rw-register set"
-                    + " set-full"));
+                    + " set-full unique-ids"));
     assertThat(having(Ability.CRASH_STATES))
-        .containsExactly("register", "register-local", "replicas", "revisions", "set");
+        .containsExactly(
+            "register", "register-local", "replicas", "revisions", "set", "unique-ids");
     assertThat(Workloads.builtIn().stream().filter(each -> each.keyRead().isPresent()))
         .extracting(Workload::name)
         .containsExactlyInAnyOrder("append", "counter", "register", "register-local", "revisions");

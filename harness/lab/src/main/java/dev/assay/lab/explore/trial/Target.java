@@ -81,7 +81,9 @@ public record Target(
     List<String> unselected =
         supported.stream().filter(it -> asked.isEmpty() && !workloads.contains(it)).toList();
     UsageException.refuse(
-        workloads.isEmpty(), "the system has no default workload: pass --workload");
+        workloads.isEmpty(),
+        "the system has no default workload: pass --workload, or see docs/operations.md for what"
+            + " the client must declare");
     for (String workload : workloads) {
       setup.requireReady(place.withWorkload(workload));
     }

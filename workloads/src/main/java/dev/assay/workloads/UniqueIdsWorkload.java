@@ -1,0 +1,41 @@
+package dev.assay.workloads;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.generator.Generators;
+import dev.assay.core.run.Seed;
+import dev.assay.core.spi.Generator;
+import dev.assay.core.spi.Operation;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Asks one generator for ids. Its state cannot be read, so the final phase asks every node for more
+ * ids: a node that has forgotten the earlier ones then repeats one.
+ */
+public final class UniqueIdsWorkload extends BuiltInWorkload {
+  private static final Operation GENERATE = new Operation("generate", null, null);
+
+  /** Well above the number of ids that probes have taken, whose repetition no checker can see. */
+  private static final int FINAL_IDS = 32;
+
+  public UniqueIdsWorkload() {
+    super("unique-ids", GENERATE.f());
+    description = "Generate ids, of which no two may be equal";
+    calls = Calls.IDS;
+    needs = List.of(GENERATE.f());
+    abilities = Set.of(Ability.STRETCHES, Ability.CRASH_STATES);
+    suiteFaults = List.of(FaultKind.KILL_ALL, FaultKind.KILL_LEADER, FaultKind.CLOCK_JUMP);
+  }
+
+  @Override
+  public Generator main(Seed seed, int concurrency) {
+    return Generators.repeat(seed, _ -> GENERATE);
+  }
+
+  @Override
+  public Generator finalReads(List<String> keys) {
+    return Generators.eachNode(
+        Generators.concat(Collections.nCopies(FINAL_IDS, Generators.untilOk(GENERATE))));
+  }
+}
