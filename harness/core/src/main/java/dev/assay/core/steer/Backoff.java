@@ -21,6 +21,7 @@ final class Backoff {
   private boolean enabled;
   private long fromNanos;
   private long untilNanos;
+  private long restEndNanos = Long.MIN_VALUE;
 
   /** Without this call, the clients keep their rate. */
   void enable() {
@@ -37,7 +38,18 @@ final class Backoff {
     untilNanos = nowNanos + limitNanos - FULL_LOAD_NANOS;
   }
 
+  /** No client sends anything until this time, or until the wait ends. */
+  void rest(long endNanos) {
+    restEndNanos = endNanos;
+  }
+
+  /** How much longer the clients rest. */
+  long restNanos(long nowNanos) {
+    return restEndNanos > nowNanos ? restEndNanos - nowNanos : 0;
+  }
+
   void end() {
+    restEndNanos = Long.MIN_VALUE;
     untilNanos = fromNanos;
   }
 
@@ -56,6 +68,9 @@ final class Backoff {
 
   /** Whether this slot's client must not send yet. */
   boolean holds(int slot, long nowNanos) {
+    if (slot != QUERIES && nowNanos < restEndNanos) {
+      return true;
+    }
     return enabled
         && nowNanos >= fromNanos
         && nowNanos < untilNanos

@@ -305,7 +305,7 @@ public final class CueWaits {
 
   public static BooleanSupplier quiet(Steering run, int seconds) {
     run.clients.mix(Mix.IDLE);
-    run.restEndNanos = run.driver.now() + seconds * SECOND;
+    run.clients.backoff.rest(run.driver.now() + seconds * SECOND);
     return run.within(seconds * SECOND, () -> false);
   }
 

@@ -43,9 +43,6 @@ public final class Steering {
   /** Whether the event that the next fault aims at did not come. */
   boolean skipsNext;
 
-  /** Until this time, the present wait only lets time pass, and needs few looks. */
-  long restEndNanos;
-
   /**
    * Until this time, a new member may lack its vote; and whether a majority has stalled before it.
    */
@@ -179,7 +176,7 @@ public final class Steering {
       clients.noteOpening(stage.opening, driver.now());
       clients.blocked(driver.now(), changedNanos, patienceNanos()).forEach(stage.giveUp);
       advance();
-      driver.after(Math.clamp(restEndNanos - driver.now(), lookNanos, RESTING_LOOK_NANOS), this::tick);
+      driver.after(Math.clamp(clients.backoff.restNanos(driver.now()), lookNanos, RESTING_LOOK_NANOS), this::tick);
     }
   }
 
@@ -210,7 +207,6 @@ public final class Steering {
     BooleanSupplier[] current = {() -> true};
     return () -> {
       while (current[0].getAsBoolean()) {
-        restEndNanos = driver.now();
         clients.tail(0);
         clients.backoff.end();
         clients.quota(0, driver.now());
