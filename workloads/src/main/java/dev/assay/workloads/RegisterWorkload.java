@@ -1,11 +1,11 @@
 package dev.assay.workloads;
 
-import dev.assay.core.run.Padding;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Nil;
 import dev.assay.core.generator.Dice;
+import dev.assay.core.run.Padding;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Coordination.Refusal;

@@ -1,18 +1,17 @@
 package dev.assay.workloads;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.assay.checker.Limits;
 import dev.assay.checker.exercise.ExercisedChecker;
 import dev.assay.checker.history.Actor;
-import dev.assay.checker.verdict.Guarantee;
-import java.util.ArrayList;
-import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.judge.Judgement;
+import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +19,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("simulation")

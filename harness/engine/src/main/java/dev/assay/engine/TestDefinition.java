@@ -135,8 +135,9 @@ public record TestDefinition(
   }
 
   /**
-   * Applies the run's variety: omits features of the workload, adds its extras and the drawn settings as far as
-   * these clients and nodes have them, and limits the size of values to what the clients can handle.
+   * Applies the run's variety: omits features of the workload, adds its extras and the drawn
+   * settings as far as these clients and nodes have them, and limits the size of values to what the
+   * clients can handle.
    */
   public TestDefinition varied() {
     Map<String, String> settings = new TreeMap<>(spec.variety().tuning());

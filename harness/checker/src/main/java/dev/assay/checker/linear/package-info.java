@@ -57,8 +57,8 @@
  * enqueued, is dequeued twice or is overtaken, and for a dequeue that wrongly finds the queue
  * empty. {@code UniqueCounter} derives from each read how many equal adds precede it. {@code
  * UniqueWrites} computes a time interval for each value of a register that is written once, and
- * looks for intervals that conflict; it also guesses which delete each read of nil has seen. {@code Hinted} comes after {@code UniqueSet} and before the
- * others.
+ * looks for intervals that conflict; it also guesses which delete each read of nil has seen. {@code
+ * Hinted} comes after {@code UniqueSet} and before the others.
  *
  * <p><b>Rounds.</b> Keys are searched in rounds, each with eight times the previous round's limit
  * on states, so that a hard key does not delay the others.

@@ -1,10 +1,10 @@
 package dev.assay.core.run;
 
-import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import static dev.assay.core.run.Arguments.require;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +37,8 @@ public record Variety(
     int keys,
     List<String> without,
     Map<String, String> tuning,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) int valueBytes,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        int valueBytes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> extras) {
   public static final Variety USUAL =
       new Variety(new Micros(100, 300), new Micros(200, 1_000), 16, 0);
@@ -188,7 +189,8 @@ public record Variety(
 
   /** Only the values that real time can honour. */
   public Variety onRealTime() {
-    return new Variety(USUAL.latency, USUAL.sync, USUAL.preemption, keys, without, tuning, valueBytes, extras);
+    return new Variety(
+        USUAL.latency, USUAL.sync, USUAL.preemption, keys, without, tuning, valueBytes, extras);
   }
 
   /** Only the values that the cluster of this name can honour. */

@@ -1,7 +1,5 @@
 package dev.assay.lab.explore;
 
-import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cluster.disk.DiskPlayback.Call;
@@ -21,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.function.BiFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** How a search gets to rare disk calls, larger clusters and claimed partial partitions. */
@@ -104,7 +104,17 @@ final class ScopeTest {
             usual.states(),
             usual.catalog(),
             new Scope(
-                false, 4_000, false, true, Map.of(), Scope.Sharing.NONE, Map::of, new NonVoters(), _ -> 0, List.of(), List.of()));
+                false,
+                4_000,
+                false,
+                true,
+                Map.of(),
+                Scope.Sharing.NONE,
+                Map::of,
+                new NonVoters(),
+                _ -> 0,
+                List.of(),
+                List.of()));
     assertThat(
             search(claiming, 60, (_, valid) -> valid).stream()
                 .filter(job -> job.purpose() == Purpose.MIX)
@@ -120,9 +130,27 @@ final class ScopeTest {
   void mostTrialsDeleteKeysIfTheClientCanAndSomeDoNot() {
     Target usual = Searches.target(3, true);
     Scope scope =
-        new Scope(false, 0, false, true, Map.of(), Scope.Sharing.NONE, Map::of, new NonVoters(), _ -> 0, List.of(), List.of("deletes"));
+        new Scope(
+            false,
+            0,
+            false,
+            true,
+            Map.of(),
+            Scope.Sharing.NONE,
+            Map::of,
+            new NonVoters(),
+            _ -> 0,
+            List.of(),
+            List.of("deletes"));
     Target able =
-        new Target(usual.place(), usual.workloads(), usual.kinds(), true, usual.states(), usual.catalog(), scope);
+        new Target(
+            usual.place(),
+            usual.workloads(),
+            usual.kinds(),
+            true,
+            usual.states(),
+            usual.catalog(),
+            scope);
     assertThat(deleting(able, "register")).isBetween(50L, 85L);
     assertThat(deleting(able, "set")).isZero();
     assertThat(deleting(usual, "register")).isZero();

@@ -30,10 +30,26 @@ class SnapshotLoadTest {
     Target usual = Searches.virtual();
     var scope =
         new Scope(
-            false, 0, false, true, Map.of(), Scope.Sharing.NONE, Map::of, new NonVoters(), _ -> largestValue, List.of(), List.of());
+            false,
+            0,
+            false,
+            true,
+            Map.of(),
+            Scope.Sharing.NONE,
+            Map::of,
+            new NonVoters(),
+            _ -> largestValue,
+            List.of(),
+            List.of());
     var target =
         new Target(
-            usual.place(), usual.workloads(), usual.kinds(), true, usual.states(), usual.catalog(), scope);
+            usual.place(),
+            usual.workloads(),
+            usual.kinds(),
+            true,
+            usual.states(),
+            usual.catalog(),
+            scope);
     return new SnapshotTrials(target, new Shard(1, 1), new UnprovenFaults());
   }
 
@@ -56,9 +72,7 @@ class SnapshotLoadTest {
   void theLoadGrowsWithinItsBoundsAndThenTheGeneratorEnds() {
     assertThat(search(generator(1 << 20), 20, _ -> false))
         .containsExactly(
-            new Load(131_072, 200, 0),
-            new Load(131_072, 200, 150),
-            new Load(131_072, 3_000, 150));
+            new Load(131_072, 200, 0), new Load(131_072, 200, 150), new Load(131_072, 3_000, 150));
   }
 
   @Test

@@ -88,7 +88,8 @@ final class WaiversTest {
     Waivers stale = parsed("register | * | linearizable | stale-read | 2027-03-31 | known");
     Waivers revived = parsed("register | * | linearizable | revived-key | 2027-03-31 | known");
     assertThat(status(stale, "register", "linearizable", "revived-key")).isEqualTo(Status.WAIVED);
-    assertThat(status(stale, "register", "linearizable", "missing-at-end")).isEqualTo(Status.INVALID);
+    assertThat(status(stale, "register", "linearizable", "missing-at-end"))
+        .isEqualTo(Status.INVALID);
     assertThat(status(revived, "register", "linearizable", "stale-read")).isEqualTo(Status.INVALID);
   }
 

@@ -1,10 +1,10 @@
 package dev.assay.lab.explore.trial;
 
-import java.util.function.ToIntFunction;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
 /**
  * What a search may try beyond the usual.
@@ -43,10 +43,22 @@ public record Scope(
 
   /** For a system that claims and names nothing. */
   public static Scope usual() {
-    return new Scope(false, 0, false, true, Map.of(), Sharing.NONE, Map::of, new NonVoters(), _ -> 0, List.of(), List.of());
+    return new Scope(
+        false,
+        0,
+        false,
+        true,
+        Map.of(),
+        Sharing.NONE,
+        Map::of,
+        new NonVoters(),
+        _ -> 0,
+        List.of(),
+        List.of());
   }
 
-  public static Scope of(SystemDefinition system, Map<String, String> unavailable, List<String> unselected) {
+  public static Scope of(
+      SystemDefinition system, Map<String, String> unavailable, List<String> unselected) {
     boolean partial = system.server().ability(Abilities.PartialPartitions.class).isPresent();
     NonVoters nonVoters = new NonVoters();
     nonVoters.add(system.server().nonVoters());
@@ -59,26 +71,69 @@ public record Scope(
         Sharing.NONE,
         system.server().ability(Abilities.Tunable.class).orElse(Map::of),
         nonVoters,
-        system.clients()::largestValue, unselected,
+        system.clients()::largestValue,
+        unselected,
         List.of());
   }
 
   Scope withExtras(List<String> all) {
-    return new Scope(syncsFolders, partialMillis, moreNodes, chains, unavailable, sharing, tunable, nonVoters, largestValue, unselected, all);
+    return new Scope(
+        syncsFolders,
+        partialMillis,
+        moreNodes,
+        chains,
+        unavailable,
+        sharing,
+        tunable,
+        nonVoters,
+        largestValue,
+        unselected,
+        all);
   }
 
   Scope withMoreNodes(boolean more) {
     return new Scope(
-        syncsFolders, partialMillis, more, chains, unavailable, sharing, tunable, nonVoters, largestValue, unselected, extras);
+        syncsFolders,
+        partialMillis,
+        more,
+        chains,
+        unavailable,
+        sharing,
+        tunable,
+        nonVoters,
+        largestValue,
+        unselected,
+        extras);
   }
 
   public Scope withoutChains() {
     return new Scope(
-        syncsFolders, partialMillis, moreNodes, false, unavailable, sharing, tunable, nonVoters, largestValue, unselected, extras);
+        syncsFolders,
+        partialMillis,
+        moreNodes,
+        false,
+        unavailable,
+        sharing,
+        tunable,
+        nonVoters,
+        largestValue,
+        unselected,
+        extras);
   }
 
   /** The hostings of a search share what it learns about {@code others}, the non-voters. */
   Scope with(Sharing how, Map<String, String> lacking, NonVoters others) {
-    return new Scope(syncsFolders, partialMillis, moreNodes, chains, lacking, how, tunable, others, largestValue, unselected, extras);
+    return new Scope(
+        syncsFolders,
+        partialMillis,
+        moreNodes,
+        chains,
+        lacking,
+        how,
+        tunable,
+        others,
+        largestValue,
+        unselected,
+        extras);
   }
 }
