@@ -41,7 +41,12 @@ final class SnapshotMoves extends Moves {
   private final Walks.Absence absence;
 
   /** Only an {@code exact} stretch waits for events, which needs virtual time. */
-  SnapshotMoves(StretchBuilder steps, Walks.Server server, Walks.Absence absence, boolean exact, RandomGenerator random) {
+  SnapshotMoves(
+      StretchBuilder steps,
+      Walks.Server server,
+      Walks.Absence absence,
+      boolean exact,
+      RandomGenerator random) {
     super(steps, random);
     this.server = server;
     this.absence = absence;

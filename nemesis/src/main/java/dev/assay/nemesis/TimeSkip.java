@@ -34,13 +34,16 @@ final class TimeSkip extends Moves {
     steps.await(keysPerLeader(any(0, 2)), A_LEADER, writes(any(1, 2, 4)), IDLE_CLIENTS);
     steps.await(percentOfElection(20));
     List<Role> all =
-        IntStream.range(0, voters).mapToObj(at -> at == 0 ? Role.LEADER : Role.follower(at)).toList();
+        IntStream.range(0, voters)
+            .mapToObj(at -> at == 0 ? Role.LEADER : Role.follower(at))
+            .toList();
     List<Integer> paused = steps.remove(Way.PAUSE, all);
     steps.await(Cue.quiet(any(90, 400, 1_000)));
     steps.heal(paused);
     steps.await(percentOfElection(any(20, 200)), A_LEADER);
     List<Integer> out =
-        steps.takeOut(any(Way.CUT, Way.CUT, Way.KILL), List.of(any(Role.LEADER, Role.LEADER, Role.F1)));
+        steps.takeOut(
+            any(Way.CUT, Way.CUT, Way.KILL), List.of(any(Role.LEADER, Role.LEADER, Role.F1)));
     steps.await(A_LEADER, writes(2), ALL_READ, percentOfElection(20));
     steps.heal(out);
   }

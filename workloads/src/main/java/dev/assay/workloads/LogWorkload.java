@@ -53,7 +53,9 @@ public abstract class LogWorkload extends BuiltInWorkload {
     reads = List.of(ASSIGN, POLL);
     afterCrash =
         toLatestKeys(
-            "", (_, value) -> new Operation(sending, null, List.of(List.of(SEND, value % LOGS, value))));
+            "",
+            (_, value) ->
+                new Operation(sending, null, List.of(List.of(SEND, value % LOGS, value))));
   }
 
   /** The workload {@code kafka}. */

@@ -75,10 +75,12 @@ public class QueueWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return emptying(it -> it.f().equals(DEQUEUE), KEYS.generator(
-        seed,
-        concurrency / CLIENTS_PER_QUEUE,
-        (own, number) -> new QueueGenerator(new Dice(own), number * KEYS.operations(), 0)));
+    return emptying(
+        it -> it.f().equals(DEQUEUE),
+        KEYS.generator(
+            seed,
+            concurrency / CLIENTS_PER_QUEUE,
+            (own, number) -> new QueueGenerator(new Dice(own), number * KEYS.operations(), 0)));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.assay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import dev.assay.cluster.linux.Program;
 import dev.assay.engine.backend.Backends;
 import java.io.IOException;
@@ -51,7 +52,9 @@ final class LargeValuesIT {
   @Test
   void aCorrectServerIsValidAndItsHistoryHasNoPadding() throws Exception {
     var _ = run(0, UnaryOperator.identity());
-    assertThat(history()).doesNotContainPattern("\\d_\\d+_[a-z]").containsPattern("\"time\":6\\d{11},");
+    assertThat(history())
+        .doesNotContainPattern("\\d_\\d+_[a-z]")
+        .containsPattern("\"time\":6\\d{11},");
   }
 
   @Test

@@ -1,13 +1,13 @@
 package dev.assay.plugin;
 
-import dev.assay.core.spi.Client;
-import dev.assay.core.run.Padding;
-import dev.assay.core.runner.PaddingClient;
 import dev.assay.checker.history.Events;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
+import dev.assay.core.run.Padding;
+import dev.assay.core.runner.PaddingClient;
 import dev.assay.core.runner.PausingClient;
 import dev.assay.core.runner.SlowToOpen;
+import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import dev.assay.core.stall.OpenClients;
@@ -32,7 +32,8 @@ import org.slf4j.LoggerFactory;
  * than refusals are reported after a pause, or a node that is down would get thousands of
  * operations a second, each with an unknown outcome.
  */
-final class OwnCalls implements OpenClients.ClosesInBackground, PausingClient, SlowToOpen, PaddingClient {
+final class OwnCalls
+    implements OpenClients.ClosesInBackground, PausingClient, SlowToOpen, PaddingClient {
   private static final Logger LOG = LoggerFactory.getLogger(OwnCalls.class);
 
   private static final long PAUSE_MILLIS = 200;

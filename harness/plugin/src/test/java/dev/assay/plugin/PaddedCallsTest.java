@@ -65,7 +65,11 @@ class PaddedCallsTest {
   @Test
   void onlyAGreetingThatStatesASizeGetsLargeValues() {
     assertThat(
-            List.of("", ",\"largestValue\":-1", ",\"largestValue\":\"big\"", ",\"largestValue\":900")
+            List.of(
+                    "",
+                    ",\"largestValue\":-1",
+                    ",\"largestValue\":\"big\"",
+                    ",\"largestValue\":900")
                 .stream()
                 .map(more -> Greeting.parse("{\"operations\":[]" + more + "}").orElseThrow())
                 .map(Greeting::largestValue))

@@ -75,7 +75,7 @@ public record Cue(Kind kind, int number) implements Condition {
         CueWaits::compaction,
         "Write up to N times, until a node renames or deletes a file; needs virtual time"),
     BALLAST(CueWaits::ballast, "Write N times as fast as possible, spread over many new keys"),
-    QUIET(CueWaits::quiet, "Clients send nothing for N seconds; needs virtual time"),
+    QUIET(CueWaits::quiet, "Clients send nothing for N seconds"),
     ACTED(CueWaits::acted, "Wait until no maintenance action is running, for up to two elections"),
     RECONNECT(CueWaits::reconnect, "If a connection is dead, wait up to 3 minutes for service"),
     PATIENT(CueWaits::patient, "Leave the open writes their whole timeout, so clients can retry"),
@@ -165,7 +165,7 @@ public record Cue(Kind kind, int number) implements Condition {
   }
 
   public boolean needsEvents() {
-    return isOfWatch() || kind == Kind.COMPACTION || kind == Kind.QUIET;
+    return isOfWatch() || kind == Kind.COMPACTION;
   }
 
   boolean isOfWatch() {

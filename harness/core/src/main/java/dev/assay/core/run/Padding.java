@@ -108,7 +108,7 @@ public final class Padding {
     for (int at = 0; at < letters.length; at++) {
       // Knuth's generator. Stored runs depend on these letters, so they are not the JDK's choice.
       state = state * 6_364_136_223_846_793_005L + 1_442_695_040_888_963_407L;
-      letters[at] = (byte) ('a' + ((state >>> 32) * 26 >>> 32));
+      letters[at] = (byte) ('a' + (((state >>> 32) * 26) >>> 32));
     }
     return head + new String(letters, StandardCharsets.US_ASCII);
   }

@@ -1,6 +1,5 @@
 package dev.assay.core.runner;
 
-import dev.assay.core.plan.Cue;
 import dev.assay.checker.fault.DeadConnection;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
@@ -9,6 +8,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.machine.Machine;
+import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.FailoverFaults;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.Plan;

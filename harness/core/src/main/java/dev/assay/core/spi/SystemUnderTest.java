@@ -490,8 +490,8 @@ public interface SystemUnderTest {
   record Command(List<String> words, Map<String, String> environment) {}
 
   /**
-   * The size in bytes of the largest value that its clients can store (docs/clients.md); 0 if values
-   * must stay small.
+   * The size in bytes of the largest value that its clients can store (docs/clients.md); 0 if
+   * values must stay small.
    */
   default int largestValue() {
     return 0;

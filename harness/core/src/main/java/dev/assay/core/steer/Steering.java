@@ -176,7 +176,9 @@ public final class Steering {
       clients.noteOpening(stage.opening, driver.now());
       clients.blocked(driver.now(), changedNanos, patienceNanos()).forEach(stage.giveUp);
       advance();
-      driver.after(Math.clamp(clients.backoff.restNanos(driver.now()), lookNanos, RESTING_LOOK_NANOS), this::tick);
+      driver.after(
+          Math.clamp(clients.backoff.restNanos(driver.now()), lookNanos, RESTING_LOOK_NANOS),
+          this::tick);
     }
   }
 

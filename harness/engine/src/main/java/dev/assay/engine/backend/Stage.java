@@ -1,6 +1,5 @@
 package dev.assay.engine.backend;
 
-import dev.assay.core.runner.PaddingClient;
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.FailoverFaults;
@@ -9,6 +8,7 @@ import dev.assay.core.plan.Plan;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
+import dev.assay.core.runner.PaddingClient;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;

@@ -1,6 +1,5 @@
 package dev.assay.lab.explore;
 
-import dev.assay.lab.explore.trial.Load;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Voters;
 import dev.assay.core.run.ErrorText;
@@ -25,6 +24,7 @@ import dev.assay.lab.explore.finding.WaiverCheck;
 import dev.assay.lab.explore.trial.Feedback;
 import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Load;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.StateCut;
 import dev.assay.lab.explore.trial.Target;

@@ -1,10 +1,10 @@
 package dev.assay.lab.shrink;
 
-import dev.assay.core.plan.Cue;
 import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.RunSpec;
@@ -27,12 +27,23 @@ public final class Passes {
    * the run.
    */
   static final List<Reducer.Pass> USUAL =
-      List.of(Passes::stretches, Passes::faults, Passes::load, Passes::time, Passes::clients, Passes::rate);
+      List.of(
+          Passes::stretches,
+          Passes::faults,
+          Passes::load,
+          Passes::time,
+          Passes::clients,
+          Passes::rate);
 
   /** On virtual time, before the operations. */
   static final List<Reducer.Pass> VIRTUAL =
       List.of(
-          Passes::unused, Passes::stretches, Passes::load, Passes::faults, Passes::faultsWithSeeds, Passes::time);
+          Passes::unused,
+          Passes::stretches,
+          Passes::load,
+          Passes::faults,
+          Passes::faultsWithSeeds,
+          Passes::time);
 
   /** With this time limit, a plan's stretches run once. */
   private static final long ONCE_MILLIS = 100;

@@ -1,10 +1,7 @@
 package dev.assay.lab.shrink;
 
-import java.util.ArrayList;
-import java.util.TreeMap;
-import java.util.Map;
-import dev.assay.core.plan.Cue;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.Step;
@@ -16,9 +13,12 @@ import dev.assay.engine.LooseEnds;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.TestSetup;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -1,7 +1,5 @@
 package dev.assay.lab.shrink;
 
-import dev.assay.core.run.Variety;
-import java.util.function.Predicate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.history.Actor;
@@ -13,6 +11,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.Variety;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.lab.Trials;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Stretches and schedules, on a system that fails whenever a plan has certain faults. */
@@ -36,7 +36,8 @@ class PassesTest {
   @Test
   void idleTimeAndPaddingGoIfTheViolationNeedsOnlyTheBallast() throws Exception {
     Map<String, Object> cues =
-        Map.of("stretch", 1L, "await", List.of("quiet:9"), "until", List.of("ballast:9", "quiet:8"));
+        Map.of(
+            "stretch", 1L, "await", List.of("quiet:9"), "until", List.of("ballast:9", "quiet:8"));
     var whole =
         new ShrinkCandidate(
             SPEC.withVariety(Variety.USUAL.withValueBytes(500)),

@@ -22,7 +22,8 @@ public final class SnapshotInstalls {
   private static final int LONGEST_LINE = 1_000;
 
   /** Each phrase of {@link #INSTALL} has one of these, which are much faster to search for. */
-  private static final List<String> WORDS = List.of("snapshot", "install", "full resync", "catchup");
+  private static final List<String> WORDS =
+      List.of("snapshot", "install", "full resync", "catchup");
 
   /**
    * Servers also restore, load and apply their own snapshots when they start, so those verbs count
@@ -37,7 +38,8 @@ public final class SnapshotInstalls {
               "\\bsnapshot[ -](?:is |was )?(?:installed|received)\\b",
               "\\bsnapshot\\b.{0,40}\\bfrom (?:the )?(?:leader|peer|primary|master)\\b",
               "\\bfull resync from\\b",
-              // Older releases of NATS log only at the sender that a snapshot's messages were fetched.
+              // Older releases of NATS log only at the sender that a snapshot's messages were
+              // fetched.
               "\\bcatchup for stream '[^']*' complete$",
               "\\brestored snapshot \\[index"));
 

@@ -182,7 +182,16 @@ public record Activity(
   public Activity under(String load) {
     return plus(
         new Activity(
-            0, 0, 0, 0, 0, Map.of(), Map.of(), List.of(), Map.of(), Map.of(load, snapshotsInstalled)));
+            0,
+            0,
+            0,
+            0,
+            0,
+            Map.of(),
+            Map.of(),
+            List.of(),
+            Map.of(),
+            Map.of(load, snapshotsInstalled)));
   }
 
   public Activity plus(Activity other) {

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds the cheapest load under which a node installs a snapshot. A server compacts its log after
- * some number of bytes, of seconds or of entries, so the loads grow in that order. All that it knows
- * comes from finished trials, so a resumed search knows the same.
+ * some number of bytes, of seconds or of entries, so the loads grow in that order. All that it
+ * knows comes from finished trials, so a resumed search knows the same.
  */
 final class SnapshotLoads {
   /** With the largest values, these are 12 MiB. */

@@ -1,6 +1,5 @@
 package dev.assay.lab.explore.protocol;
 
-import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.core.plan.Stretch;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.trial.Load;
@@ -10,6 +9,7 @@ import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.nemesis.Walks;
+import dev.assay.report.suite.SuiteTable.Status;
 import java.util.Comparator;
 import java.util.List;
 
@@ -67,7 +67,8 @@ public final class SnapshotTrials extends StretchTrials {
       // The drawn workload stays, unless its values are too small to bring a snapshot.
       boolean fits = target.largestValue(trial.workload()) >= least.valueBytes();
       trial = fits ? trial : trial.withWorkload(roomiest);
-      trial = Load.padded(trial, Math.min(load.valueBytes(), target.largestValue(trial.workload())));
+      trial =
+          Load.padded(trial, Math.min(load.valueBytes(), target.largestValue(trial.workload())));
     }
     return target.isDeterministic() ? super.opening(trial, draw) : trial.plus(stretch(0, 1, draw));
   }

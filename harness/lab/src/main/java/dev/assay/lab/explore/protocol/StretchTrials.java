@@ -1,6 +1,5 @@
 package dev.assay.lab.explore.protocol;
 
-import dev.assay.lab.explore.trial.Load;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.Seed;
@@ -9,6 +8,7 @@ import dev.assay.engine.FaultSchedule;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.trial.Generator;
 import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Load;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Scope;

@@ -1,7 +1,7 @@
 package dev.assay.lab.explore.trial;
 
-import dev.assay.core.run.Seed;
 import dev.assay.core.plan.Cue;
+import dev.assay.core.run.Seed;
 import dev.assay.core.run.Variety;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
@@ -32,7 +32,13 @@ public record Load(int valueBytes, int ballast, int quietSeconds) {
   }
 
   private static int most(Trial trial, Cue.Kind kind) {
-    return trial.plan().cues().filter(it -> it.kind() == kind).mapToInt(Cue::number).max().orElse(0);
+    return trial
+        .plan()
+        .cues()
+        .filter(it -> it.kind() == kind)
+        .mapToInt(Cue::number)
+        .max()
+        .orElse(0);
   }
 
   private static Variety variety(Trial trial) {

@@ -1,9 +1,9 @@
 package dev.assay.systems.etcd;
 
-import dev.assay.core.run.Padding;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
+import dev.assay.core.run.Padding;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.InstalledServer;

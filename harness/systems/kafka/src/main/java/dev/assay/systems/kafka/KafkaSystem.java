@@ -1,7 +1,7 @@
 package dev.assay.systems.kafka;
 
-import dev.assay.core.run.Padding;
 import dev.assay.core.run.Arguments;
+import dev.assay.core.run.Padding;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.SystemDefinition;

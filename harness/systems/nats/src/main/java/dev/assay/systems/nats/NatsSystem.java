@@ -1,9 +1,9 @@
 package dev.assay.systems.nats;
 
-import dev.assay.core.run.Padding;
 import dev.assay.checker.history.EntryType;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.machine.Machine;
+import dev.assay.core.run.Padding;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.InstalledServer;

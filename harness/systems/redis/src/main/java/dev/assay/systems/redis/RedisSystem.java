@@ -1,8 +1,8 @@
 package dev.assay.systems.redis;
 
-import dev.assay.core.run.Padding;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.run.ErrorText;
+import dev.assay.core.run.Padding;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.InstalledServer;

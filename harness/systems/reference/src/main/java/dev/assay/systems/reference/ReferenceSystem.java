@@ -1,10 +1,10 @@
 package dev.assay.systems.reference;
 
-import dev.assay.core.run.Padding;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.JvmFlags;
+import dev.assay.core.run.Padding;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest.Command;

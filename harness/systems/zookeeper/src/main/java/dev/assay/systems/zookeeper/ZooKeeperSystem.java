@@ -1,9 +1,9 @@
 package dev.assay.systems.zookeeper;
 
-import dev.assay.core.run.Padding;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.machine.Machine;
+import dev.assay.core.run.Padding;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.SystemUnderTest.Command;
