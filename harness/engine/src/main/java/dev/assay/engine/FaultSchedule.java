@@ -369,7 +369,7 @@ public final class FaultSchedule {
     int bytes = scripted.spec().variety().valueBytes();
     if (bytes < Variety.USUAL.with(keys).valueBytes()) {
       notices.add(
-          "%s: this run has %s=%d, the most that its workload and its client allow (docs/clients.md)"
+          "%s: this run has %s=%d, the limit of its workload and client (docs/clients.md)"
               .formatted(name, Variety.VALUE_BYTES, bytes));
     }
     return scripted.withNotice(String.join("\n", notices));
