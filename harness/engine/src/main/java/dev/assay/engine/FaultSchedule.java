@@ -23,7 +23,6 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TextFile;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.run.Variety;
-import dev.assay.engine.system.Descriptions;
 import dev.assay.workloads.BuiltInWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -348,13 +347,9 @@ public final class FaultSchedule {
    * client, which has declared their operations, under a schedule that leaves the load open; every
    * schedule that Assay saves has a rate.
    */
-  public TestDefinition in(TestDefinition test) {
-    RunSpec.Own own = test.spec().own();
-    boolean declared =
-        !(own.client() + own.plugin()).isEmpty()
-            || Descriptions.of(own).filter(file -> file.protocol().isEmpty()).isPresent();
+  public TestDefinition in(TestDefinition test, boolean usersClient) {
     RunSpec spec =
-        declared && !keys.containsKey("rate")
+        usersClient && !keys.containsKey("rate")
             ? test.spec()
             : test.spec().withVariety(test.spec().variety().withExtras(List.of()));
     TestDefinition scripted = test.with(on(spec, test.nodeGroups()));

@@ -74,8 +74,11 @@ final class DeletesTest {
   void aScheduleThatFixesTheLoadDeletesOnlyIfItSaysSo(String lines, boolean expected)
       throws IOException {
     FaultSchedule schedule = FaultSchedule.parse("s", lines.replace(';', '\n'));
-    TestDefinition test = schedule.in(fresh("read write delete"));
+    TestDefinition test = schedule.in(fresh("read write delete"), true);
     assertThat(deletes(test)).isEqualTo(expected);
     assertThat(test.faults().notice()).isEmpty();
+    assertThat(deletes(schedule.in(fresh("read write delete"), false)))
+        .as("with a built-in client")
+        .isEqualTo(lines.contains("with=deletes"));
   }
 }

@@ -1,5 +1,6 @@
 package dev.assay.cli.run;
 
+import dev.assay.engine.system.Descriptions;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
@@ -221,7 +222,8 @@ public final class RunCommand extends Subcommand.WithNodeData {
     UsageException.refuse(
         !tests.getFirst().hosting().supports(Backend.Feature.SCHEDULES),
         "a schedule needs real nodes, not --cluster " + tests.getFirst().hosting().name());
-    return tests.stream().map(test -> new Resolved(file.in(test), null)).toList();
+    boolean usersClient = Descriptions.hasUsersClient(tests.getFirst().spec().own());
+    return tests.stream().map(test -> new Resolved(file.in(test, usersClient), null)).toList();
   }
 
   private static <T> @Nullable T given(@Nullable T option, Optional<T> inFile) {

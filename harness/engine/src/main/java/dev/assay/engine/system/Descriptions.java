@@ -27,6 +27,12 @@ public final class Descriptions {
     return own.file().isEmpty() ? Optional.empty() : Optional.of(read(own.file()));
   }
 
+  /** Whether the clients are the user's program or plugin, and not built in. */
+  public static boolean hasUsersClient(RunSpec.Own own) {
+    return !(own.client() + own.plugin()).isEmpty()
+        || of(own).filter(file -> file.protocol().isEmpty()).isPresent();
+  }
+
   static Description read(String file) {
     try {
       return Description.read(Path.of(file));
