@@ -23,7 +23,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -47,6 +46,10 @@ public final class NatsSystem extends InstalledSystem {
           + " (every two minutes from version 2.10 on). A power loss can therefore lose"
           + " acknowledged writes or the whole stream. From 2.10 on, the server's setting"
           + " jetstream.sync_interval=always prevents this.";
+
+  /** In the second case, each node lacks messages of its snapshot, and waits for a leader. */
+  private static final Pattern LOST_STREAM =
+      Pattern.compile("(?i)stream not found|catchup aborted, no leader");
 
   private static final String SAME_REVISION =
       "Up to version 2.9.20, a cluster checks the expected revision only before it replicates a"
@@ -170,7 +173,7 @@ public final class NatsSystem extends InstalledSystem {
             Stream.concat(
                 Stream.of(violation.guarantee().reason()), violation.guarantee().story().stream()),
             violation.history().stream().flatMap(line -> Stream.ofNullable(line.error())))
-        .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains("stream not found"));
+        .anyMatch(LOST_STREAM.asPredicate());
   }
 
   @Override
