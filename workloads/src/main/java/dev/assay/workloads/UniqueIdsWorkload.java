@@ -6,8 +6,8 @@ import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Asks one generator for ids. Its state cannot be read, so the final phase asks every node for more
@@ -24,7 +24,7 @@ public final class UniqueIdsWorkload extends BuiltInWorkload {
     description = "Generate ids, of which no two may be equal";
     calls = Calls.IDS;
     needs = List.of(GENERATE.f());
-    abilities = Set.of(Ability.STRETCHES, Ability.CRASH_STATES);
+    abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
     suiteFaults = List.of(FaultKind.KILL_ALL, FaultKind.KILL_LEADER, FaultKind.CLOCK_JUMP);
   }
 
