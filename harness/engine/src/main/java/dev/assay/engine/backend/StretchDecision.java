@@ -31,8 +31,10 @@ public record StretchDecision(List<String> kinds, String reason, boolean expecte
     SEED,
     /** They are drawn from the seed, with the user's duration or interval. */
     GIVEN_TIMES,
-    /** A search or an earlier run has set time aside for stretches. */
+    /** An earlier run has set time aside for stretches. */
     RESERVED,
+    /** A search has, which also has trials with longer faults. */
+    SEARCH,
     /** A schedule or a recorded plan lists each step, so only the backend matters. */
     WRITTEN
   }
@@ -80,7 +82,7 @@ public record StretchDecision(List<String> kinds, String reason, boolean expecte
       return Optional.of("the workload " + workload.name() + " does not support them");
     }
     // Sessions expire only in faults that are longer than most stretches.
-    if (origin != Origin.RESERVED && !workload.abilities().contains(Workload.Ability.STRETCHES)) {
+    if (origin != Origin.SEARCH && !workload.abilities().contains(Workload.Ability.STRETCHES)) {
       return Optional.of("the workload " + workload.name() + " has them only in a search");
     }
     if (spec.nodes() < LEAST_NODES) {

@@ -160,7 +160,7 @@ class StretchDecisionTest {
                     + " set-full unique-ids"));
     assertThat(having(Ability.CRASH_STATES))
         .containsExactly(
-            "register", "register-local", "replicas", "revisions", "set", "unique-ids");
+            "register", "register-local", "revisions", "set", "unique-ids");
     assertThat(Workloads.builtIn().stream().filter(each -> each.keyRead().isPresent()))
         .extracting(Workload::name)
         .containsExactlyInAnyOrder("append", "counter", "register", "register-local", "revisions");

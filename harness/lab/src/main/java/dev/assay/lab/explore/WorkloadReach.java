@@ -57,7 +57,7 @@ final class WorkloadReach {
     note(
         notes,
         "Workloads that the client supports, but defaults.workloads omits",
-        target.scope().unselected(),
+        target.scope().clients().unselected(),
         Set.of());
     return notes;
   }

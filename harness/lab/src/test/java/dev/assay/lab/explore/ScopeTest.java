@@ -112,9 +112,7 @@ final class ScopeTest {
                 Scope.Sharing.NONE,
                 Map::of,
                 new NonVoters(),
-                _ -> 0,
-                List.of(),
-                List.of()));
+                Scope.Clients.PLAIN));
     assertThat(
             search(claiming, 60, (_, valid) -> valid).stream()
                 .filter(job -> job.purpose() == Purpose.MIX)
@@ -139,9 +137,9 @@ final class ScopeTest {
             Scope.Sharing.NONE,
             Map::of,
             new NonVoters(),
-            _ -> 0,
+            new Scope.Clients(_ -> 0,
             List.of(),
-            List.of("deletes"));
+            List.of("deletes")));
     Target able =
         new Target(
             usual.place(),

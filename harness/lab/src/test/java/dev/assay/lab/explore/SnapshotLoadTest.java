@@ -38,9 +38,9 @@ class SnapshotLoadTest {
             Scope.Sharing.NONE,
             Map::of,
             new NonVoters(),
-            _ -> largestValue,
+            new Scope.Clients(_ -> largestValue,
             List.of(),
-            List.of());
+            List.of()));
     var target =
         new Target(
             usual.place(),

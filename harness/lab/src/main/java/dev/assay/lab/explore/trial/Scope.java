@@ -17,9 +17,6 @@ import java.util.function.ToIntFunction;
  *     reasons
  * @param sharing whether the search has trials on real time beside those on virtual time
  * @param tunable the settings that trials vary
- * @param largestValue the size of the values that the clients can handle, for the nodes' settings
- * @param unselected the workloads that the system supports, but its description's defaults omit
- * @param extras the workloads' extras that the clients can perform
  */
 public record Scope(
     boolean syncsFolders,
@@ -30,9 +27,19 @@ public record Scope(
     Sharing sharing,
     Abilities.Tunable tunable,
     NonVoters nonVoters,
-    ToIntFunction<Map<String, String>> largestValue,
-    List<String> unselected,
-    List<String> extras) {
+    Clients clients) {
+  /**
+   * What the clients can do.
+   *
+   * @param largestValue the size of the values that they can handle, for the nodes' settings
+   * @param unselected the workloads that they support, but the description's defaults omit
+   * @param extras the workloads' extras that they can perform
+   */
+  public record Clients(
+      ToIntFunction<Map<String, String>> largestValue, List<String> unselected, List<String> extras) {
+    public static final Clients PLAIN = new Clients(_ -> 0, List.of(), List.of());
+  }
+
   /** How {@link Hostings} divide a search. */
   public enum Sharing {
     NONE,
@@ -52,13 +59,11 @@ public record Scope(
         Sharing.NONE,
         Map::of,
         new NonVoters(),
-        _ -> 0,
-        List.of(),
-        List.of());
+        Clients.PLAIN);
   }
 
   public static Scope of(
-      SystemDefinition system, Map<String, String> unavailable, List<String> unselected) {
+      SystemDefinition system, Map<String, String> unavailable, Clients clients) {
     boolean partial = system.server().ability(Abilities.PartialPartitions.class).isPresent();
     NonVoters nonVoters = new NonVoters();
     nonVoters.add(system.server().nonVoters());
@@ -71,24 +76,7 @@ public record Scope(
         Sharing.NONE,
         system.server().ability(Abilities.Tunable.class).orElse(Map::of),
         nonVoters,
-        system.clients()::largestValue,
-        unselected,
-        List.of());
-  }
-
-  Scope withExtras(List<String> all) {
-    return new Scope(
-        syncsFolders,
-        partialMillis,
-        moreNodes,
-        chains,
-        unavailable,
-        sharing,
-        tunable,
-        nonVoters,
-        largestValue,
-        unselected,
-        all);
+        clients);
   }
 
   Scope withMoreNodes(boolean more) {
@@ -101,9 +89,7 @@ public record Scope(
         sharing,
         tunable,
         nonVoters,
-        largestValue,
-        unselected,
-        extras);
+        clients);
   }
 
   public Scope withoutChains() {
@@ -116,9 +102,7 @@ public record Scope(
         sharing,
         tunable,
         nonVoters,
-        largestValue,
-        unselected,
-        extras);
+        clients);
   }
 
   /** The hostings of a search share what it learns about {@code others}, the non-voters. */
@@ -132,8 +116,6 @@ public record Scope(
         how,
         tunable,
         others,
-        largestValue,
-        unselected,
-        extras);
+        clients);
   }
 }

@@ -99,7 +99,7 @@ public record Target(
         system.server().probe().reportsLeader(),
         StateSupport.of(place, system, workloads.stream().map(setup.workloads()::named).toList()),
         setup.workloads(),
-        Scope.of(system, unavailable, unselected).withExtras(setup.extras(place, workloads)));
+        Scope.of(system, unavailable, new Scope.Clients(system.clients()::largestValue, unselected, setup.extras(place, workloads))));
   }
 
   /**
@@ -225,8 +225,8 @@ public record Target(
 
   /** The extras of a workload that the clients can perform. */
   List<String> extras(String workload) {
-    return !scope.extras().isEmpty() && catalog.named(workload) instanceof BuiltInWorkload ours
-        ? ours.with(scope.extras()).chosen()
+    return catalog.named(workload) instanceof BuiltInWorkload ours
+        ? ours.with(scope.clients().extras()).chosen()
         : List.of();
   }
 
@@ -254,7 +254,7 @@ public record Target(
   /** The size to which a trial may pad this workload's values; 0 if it may not. */
   public int largestValue(String workload) {
     return BuiltInWorkload.largestValue(
-        catalog.named(workload), () -> scope.largestValue().applyAsInt(place.settings()));
+        catalog.named(workload), () -> scope.clients().largestValue().applyAsInt(place.settings()));
   }
 
   /** How many writes a node of this trial must miss to need a snapshot; 0 if that is not known. */
@@ -273,7 +273,7 @@ public record Target(
   /** Which stretches a workload can have here, or why it can have none. */
   public StretchDecision stretches(String workload) {
     Backend hosting = Backends.named(place.cluster());
-    return StretchDecision.of(Origin.RESERVED, hosting, catalog.named(workload), place, kinds);
+    return StretchDecision.of(Origin.SEARCH, hosting, catalog.named(workload), place, kinds);
   }
 
   /** Whether a trial's seed and trial repeat it exactly. */
