@@ -68,6 +68,16 @@ final class LargeValuesIT {
         .contains("this run has valueBytes=0");
   }
 
+  @Test
+  void theCompareAndSetOfRedisComparesLargeValuesAsText() throws Exception {
+    assumeTrue(Program.isThere("redis-server"), "Redis is not installed");
+    Files.writeString(
+        folder.resolve("large.schedule"), "millis=2500\nvalueBytes=9000\npause 500 200 roles=f1\n");
+    String words = "run --system redis --workload register --seed 1 --schedule large.schedule";
+    AssayProcess run = AssayProcess.run(folder, words.split(" ", -1));
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+  }
+
   private String history() throws IOException {
     return Files.readString(folder.resolve("results/latest/history.jsonl"));
   }

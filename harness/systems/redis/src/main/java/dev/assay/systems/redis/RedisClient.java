@@ -36,7 +36,10 @@ record RedisClient(Jedis master, int awaited, String answeredBy) implements Oper
       local f, key, value, call = ARGV[1], KEYS[1], cjson.decode(ARGV[2]), redis.call
       call('SET', key .. '-barrier', 1)
       call('DEL', key .. '-barrier')
-      local function is(expected) return tonumber(call('GET', key)) == expected end
+      local function is(expected)
+        local held = call('GET', key)
+        return held == expected or tonumber(held) == expected
+      end
       if f == 'read' or f == 'count' then return call('GET', key)
       elseif f == 'write' then call('SET', key, value)
       elseif f == 'delete' then call('DEL', key)
