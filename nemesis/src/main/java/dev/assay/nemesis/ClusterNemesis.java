@@ -305,6 +305,10 @@ public final class ClusterNemesis implements Nemesis {
         evidence -> {
           lost.healed(ended.action.id());
           Evidence all = ended.erases() ? evidence.with(FaultFields.ERASES, true) : evidence;
+          if (all.details().containsKey(FaultFields.IN_VAIN)
+              && optional.contains(ended.fault.kind())) {
+            all = all.with(Events.OPTIONAL, true);
+          }
           done.accept(new FaultReport(all, ended.action, List.of()));
         };
     Flapping flapped = ended.flapping;

@@ -120,7 +120,7 @@ public final class RecordedFault {
       ending = entry;
     } else if (!begins) {
       ended = entry;
-      proven = fields.containsKey(Events.BYPASS) ? null : proven;
+      proven = fields.containsKey(Events.BYPASS) || wasInVain() ? null : proven;
     }
   }
 
@@ -232,7 +232,13 @@ public final class RecordedFault {
 
   /** Whether it did not apply to the server, and the user had not named its kind. */
   boolean isDispensable() {
-    return begun != null && Boolean.TRUE.equals(Events.fields(begun).get(Events.OPTIONAL));
+    Entry last = wasInVain() ? ended : begun;
+    return last != null && Boolean.TRUE.equals(Events.fields(last).get(Events.OPTIONAL));
+  }
+
+  /** Whether its heal has shown that it never reached the server. */
+  private boolean wasInVain() {
+    return ended != null && Events.fields(ended).containsKey(FaultFields.IN_VAIN);
   }
 
   /** What the nemesis observed when it began the fault, or why it did not; empty if unknown. */
@@ -240,7 +246,8 @@ public final class RecordedFault {
     if (ended != null && Events.fields(ended).get(Events.BYPASS) instanceof String path) {
       return path;
     }
-    return begun != null && Events.fields(begun).get(FaultFields.PROOF) instanceof String text
+    Entry last = wasInVain() ? ended : begun;
+    return last != null && Events.fields(last).get(FaultFields.PROOF) instanceof String text
         ? text
         : "";
   }
