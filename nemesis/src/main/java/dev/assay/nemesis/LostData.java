@@ -26,6 +26,9 @@ final class LostData implements ClusterView.Listener {
   /** A new leader's position may at first be below the writes that were acknowledged before. */
   private static final long SETTLE_NANOS = 1_000_000_000;
 
+  private static final long ROUND_NANOS = 200_000_000;
+  private static final long WATCH_NANOS = 5_000_000_000L;
+
   private final ClusterView view;
   private final List<Loss> losses = new ArrayList<>();
 
@@ -121,9 +124,24 @@ final class LostData implements ClusterView.Listener {
   }
 
   void healed(int fault) {
-    losses.stream()
-        .filter(loss -> loss.fault == fault)
-        .forEach(loss -> loss.settledNanos = view.driver().now() + SETTLE_NANOS);
+    for (Loss loss : losses) {
+      if (loss.fault == fault) {
+        loss.settledNanos = view.driver().now() + SETTLE_NANOS;
+        if (mayCatchUp(loss.node)) {
+          view.driver().at(loss.settledNanos, () -> watch(loss));
+        }
+      }
+    }
+  }
+
+  /** Stretches ask followers only rarely, and would meanwhile have to skip their losses. */
+  private void watch(Loss loss) {
+    view.poll(
+        voters(loss.node),
+        ROUND_NANOS,
+        () -> !losses.contains(loss),
+        () -> view.driver().now() - loss.settledNanos > WATCH_NANOS,
+        _ -> {});
   }
 
   @Override

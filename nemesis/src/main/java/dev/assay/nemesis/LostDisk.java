@@ -37,7 +37,9 @@ final class LostDisk extends Moves {
   }
 
   void write() {
-    List<Integer> absent = steps.takeOut(Way.CUT, List.of(any(F1, F2)));
+    // The node of an earlier loss must be seen to catch up.
+    steps.await(A_LEADER, percentOfElection(300), writes(2), percentOfElection(50));
+    List<Integer> absent = steps.dropAll(any(F1, F2));
     FaultKind kind = any(kinds(steps));
     boolean older = kind == FaultKind.DISK_ROLLBACK;
     steps.await(writes(any(2, 6, 30)), older ? USUAL_MIX : IDLE_CLIENTS);
@@ -48,7 +50,7 @@ final class LostDisk extends Moves {
             List.of(victim),
             older ? Map.of(Parameters.AGE_MILLIS, any(100L, 500L)) : Map.of());
     steps.await(ONLY_READS);
-    if (random.nextBoolean()) {
+    if (random.nextInt(3) == 0) {
       // The node restarts once more while it catches up.
       steps.heal(down);
       steps.await(messages(1 + random.nextInt(Walk.EVENTS)));

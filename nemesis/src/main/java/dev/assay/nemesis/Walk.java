@@ -205,6 +205,15 @@ final class Walk extends Moves {
     cues(keysPerLeader(2), IDLE_CLIENTS, SLOW_LINKS);
   }
 
+  /** See {@link LostDisk}. Without such a fault, it is a random walk. */
+  void lostDisk() {
+    if (LostDisk.kinds(steps).isEmpty()) {
+      random();
+    } else {
+      new LostDisk(steps, random).write();
+    }
+  }
+
   /** Some faults matter only if they last for several moves. */
   private void background() {
     int drawn = random.nextInt(6);

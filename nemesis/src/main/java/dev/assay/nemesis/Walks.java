@@ -122,6 +122,11 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
     return write(number, random, Walk::lostReply);
   }
 
+  /** A member of a bare quorum loses its disk; a {@link #random} stretch if that is not claimed. */
+  public Stretch lostDisk(long number, RandomGenerator random) {
+    return write(number, random, Walk::lostDisk);
+  }
+
   /** A client's request arrives after its retry; empty if that is not possible. */
   public Optional<Stretch> lateRequest(long number, RandomGenerator random) {
     StretchBuilder steps = builder(number, random);

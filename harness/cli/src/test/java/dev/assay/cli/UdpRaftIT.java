@@ -56,6 +56,32 @@ final class UdpRaftIT {
     assertThat(correct.exitCode()).as(correct.out() + correct.err()).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"empty-vote", "late-request"})
+  void aLostDiskOrALateRequestFailsOnlyWithItsBug(String bug) throws Exception {
+    String command =
+        "run --cluster virtual --seed 1 --file %1$s/repairing.yaml --schedule %1$s/schedules/%2$s.schedule"
+            .formatted(EXAMPLE, bug);
+    assumeTrue(Backends.VIRTUAL.unavailable().isEmpty(), Backends.VIRTUAL.unavailable());
+    AssayProcess faulty = AssayProcess.run(folder, (command + " --set bug=" + bug).split(" ", -1));
+    assertThat(faulty.out()).as(faulty.err()).containsPattern("linearizable +invalid");
+    AssayProcess correct = AssayProcess.run(folder, command.split(" ", -1));
+    assertThat(correct.exitCode()).as(correct.out() + correct.err()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"virtual", "namespace"})
+  void aServerThatNeverSyncsSurvivesEachLossOfAMinority(String cluster) throws Exception {
+    assumeTrue(Backends.named(cluster).unavailable().isEmpty(), "it needs --cluster " + cluster);
+    String command =
+        "run --seed 1 --faults disk-wipe,disk-rollback,power-loss --time-limit 15s --concurrency 3"
+            + " --rate 50 --cluster %s --file %s/unsynced.yaml".formatted(cluster, EXAMPLE);
+    AssayProcess run = AssayProcess.run(folder, command.split(" ", -1));
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    assertThat(Files.readString(folder.resolve("results/latest/history.jsonl")))
+        .contains("now has no file", "now equals a copy");
+  }
+
   private AssayProcess schedule(String name, String bug) throws Exception {
     assumeTrue(Backends.VIRTUAL.unavailable().isEmpty(), Backends.VIRTUAL.unavailable());
     Path schedule = EXAMPLE.resolve("schedules/" + name + ".schedule");

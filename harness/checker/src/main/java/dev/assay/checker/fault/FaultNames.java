@@ -38,7 +38,7 @@ public final class FaultNames {
     groups.put("disk", "disk failures, damaged files and power loss");
     groups.put("clock", "clocks that show the wrong time or run at the wrong rate");
     groups.put("mixed", "all faults of the groups network and process (the default)");
-    groups.put("all", "all faults of the other groups, plus upgrade, membership and action");
+    groups.put("all", "all faults except core, ring-change and, outside explore, late-request");
     return groups;
   }
 }

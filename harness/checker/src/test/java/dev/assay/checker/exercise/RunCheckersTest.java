@@ -378,6 +378,18 @@ class RunCheckersTest {
   }
 
   @Test
+  void aFaultThatNeverReachedTheServerIsNotProven() {
+    RunHistory run =
+        new RunHistory()
+            .run(List.of("read"), List.of("membership"))
+            .operation("read", 1L, EntryType.OK)
+            .membership(0, "n1", Map.of("inVain", true, "proof", "it was lost"));
+    Guarantee found = judge(new ExercisedChecker(), run);
+    assertThat(found.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(found.reason()).endsWith("never proven to be in effect (started once): it was lost.");
+  }
+
+  @Test
   void aRunInWhichNoFaultAppliesDoesNotPass() {
     RunHistory run = withReset(true).inapplicable(1, "kill", true);
     assertThat(judge(new ExercisedChecker(), run).verdict()).isEqualTo(Verdict.UNKNOWN);
