@@ -33,5 +33,5 @@ client:
     producer.acks: "{{set.acks}}"
     topic.min.insync.replicas: "{{set.min-insync}}"
     topic.unclean.leader.election.enable: "{{set.unclean}}"
-claims: {failover: 20s, recovery: 90s, power-loss: false}
+claims: {failover: 20s, recovery: 90s, power-loss: minority}
 defaults: {workloads: [kafka, kafka-txn], faults: [partition, kill, pause], steady-partitions: true, concurrency: 6, rate: 100}

@@ -26,6 +26,9 @@ import java.util.stream.IntStream;
  * overwritten. All clients use one key, so that the late write shows if it takes effect.
  */
 final class LateRequest extends Moves {
+  /** Most rounds need no election, and so cost little. */
+  private static final int ROUNDS = 3;
+
   private final int nodes;
 
   LateRequest(StretchBuilder steps, int nodes, RandomGenerator random) {
@@ -34,6 +37,14 @@ final class LateRequest extends Moves {
   }
 
   void write() {
+    for (int round = 0; round < ROUNDS; round++) {
+      hold();
+    }
+    // A stretch ends with its last step, so the reads above need one more.
+    steps.heal(steps.takeOut(Way.PAUSE, List.of(Role.F1)));
+  }
+
+  private void hold() {
     List<Role> all =
         IntStream.range(0, nodes).mapToObj(at -> at == 0 ? LEADER : Role.follower(at)).toList();
     // Reads that are under way must not be caught instead.

@@ -62,6 +62,5 @@ final class LostDisk extends Moves {
     steps.heal(absent);
     steps.await(percentOfElection(150), A_LEADER, LEADER_READ, writes(1));
     steps.heal(witness);
-    steps.await(A_LEADER, writes(1));
   }
 }
