@@ -386,7 +386,8 @@ class RunCheckersTest {
             .membership(0, "n1", Map.of("inVain", true, "proof", "it was lost"));
     Guarantee found = judge(new ExercisedChecker(), run);
     assertThat(found.verdict()).isEqualTo(Verdict.UNKNOWN);
-    assertThat(found.reason()).endsWith("never proven to be in effect (started once): it was lost.");
+    assertThat(found.reason())
+        .endsWith("never proven to be in effect (started once): it was lost.");
   }
 
   @Test

@@ -23,8 +23,8 @@ public final class WalkTrials extends StretchTrials {
 
   /**
    * Of five stretches, one is dense, and one cuts the leader off with the non-voters, if there are
-   * any. Of ten, one skips minutes, and one has a late request. One in five loses a disk, if the system
-   * claims that. The others are random walks.
+   * any. Of ten, one skips minutes, and one has a late request. One in five loses a disk, if the
+   * system claims that. The others are random walks.
    */
   @Override
   Stretch stretch(long index, long number, Draw draw) {
