@@ -26,6 +26,7 @@ files:
 command: |
   set -- java -Xmx400m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp 'lib/*'
   [ -f {{data}}/meta.properties ] || "$@" kafka.tools.StorageTool format -t YXNzYXlhc3NheWFzc2F5YQ -c {{folder}}/server.properties
+  sync {{data}}/bootstrap.checkpoint  # the tool does not sync it
   exec "$@" kafka.Kafka {{folder}}/server.properties
 client:
   protocol: kafka

@@ -60,8 +60,8 @@ final class UdpRaftIT {
   @ValueSource(strings = {"empty-vote", "late-request"})
   void aLostDiskOrALateRequestFailsOnlyWithItsBug(String bug) throws Exception {
     String command =
-        "run --cluster virtual --seed 1 --file %1$s/repairing.yaml --schedule %1$s/schedules/%2$s.schedule"
-            .formatted(EXAMPLE, bug);
+        "run --cluster virtual --seed 1 --file %s/repairing.yaml".formatted(EXAMPLE)
+            + " --schedule %s/schedules/%s.schedule".formatted(EXAMPLE, bug);
     assumeTrue(Backends.VIRTUAL.unavailable().isEmpty(), Backends.VIRTUAL.unavailable());
     AssayProcess faulty = AssayProcess.run(folder, (command + " --set bug=" + bug).split(" ", -1));
     assertThat(faulty.out()).as(faulty.err()).containsPattern("linearizable +invalid");
