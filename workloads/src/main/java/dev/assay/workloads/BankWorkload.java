@@ -60,7 +60,8 @@ public final class BankWorkload extends BuiltInWorkload {
     calls = Calls.BANK;
     needs = List.of("balances", OPEN, TRANSFER);
     // A transfer would fail in a bank that the crash has kept from opening.
-    afterCrash = toLatestKeys("", (_, id) -> new Operation(OPEN, "bank" + id, BankGenerator.opening(id)));
+    afterCrash =
+        toLatestKeys("", (_, id) -> new Operation(OPEN, "bank" + id, BankGenerator.opening(id)));
   }
 
   @Override

@@ -48,7 +48,9 @@ public final class BarrierWorkload extends BuiltInWorkload {
             + "at both steps";
     suiteFaults = List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER, FaultKind.PAUSE);
     afterCrash =
-        (seed, _, first) -> new BarrierGenerator(new Dice(seed), (int) first, Map.of(), Map.of(), ClientPauses.NONE);
+        (seed, _, first) ->
+            new BarrierGenerator(
+                new Dice(seed), (int) first, Map.of(), Map.of(), ClientPauses.NONE);
   }
 
   @Override
@@ -108,7 +110,11 @@ public final class BarrierWorkload extends BuiltInWorkload {
    * rounds} is keyed by group, and {@code parties} by slot.
    */
   record BarrierGenerator(
-      Dice dice, int firstRound, Map<Integer, Round> rounds, Map<Integer, Party> parties, ClientPauses pauses)
+      Dice dice,
+      int firstRound,
+      Map<Integer, Round> rounds,
+      Map<Integer, Party> parties,
+      ClientPauses pauses)
       implements ClientGenerator {
     static final long ROUND_NANOS = 3_000_000_000L;
     private static final int GROUP = 3;

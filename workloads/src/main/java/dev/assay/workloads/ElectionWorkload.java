@@ -56,7 +56,8 @@ public final class ElectionWorkload extends BuiltInWorkload {
             + " epoch (term)";
     calls = Calls.LOCKS;
     afterCrash =
- (seed, _, first) -> new ElectionGenerator(new Dice(seed), 1, first, Map.of(), ClientPauses.NONE);
+        (seed, _, first) ->
+            new ElectionGenerator(new Dice(seed), 1, first, Map.of(), ClientPauses.NONE);
     needs = List.of("campaign", "lead", "alive", "fence", "resign");
     suiteFaults =
         List.of(

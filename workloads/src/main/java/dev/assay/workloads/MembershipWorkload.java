@@ -45,7 +45,9 @@ public final class MembershipWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return emptying(it -> it.f().equals(QUIT), new MembershipGenerator(new Dice(seed), 0, Map.of(), ClientPauses.NONE));
+    return emptying(
+        it -> it.f().equals(QUIT),
+        new MembershipGenerator(new Dice(seed), 0, Map.of(), ClientPauses.NONE));
   }
 
   @Override

@@ -59,7 +59,9 @@ public final class ReplicaWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return emptying(it -> it.value() instanceof Map<?, ?> change && "delete".equals(change.get("op")), new ReplicaGenerator(new Dice(seed), 0, new TreeSet<>()));
+    return emptying(
+        it -> it.value() instanceof Map<?, ?> change && "delete".equals(change.get("op")),
+        new ReplicaGenerator(new Dice(seed), 0, new TreeSet<>()));
   }
 
   @Override

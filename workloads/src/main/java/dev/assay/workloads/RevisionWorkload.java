@@ -71,7 +71,9 @@ public final class RevisionWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return emptying(it -> it.f().equals("delete"), new Mix(new Dice(seed), features, 0, LARGE_BYTES, new Known(0, Map.of())));
+    return emptying(
+        it -> it.f().equals("delete"),
+        new Mix(new Dice(seed), features, 0, LARGE_BYTES, new Known(0, Map.of())));
   }
 
   /** The second round of reads follows all of the first, so a node that lags shows it. */

@@ -63,11 +63,13 @@ public final class SequenceWorkload extends BuiltInWorkload {
 
   @Override
   public Generator main(Seed seed, int concurrency) {
-    return emptying(it -> it.f().equals(DROP), KEYS.generator(
-        seed,
-        ACTIVE_KEYS,
-        (own, number) ->
-            new SequenceGenerator(new Dice(own), number * KEYS.operations(), List.of())));
+    return emptying(
+        it -> it.f().equals(DROP),
+        KEYS.generator(
+            seed,
+            ACTIVE_KEYS,
+            (own, number) ->
+                new SequenceGenerator(new Dice(own), number * KEYS.operations(), List.of())));
   }
 
   @Override

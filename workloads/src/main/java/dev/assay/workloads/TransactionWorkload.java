@@ -39,7 +39,8 @@ public abstract class TransactionWorkload extends BuiltInWorkload {
     afterCrash =
         toLatestKeys(
             "k0",
-            (key, value) -> new Operation(TXN, key, List.of(read(key), List.of(change, key, value))));
+            (key, value) ->
+                new Operation(TXN, key, List.of(read(key), List.of(change, key, value))));
   }
 
   /** The workload {@code list-append}. */

@@ -34,7 +34,8 @@ class SearchNeedsTest {
     List<String> sent = new ArrayList<>();
     while (sent.size() < 3) {
       var emit = (Generator.Next.Emit) writes.next(CONTEXT);
-      sent.add(emit.operation().f() + " " + emit.operation().key() + " " + emit.operation().value());
+      sent.add(
+          emit.operation().f() + " " + emit.operation().key() + " " + emit.operation().value());
       writes = emit.after();
     }
     assertThat(sent).containsExactly("enqueue q7 1000", "enqueue q5 1001", "enqueue q7 1002");

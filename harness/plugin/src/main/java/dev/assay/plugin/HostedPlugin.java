@@ -140,6 +140,11 @@ public final class HostedPlugin implements SystemProvider {
         own.join(address, member);
       }
     }
+
+    @Override
+    public boolean joinsAfterStart() {
+      return own.joinsAfterStart();
+    }
   }
 
   private record HostedAction(String name, OwnServer.Action own, ClientJvm jvm)

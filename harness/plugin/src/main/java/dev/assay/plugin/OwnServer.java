@@ -145,6 +145,11 @@ public interface OwnServer {
 
     /** Adds a member, which is then started without data. */
     void join(String address, String member) throws Exception;
+
+    /** Whether the cluster adds only a running node, which is then started before {@link #join}. */
+    default boolean joinsAfterStart() {
+      return false;
+    }
   }
 
   /**

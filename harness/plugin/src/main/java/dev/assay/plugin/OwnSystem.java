@@ -220,6 +220,11 @@ public final class OwnSystem implements SystemUnderTest {
               MEMBERS_MILLIS);
     }
 
+    @Override
+    public boolean joinsAfterStart() {
+      return own.joinsAfterStart();
+    }
+
     private static String address(NodePlan node) {
       return LOOPBACK + ":" + node.clientPort();
     }

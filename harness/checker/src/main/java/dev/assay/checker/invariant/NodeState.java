@@ -28,6 +28,9 @@ public record NodeState(Entry entry, boolean leads, Map<String, String> values) 
   /** The value, true or false, with which a node reports whether it votes. */
   public static final String VOTER = "voter";
 
+  /** The value that counts the snapshots which a process has received from other nodes. */
+  public static final String SNAPSHOTS_INSTALLED = "snapshots_installed";
+
   /** How programs print a value that they do not have yet. */
   private static final Pattern ABSENT = Pattern.compile("(?i)|null|nil|none");
 

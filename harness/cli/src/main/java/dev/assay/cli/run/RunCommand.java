@@ -1,6 +1,5 @@
 package dev.assay.cli.run;
 
-import dev.assay.engine.system.Descriptions;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
@@ -17,6 +16,7 @@ import dev.assay.engine.UsageException;
 import dev.assay.engine.define.Replay;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.define.RunRequest.Resolved;
+import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.shrink.ArchivedFinding;
 import dev.assay.lab.suite.Waivers;

@@ -22,7 +22,10 @@ final class MemberChange {
   private static final Duration LEAVE_LIMIT = Duration.ofSeconds(8);
   private static final Duration LEAST_JOIN_LIMIT = Duration.ofSeconds(15);
 
-  /** Some servers add only a node that runs, so it is started after this time in any case. */
+  /**
+   * The order of the request and the start may be wrong for the server, so the second of them
+   * follows after this time in any case.
+   */
   private static final Duration START_AFTER = Duration.ofSeconds(7);
 
   /** A change that was accepted is requested again if the lists do not show it after this time. */
@@ -188,11 +191,17 @@ final class MemberChange {
         members = Optional.empty();
         eraseUnlessKept();
       }
-      if (removed && members.isEmpty() && repeat.passed()) {
+      boolean startsFirst = removed && lists.joinsAfterStart();
+      if (startsFirst && !node.runs() && !hasCrashed()) {
+        lists.prepareJoin();
+        started = start();
+      }
+      boolean mayAsk = !startsFirst || node.runs() || start.passed();
+      if (removed && mayAsk && members.isEmpty() && repeat.passed()) {
         lists.join().ifPresent(this::accepted);
       }
-      boolean due = !removed || !acceptedBy.isEmpty() || start.passed();
-      if (due && !node.runs() && !hasCrashed()) {
+      boolean due = startsFirst || !removed || !acceptedBy.isEmpty() || start.passed();
+      if (due && !startsFirst && !node.runs() && !hasCrashed()) {
         started = start();
       }
       // Such a fault may yet undo an addition that is not committed.
@@ -219,7 +228,7 @@ final class MemberChange {
     }
     var _ = processes.kill(action);
     node.renew();
-    return processes.restart(NodeFaults.whileHeld(action));
+    return processes.restart(NodeFaults.whileHeld(action), !lists.joinsAfterStart());
   }
 
   private Evidence joined(

@@ -133,6 +133,14 @@ final class MemberLists {
     return change(nodes, membership::leave);
   }
 
+  boolean joinsAfterStart() {
+    return membership.joinsAfterStart();
+  }
+
+  void prepareJoin() {
+    membership.prepareJoin(member.statusPlan());
+  }
+
   /** Asks one node to add the member; returns its name if it succeeds. */
   Optional<String> join() throws IOException, InterruptedException {
     return change(others(), membership::join);

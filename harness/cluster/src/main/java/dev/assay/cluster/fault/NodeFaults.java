@@ -333,6 +333,11 @@ public final class NodeFaults implements FaultFamily {
 
   /** Starts those of an action's nodes that nothing else holds down. */
   public Evidence restart(FaultAction action) throws IOException, InterruptedException {
+    return restart(action, true);
+  }
+
+  /** Nodes that are not {@code members} yet may be silent, even if the server answers alone. */
+  Evidence restart(FaultAction action, boolean members) throws IOException, InterruptedException {
     List<String> seen = new ArrayList<>();
     Map<String, Object> details = new TreeMap<>();
     long began = MonotonicClock.nanos();
@@ -346,7 +351,8 @@ public final class NodeFaults implements FaultFamily {
           () ->
               !(held.passed() && (action.parameters().containsKey(HELD) || pausesTakeQuorum(node)))
                   && majority.apply(node).holds();
-      NodeHealth.Started came = NodeHealth.started(node, life, quorum, stalled);
+      boolean answersAlone = members && node.server().probe().answersAlone();
+      NodeHealth.Started came = NodeHealth.started(node, life, quorum, stalled, answersAlone);
       long millis = (MonotonicClock.nanos() - began) / 1_000_000;
       String what = node.name() + " was restarted as pid " + life.pid();
       proven &= came != NodeHealth.Started.NOT || endedAgain(node, life);

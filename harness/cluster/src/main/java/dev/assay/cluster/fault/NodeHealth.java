@@ -134,6 +134,17 @@ public final class NodeHealth {
   static Started started(
       FaultyNode node, FaultyNode.Life life, Deadline.Condition majority, Predicate<String> stalled)
       throws IOException, InterruptedException {
+    return started(node, life, majority, stalled, node.server().probe().answersAlone());
+  }
+
+  /** Unless it {@code answersAlone}, the wait also ends when the majority is lacking. */
+  static Started started(
+      FaultyNode node,
+      FaultyNode.Life life,
+      Deadline.Condition majority,
+      Predicate<String> stalled,
+      boolean answersAlone)
+      throws IOException, InterruptedException {
     ServerDefinition server = node.server();
     AtomicReference<Started> found = new AtomicReference<>(Started.NOT);
     var _ =
@@ -144,7 +155,7 @@ public final class NodeHealth {
                 return true;
               }
               boolean answers = life.running() && status(node).reachable();
-              boolean alone = !answers && !server.probe().answersAlone() && !majority.holds();
+              boolean alone = !answers && !answersAlone && !majority.holds();
               if (!life.running()) {
                 return true;
               }

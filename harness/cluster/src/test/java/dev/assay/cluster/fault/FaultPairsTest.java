@@ -1,9 +1,9 @@
 package dev.assay.cluster.fault;
 
-import dev.assay.cluster.disk.DataFaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.history.Events;
+import dev.assay.cluster.disk.DataFaults;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.nemesis.FaultKinds;

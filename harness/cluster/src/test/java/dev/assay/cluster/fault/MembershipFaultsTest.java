@@ -37,6 +37,7 @@ class MembershipFaultsTest {
   private Function<String, List<String>> listing = _ -> List.copyOf(members);
 
   private BooleanSupplier mayJoin = () -> true;
+  private boolean afterStart;
   private long nanos;
 
   MembershipFaultsTest() throws IOException {
@@ -135,6 +136,16 @@ class MembershipFaultsTest {
   }
 
   @Test
+  void aNodeThatMustRunWhenItIsAddedJoinsAtTheFirstRequest() {
+    afterStart = true;
+    mayJoin = node("n3")::runs;
+    assertThat(take(faults::inject, Map.of()).proven()).isTrue();
+    assertThat(take(faults::heal, Map.of()).proven()).isTrue();
+    assertThat(calls).containsExactly("n1 leave", "n3 prepared", "n1 join");
+    assertThat(Duration.ofNanos(nanos)).isLessThan(Duration.ofSeconds(2));
+  }
+
+  @Test
   void aJoinThatIsNeverAcceptedIsRecordedAsRefused() {
     mayJoin = () -> false;
     assertThat(take(faults::inject, Map.of()).proven()).isTrue();
@@ -147,6 +158,16 @@ class MembershipFaultsTest {
     @Override
     public List<String> members(NodePlan asked) {
       return listing.apply(asked.name());
+    }
+
+    @Override
+    public boolean joinsAfterStart() {
+      return afterStart;
+    }
+
+    @Override
+    public void prepareJoin(NodePlan member) {
+      calls.add(member.name() + " prepared");
     }
 
     @Override

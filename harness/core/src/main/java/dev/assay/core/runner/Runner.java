@@ -274,6 +274,9 @@ public final class Runner implements Execution {
     if (!settings.invariants().isEmpty()) {
       value.put(ClaimedInvariants.NAME, settings.invariants().toValue());
     }
+    if (!settings.snapshotLog().isEmpty()) {
+      value.put(Events.SNAPSHOT_LOG, settings.snapshotLog());
+    }
     main.describe(value);
     return value;
   }

@@ -18,6 +18,7 @@ import dev.assay.checker.invariant.ClaimedInvariants;
  * @param interruptNanos how long healing may take after an interrupt
  * @param partialPartitions whether the system claims its failover time under these too
  * @param invariants what the system claims about the values in its status
+ * @param snapshotLog the pattern of the log line of an installed snapshot; empty if unknown
  */
 public record RunnerSettings(
     long timeLimitNanos,
@@ -30,7 +31,8 @@ public record RunnerSettings(
     long finalNanos,
     long interruptNanos,
     boolean partialPartitions,
-    ClaimedInvariants invariants) {
+    ClaimedInvariants invariants,
+    String snapshotLog) {
   private static final long SECOND = 1_000_000_000;
 
   public RunnerSettings {
@@ -68,20 +70,25 @@ public record RunnerSettings(
         finalNanos,
         interruptNanos,
         false,
-        ClaimedInvariants.NONE);
+        ClaimedInvariants.NONE,
+        "");
   }
 
   public RunnerSettings withPartialPartitions(boolean claimed) {
-    return with(nemesisNanos, startNanos, claimed, invariants);
+    return with(nemesisNanos, startNanos, claimed, invariants, snapshotLog);
   }
 
   public RunnerSettings withInvariants(ClaimedInvariants claimed) {
-    return with(nemesisNanos, startNanos, partialPartitions, claimed);
+    return with(nemesisNanos, startNanos, partialPartitions, claimed, snapshotLog);
+  }
+
+  public RunnerSettings withSnapshotLog(String pattern) {
+    return with(nemesisNanos, startNanos, partialPartitions, invariants, pattern);
   }
 
   /** A copy with more time for beginning and ending a fault. */
   public RunnerSettings withSlowerNemesis(long extraNanos) {
-    return with(nemesisNanos + extraNanos, startNanos, partialPartitions, invariants);
+    return with(nemesisNanos + extraNanos, startNanos, partialPartitions, invariants, snapshotLog);
   }
 
   /** A copy with enough time for a bootstrap, and for nodes to serve after it. */
@@ -90,11 +97,12 @@ public record RunnerSettings(
         nemesisNanos,
         Math.max(startNanos, initNanos + 2 * recoveryNanos),
         partialPartitions,
-        invariants);
+        invariants,
+        snapshotLog);
   }
 
   private RunnerSettings with(
-      long nemesis, long start, boolean partial, ClaimedInvariants claimed) {
+      long nemesis, long start, boolean partial, ClaimedInvariants claimed, String pattern) {
     return new RunnerSettings(
         timeLimitNanos,
         graceNanos,
@@ -106,7 +114,8 @@ public record RunnerSettings(
         finalNanos,
         interruptNanos,
         partial,
-        claimed);
+        claimed,
+        pattern);
   }
 
   /** The defaults for the given time limit and guaranteed recovery time. */

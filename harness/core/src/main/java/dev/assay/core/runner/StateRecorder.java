@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /**
- * Records the values that a server's invariants refer to, and its position, as {@link Events#STATE}
- * events. It drops an answer whose query began before the node's previous event or its last exit,
- * because the order of the two is not certain.
+ * Records the values that a server's invariants refer to, its position and its count of snapshots,
+ * as {@link Events#STATE} events. It drops an answer whose query began before the node's previous
+ * event or its last exit, because the order of the two is not certain.
  */
 final class StateRecorder implements ClusterView.Listener {
   private static final int MOST_REFUSALS = 5;
@@ -60,6 +60,7 @@ final class StateRecorder implements ClusterView.Listener {
             || !Collections.disjoint(claims.names(), Positions.USUAL_NAMES);
     List<String> names = new ArrayList<>(claims.names());
     names.addAll(hasPosition ? List.of() : Positions.USUAL_NAMES);
+    names.add(NodeState.SNAPSHOTS_INSTALLED);
     view.listen(new StateRecorder(view, journal, names, needed));
   }
 

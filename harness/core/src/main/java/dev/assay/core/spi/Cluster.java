@@ -149,8 +149,10 @@ public interface Cluster extends AutoCloseable {
       state.entrySet().stream()
           .limit(MOST_VALUES)
           .forEach(each -> kept.put(word(each.getKey()), word(each.getValue())));
-      if (state.containsKey(NodeState.VOTER)) {
-        kept.put(NodeState.VOTER, word(state.get(NodeState.VOTER)));
+      for (String name : List.of(NodeState.VOTER, NodeState.SNAPSHOTS_INSTALLED)) {
+        if (state.containsKey(name)) {
+          kept.put(name, word(state.get(name)));
+        }
       }
       state = Collections.unmodifiableMap(kept);
     }

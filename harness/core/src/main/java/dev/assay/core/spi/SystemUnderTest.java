@@ -250,6 +250,14 @@ public interface SystemUnderTest {
      * start it as a new member.
      */
     void join(NodePlan member, NodePlan asked) throws IOException, InterruptedException;
+
+    /** Called before a start that precedes {@link #join}, which must be that of a new member. */
+    default void prepareJoin(NodePlan member) {}
+
+    /** Whether the new member is started before {@link #join} instead. */
+    default boolean joinsAfterStart() {
+      return false;
+    }
   }
 
   /** Known violations by guarantee name; shown beside an invalid verdict without changing it. */

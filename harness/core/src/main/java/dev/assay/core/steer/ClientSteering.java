@@ -536,7 +536,8 @@ public final class ClientSteering implements Generator {
 
   private void completed(ClientSlot slot, Entry invoked, Entry entry) {
     boolean ok =
-        entry.type() == EntryType.OK || (sessions && !slot.checking && Boolean.TRUE.equals(entry.answered()));
+        entry.type() == EntryType.OK
+            || (sessions && !slot.checking && Boolean.TRUE.equals(entry.answered()));
     if (slot.checking && entry.key() != null) {
       unread.answered(slot.node, entry.key(), ok, entry.value());
     }

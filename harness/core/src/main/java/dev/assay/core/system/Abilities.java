@@ -89,6 +89,9 @@ public final class Abilities {
     }
   }
 
+  /** Logs one line with this regular expression for each snapshot from another node. */
+  public record SnapshotLog(String pattern) {}
+
   /** Has learners or observers: these nodes do not vote, unless they report that they do. */
   public record NonVoters(List<String> nodes) {}
 

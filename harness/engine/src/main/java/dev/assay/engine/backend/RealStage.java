@@ -157,6 +157,12 @@ final class RealStage implements Stage {
             system.server().ability(Abilities.PartialPartitions.class).isPresent())
         .withInvariants(
             system.server().ability(ClaimedInvariants.class).orElse(ClaimedInvariants.NONE))
+        .withSnapshotLog(
+            system
+                .server()
+                .ability(Abilities.SnapshotLog.class)
+                .map(Abilities.SnapshotLog::pattern)
+                .orElse(""))
         .withInit(test.topology().initMillis() * 1_000_000)
         .withSlowerNemesis(faultTime.plusMillis(slowStart + SLOW_PROOF_MILLIS).toNanos());
   }

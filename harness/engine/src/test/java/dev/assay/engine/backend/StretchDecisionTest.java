@@ -159,8 +159,7 @@ class StretchDecisionTest {
                 "append counter list-append register register-local revisions rw-register set"
                     + " set-full unique-ids"));
     assertThat(having(Ability.CRASH_STATES))
-        .containsExactly(
-            "register", "register-local", "revisions", "set", "unique-ids");
+        .containsExactly("register", "register-local", "revisions", "set", "unique-ids");
     assertThat(Workloads.builtIn().stream().filter(each -> each.keyRead().isPresent()))
         .extracting(Workload::name)
         .containsExactlyInAnyOrder("append", "counter", "register", "register-local", "revisions");

@@ -30,6 +30,9 @@ public final class Events {
   /** A field of the run event, if the system claims to serve under partial partitions. */
   public static final String PARTIAL_PARTITIONS = "partialPartitions";
 
+  /** In {@link #RUN}: the regular expression for the log line of an installed snapshot. */
+  public static final String SNAPSHOT_LOG = "snapshotLog";
+
   /** A field of {@link #RUN}: the nodes of each group that clients do not use, if there are any. */
   public static final String GROUPS = "groups";
 

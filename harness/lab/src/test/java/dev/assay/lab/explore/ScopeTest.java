@@ -137,9 +137,7 @@ final class ScopeTest {
             Scope.Sharing.NONE,
             Map::of,
             new NonVoters(),
-            new Scope.Clients(_ -> 0,
-            List.of(),
-            List.of("deletes")));
+            new Scope.Clients(_ -> 0, List.of(), List.of("deletes")));
     Target able =
         new Target(
             usual.place(),

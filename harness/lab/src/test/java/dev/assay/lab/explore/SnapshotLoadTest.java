@@ -38,9 +38,7 @@ class SnapshotLoadTest {
             Scope.Sharing.NONE,
             Map::of,
             new NonVoters(),
-            new Scope.Clients(_ -> largestValue,
-            List.of(),
-            List.of()));
+            new Scope.Clients(_ -> largestValue, List.of(), List.of()));
     var target =
         new Target(
             usual.place(),

@@ -1,9 +1,9 @@
 package dev.assay.lab.explore;
 
-import dev.assay.lab.Shard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.core.run.Seed;
+import dev.assay.lab.Shard;
 import dev.assay.lab.explore.crash.LearningTrials;
 import dev.assay.lab.explore.crash.StateTrials;
 import dev.assay.lab.explore.protocol.ChainTrials;

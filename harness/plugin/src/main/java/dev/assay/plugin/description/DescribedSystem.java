@@ -76,6 +76,7 @@ public record DescribedSystem(
             .with(
                 Abilities.Tunable.class, new Tuning(description.varied, description.snapshotAfter))
             .with(Abilities.NonVoters.class, new Abilities.NonVoters(description.nonVoters))
+            .with(Abilities.SnapshotLog.class, new Abilities.SnapshotLog(description.snapshotLog))
             .with(Bounds.class, description.bounds)
             .with(Abilities.User.class, description.user.orElse(null)),
         clients,

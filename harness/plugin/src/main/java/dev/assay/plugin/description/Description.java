@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
@@ -68,12 +69,16 @@ public final class Description {
   /** How many writes a node must miss to need a snapshot; 0 if the file does not say. */
   final int snapshotAfter;
 
+  /** A regular expression for the log line of an installed snapshot; empty if there is none. */
+  final String snapshotLog;
+
   final List<String> nonVoters;
   final List<DescribedGroup> groups;
 
   final YamlValue top;
   private final DescribedSecrets secrets;
   private final Defaults defaults;
+  private final boolean joinsAfterStart;
   private final YamlValue workloads;
 
   /** What the server guarantees. A {@code failover} of zero means none. */
@@ -109,7 +114,9 @@ public final class Description {
   static Description of(YamlValue top) {
     var _ =
         top.withKeys(
-            "name " + SERVER_KEYS + " actions vary snapshot-after non-voters defaults groups");
+            "name "
+                + SERVER_KEYS
+                + " actions vary snapshot-after snapshot-log non-voters defaults groups");
     String name =
         top.get("name").text("[a-z0-9-]{1,40}", "up to 40 lower-case letters, digits, dashes");
     return new Description(top, name, DescribedGroup.names(top.get("groups"), name));
@@ -138,6 +145,9 @@ public final class Description {
             value -> new Hook("version", Template.script(value, global.keySet()), INIT_TIMEOUT))
         .ifPresent(hook -> hooks.put(hook.name(), hook));
     readHooks(top.get("hooks").withKeys("init outage ready leader state leave join members"), node);
+    YamlValue join = top.get("hooks").get("join");
+    joinsAfterStart =
+        join.isMapping() && join.get("after-start").optional(YamlValue::bool).orElse(false);
     actions = DescribedAction.all(top.get("actions"), node);
     client = new ClientChoice(top, known, global);
     claims = claims(top.get("claims"));
@@ -147,6 +157,7 @@ public final class Description {
     groups = groups(top.get("groups"), groupNames, global);
     varied = placeholders.varied(top.get("vary"));
     snapshotAfter = top.get("snapshot-after").optional(it -> it.integer(1, 20_000)).orElse(0);
+    snapshotLog = top.get("snapshot-log").optional(Description::linePattern).orElse("");
     nonVoters = top.get("non-voters").list(it -> it.text("n[1-9]", "a node's name, such as n4"));
     secrets = new DescribedSecrets(top, this);
     workloads = top.get("defaults").get("workloads");
@@ -206,8 +217,8 @@ public final class Description {
             default -> HOOK_TIMEOUT;
           };
       if (value.isMapping()) {
-        timeout =
-            value.withKeys("run timeout").get("timeout").optional(YamlValue::time).orElse(timeout);
+        var _ = value.withKeys(hook.equals("join") ? "run timeout after-start" : "run timeout");
+        timeout = value.get("timeout").optional(YamlValue::time).orElse(timeout);
         hooks.put(hook, new Hook(hook, Template.script(value.get("run"), known), timeout));
       } else if (value.present()) {
         hooks.put(hook, new Hook(hook, Template.script(value, known), timeout));
@@ -285,6 +296,22 @@ public final class Description {
     return value.scalar().equals("none") ? Duration.ZERO : value.time();
   }
 
+  private static String linePattern(YamlValue value) {
+    String text =
+        value.text(
+            "[^\\x00\\r\\n]{1,200}", "a regular expression of up to 200 characters, in one line");
+    try {
+      value.require(
+          !Pattern.compile(text).matcher("").find(),
+          "matches an empty line; give words that only the line of an installed snapshot has");
+      return text;
+    } catch (PatternSyntaxException e) {
+      throw value.wrong(
+          "not a regular expression: %s; put \\ before a literal bracket or other special character"
+              .formatted(e.getDescription()));
+    }
+  }
+
   private static String glob(YamlValue value) {
     try {
       var _ = FileSystems.getDefault().getPathMatcher("glob:" + value.text());
@@ -359,6 +386,11 @@ public final class Description {
   /** Whether the fault {@code membership} is possible. */
   public boolean changesMembers() {
     return hooks.containsKey("members");
+  }
+
+  /** Whether a new member is started before the hook {@code join} is called. */
+  public boolean joinsAfterStart() {
+    return joinsAfterStart;
   }
 
   /** The nodes that it declares not to vote. */

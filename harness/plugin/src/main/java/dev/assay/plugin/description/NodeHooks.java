@@ -111,10 +111,20 @@ final class NodeHooks implements Membership, Abilities.Outage {
 
   @Override
   public void join(NodePlan member, NodePlan asked) throws IOException, InterruptedException {
-    joined.add(member.name());
+    prepareJoin(member);
     if (!members(asked).contains(member.name())) {
       change(hook("join"), member, asked);
     }
+  }
+
+  @Override
+  public boolean joinsAfterStart() {
+    return description.joinsAfterStart();
+  }
+
+  @Override
+  public void prepareJoin(NodePlan member) {
+    joined.add(member.name());
   }
 
   private void change(Hook hook, NodePlan member, NodePlan asked)

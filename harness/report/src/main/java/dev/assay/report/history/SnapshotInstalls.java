@@ -1,5 +1,10 @@
 package dev.assay.report.history;
 
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
+import dev.assay.checker.invariant.NodeState;
+import dev.assay.core.run.RunFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -10,16 +15,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Counts the snapshots that a node has received from another node, by the wording of its log. Disk
- * calls cannot show that, because a node replaces the same files when it compacts its own log.
+ * Counts the snapshots that a node has received from another node: by the counter in its state or
+ * the log line that its description names, or else by the usual wordings of logs. Disk calls cannot
+ * show that, because a node replaces the same files when it compacts its own log.
  */
 public final class SnapshotInstalls {
   /** Only this much of a log is read. */
   private static final int MOST_BYTES = 8 << 20;
 
   private static final int LONGEST_LINE = 1_000;
+
+  private static final Pattern COUNTER = Pattern.compile("\\d{1,9}");
 
   /** Each phrase of {@link #INSTALL} has one of these, which are much faster to search for. */
   private static final List<String> WORDS =
@@ -55,8 +64,59 @@ public final class SnapshotInstalls {
 
   private SnapshotInstalls() {}
 
-  /** The installations in the logs of a cluster's nodes. A missing or unreadable log has none. */
-  public static long in(List<Path> logs) {
+  /** The installations in a run. A missing or unreadable log has none. */
+  public static long in(RunFiles files, List<Entry> history) {
+    List<String> nodes = Events.texts(Events.run(history), "nodes");
+    Map<String, Long> counters = counters(history);
+    String pattern = pattern(history);
+    if (pattern.isEmpty() && counters.isEmpty()) {
+      return in(nodes.stream().map(files::nodeLog).toList());
+    }
+    long installs = 0;
+    for (String node : nodes) {
+      long logged =
+          pattern.isEmpty() ? 0 : MatchingLines.count(pattern, lines(read(files.nodeLog(node))));
+      installs += Math.max(logged, counters.getOrDefault(node, 0L));
+    }
+    return installs;
+  }
+
+  /** The description's regular expression for the log line; empty if it has none. */
+  public static String pattern(List<Entry> history) {
+    return Events.run(history).get(Events.SNAPSHOT_LOG) instanceof String text ? text : "";
+  }
+
+  /**
+   * For each node that reports the counter, the sum of the last values of its processes. The states
+   * before a computed crash are those of another run.
+   */
+  public static Map<String, Long> counters(List<Entry> history) {
+    Map<String, Long> sums = new HashMap<>();
+    Map<String, Long> latest = new HashMap<>();
+    for (Entry event : history) {
+      if (event.type() != EntryType.EVENT) {
+        continue;
+      }
+      String node = event.actor().toString();
+      if (event.f().equals(Events.CRASH)) {
+        sums.clear();
+        latest.clear();
+      } else if (event.f().equals(Events.STARTED)) {
+        latest.remove(node);
+      } else if (event.f().equals(Events.STATE)) {
+        String text = NodeState.of(event).values().getOrDefault(NodeState.SNAPSHOTS_INSTALLED, "");
+        if (COUNTER.matcher(text).matches()) {
+          long value = Long.parseLong(text);
+          sums.merge(node, value - latest.getOrDefault(node, 0L), Long::sum);
+          latest.put(node, value);
+        }
+      }
+    }
+    return sums;
+  }
+
+  /** The installations that the usual wordings show in the logs of a cluster's nodes. */
+  static long in(List<Path> logs) {
     long installs = 0;
     long ends = 0;
     for (Path log : logs) {
@@ -69,18 +129,20 @@ public final class SnapshotInstalls {
 
   private static String read(Path log) {
     try (InputStream in = Files.newInputStream(log)) {
-      return new String(in.readNBytes(MOST_BYTES), StandardCharsets.ISO_8859_1);
+      return new String(in.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
     } catch (IOException _) {
       return "";
     }
   }
 
+  private static Stream<String> lines(String log) {
+    return log.lines().map(line -> line.substring(0, Math.min(LONGEST_LINE, line.length())));
+  }
+
   /** A server may log several lines for one snapshot, so only its most frequent template counts. */
   static long count(String log) {
     Map<Integer, Long> templates = new HashMap<>();
-    log.toLowerCase(Locale.ROOT)
-        .lines()
-        .map(line -> line.substring(0, Math.min(LONGEST_LINE, line.length())))
+    lines(log.toLowerCase(Locale.ROOT))
         .filter(line -> WORDS.stream().anyMatch(line::contains))
         .filter(line -> INSTALL.matcher(line).find() && !OTHERWISE.matcher(line).find())
         .forEach(line -> templates.merge(LogTemplates.of(line), 1L, Long::sum));

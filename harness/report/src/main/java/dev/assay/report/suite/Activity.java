@@ -112,7 +112,7 @@ public record Activity(
     return new Activity(
         elections(history, crash),
         restarts(history, crash),
-        SnapshotInstalls.in(nodes.stream().map(files::nodeLog).toList()),
+        SnapshotInstalls.in(files, history),
         memberships,
         history.stream().filter(each -> isAcknowledged(each) && each.index() > crash).count(),
         proven,

@@ -1,9 +1,5 @@
 package dev.assay.testbed.sim;
 
-import dev.assay.core.spi.Workload;
-import dev.assay.workloads.Workloads;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.fault.FaultFields;
@@ -16,6 +12,7 @@ import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.spi.Workload;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.RecordedRun;
@@ -23,6 +20,7 @@ import dev.assay.engine.define.RunRequest;
 import dev.assay.lab.Trials;
 import dev.assay.lab.shrink.ShrinkCandidate;
 import dev.assay.lab.shrink.Shrunk;
+import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,12 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The default mode of a run, on the reference server in the simulator. */

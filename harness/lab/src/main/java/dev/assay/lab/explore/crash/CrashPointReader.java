@@ -298,7 +298,8 @@ public final class CrashPointReader {
     points.addAll(torn(phase, node, end).toList());
     boolean works =
         phase.name().startsWith(Phases.OF_WORKLOAD)
-            || (!disks.isEmpty() && !calls(node, (phase.from() + phase.to()) / 2, phase.to()).isEmpty());
+            || (!disks.isEmpty()
+                && !calls(node, (phase.from() + phase.to()) / 2, phase.to()).isEmpty());
     if (phase.step() >= 0 && (subject || (works && subjects(phase).isEmpty()))) {
       points.addFirst(
           place(

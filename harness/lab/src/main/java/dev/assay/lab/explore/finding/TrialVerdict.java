@@ -1,7 +1,7 @@
 package dev.assay.lab.explore.finding;
 
-import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.exercise.GapExcuses;
+import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Actor;

@@ -14,7 +14,6 @@ import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.lab.explore.trial.WorkloadTurns;
-import dev.assay.core.run.Seed;
 import dev.assay.workloads.Workloads;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -122,7 +121,8 @@ public final class MixedTrials implements Generator {
     RandomGenerator random = turn.random();
     Target allowed = turn.omission().from(target);
     // The bugs of a service's own API may need no fault, but many concurrent calls.
-    List<String> special = Workloads.special().stream().filter(allowed.workloads()::contains).toList();
+    List<String> special =
+        Workloads.special().stream().filter(allowed.workloads()::contains).toList();
     String workload =
         mixes < special.size()
             ? special.get(mixes)

@@ -36,7 +36,9 @@ public record Scope(
    * @param extras the workloads' extras that they can perform
    */
   public record Clients(
-      ToIntFunction<Map<String, String>> largestValue, List<String> unselected, List<String> extras) {
+      ToIntFunction<Map<String, String>> largestValue,
+      List<String> unselected,
+      List<String> extras) {
     public static final Clients PLAIN = new Clients(_ -> 0, List.of(), List.of());
   }
 
@@ -51,15 +53,7 @@ public record Scope(
   /** For a system that claims and names nothing. */
   public static Scope usual() {
     return new Scope(
-        false,
-        0,
-        false,
-        true,
-        Map.of(),
-        Sharing.NONE,
-        Map::of,
-        new NonVoters(),
-        Clients.PLAIN);
+        false, 0, false, true, Map.of(), Sharing.NONE, Map::of, new NonVoters(), Clients.PLAIN);
   }
 
   public static Scope of(
@@ -108,14 +102,6 @@ public record Scope(
   /** The hostings of a search share what it learns about {@code others}, the non-voters. */
   Scope with(Sharing how, Map<String, String> lacking, NonVoters others) {
     return new Scope(
-        syncsFolders,
-        partialMillis,
-        moreNodes,
-        chains,
-        lacking,
-        how,
-        tunable,
-        others,
-        clients);
+        syncsFolders, partialMillis, moreNodes, chains, lacking, how, tunable, others, clients);
   }
 }

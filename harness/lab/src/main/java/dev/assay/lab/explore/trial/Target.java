@@ -99,7 +99,11 @@ public record Target(
         system.server().probe().reportsLeader(),
         StateSupport.of(place, system, workloads.stream().map(setup.workloads()::named).toList()),
         setup.workloads(),
-        Scope.of(system, unavailable, new Scope.Clients(system.clients()::largestValue, unselected, setup.extras(place, workloads))));
+        Scope.of(
+            system,
+            unavailable,
+            new Scope.Clients(
+                system.clients()::largestValue, unselected, setup.extras(place, workloads))));
   }
 
   /**
