@@ -38,10 +38,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +77,11 @@ public final class CrashPointReader {
   private final Map<String, Place> places = new LinkedHashMap<>();
 
   /** The interval after one step, in nanoseconds of history time. */
-  private record Phase(String name, int step, long from, long to) {}
+  private record Phase(String name, int step, long from, long to) {
+    boolean isSteady() {
+      return name.equals(Phases.NORMAL) || name.equals(Phases.SUSTAINED);
+    }
+  }
 
   public CrashPointReader(Target target, Trial trial, Run.Checked checked) throws IOException {
     this.target = target;
@@ -144,6 +150,8 @@ public final class CrashPointReader {
           .sorted(Comparator.comparing(role -> !isSubject(phase, role)))
           .flatMap(role -> points(phase, nodes.get(roles.indexOf(role)), role).stream())
           .forEach(place -> places.putIfAbsent(place.point().key(), place));
+      afterDelete(phase, nodes.getFirst(), roles.getFirst())
+          .ifPresent(place -> places.putIfAbsent(place.point().key(), place));
     }
     List<Integer> templates =
         logs.values().stream()
@@ -163,7 +171,7 @@ public final class CrashPointReader {
 
   private @Nullable Writing writing() {
     return phases().stream()
-        .filter(phase -> Set.of(Phases.NORMAL, Phases.SUSTAINED).contains(phase.name()))
+        .filter(Phase::isSteady)
         .filter(_ -> target.watchesDisks() && Scenarios.isSustained(trial))
         .reduce((_, later) -> later)
         .map(phase -> Writing.of(history, calls.values(), phase.from(), phase.to()))
@@ -183,6 +191,30 @@ public final class CrashPointReader {
             .map(call ->
                 place(
                     point.at(call.name(), "", Phases.ACROSS_PAGES, false, 0), node, call.nanos()));
+  }
+
+  /**
+   * The instant after an acknowledged delete. A delete that is not durable may make no disk call of
+   * its own, and the next write often makes it durable, so the other points miss it. A delete that
+   * no other operation has interrupted is preferred, for the same reason.
+   */
+  private Optional<Place> afterDelete(Phase phase, String node, String called) {
+    if (disks.isEmpty() || !phase.isSteady()) {
+      return Optional.empty();
+    }
+    String name = Phases.UNTIL_DELETE;
+    String role = node.equals(leaderAt(phase.to())) ? "leader" : "follower";
+    CrashPoint point = new CrashPoint(name, role, called, "", "", name, false, phase.step(), 0);
+    List<Entry> lines =
+        history.stream()
+            .filter(line -> line.time() >= phase.from() && line.time() < phase.to())
+            .filter(Events::isOfOperation)
+            .toList();
+    return IntStream.range(1, lines.size())
+        .filter(at -> lines.get(at).type() == EntryType.OK && lines.get(at).f().equals("delete"))
+        .boxed()
+        .max(Comparator.comparing(at -> lines.get(at - 1).op() == lines.get(at).op()))
+        .map(at -> place(point, node, lines.get(at).time() + 1));
   }
 
   /** The nodes in the order of {@link Target#roles}. */

@@ -60,6 +60,8 @@ public enum Crash {
     boolean started = !point.phase().equals(Phases.FIRST_START);
     return target.can(kind)
         && target.triesCrashes()
+        // A schedule cannot aim at that instant, so it gets only computed states.
+        && !point.phase().equals(Phases.UNTIL_DELETE)
         && switch (this) {
           case KILL, POWER_LOSS -> true;
           case BLACKOUT ->

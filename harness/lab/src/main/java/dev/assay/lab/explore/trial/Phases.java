@@ -6,6 +6,7 @@ public final class Phases {
   public static final String NORMAL = "normal operation";
   public static final String SUSTAINED = "sustained writes with a bare quorum";
   public static final String ACROSS_PAGES = "a write across two pages";
+  public static final String UNTIL_DELETE = "normal operation until a delete is acknowledged";
   public static final String AFTER_UNSYNCED = "recovery from a kill before a sync";
   public static final String RESTART = "restart of all nodes";
 
