@@ -8,16 +8,19 @@ vary:
   snapshot-threshold: [10, 30]
   trailing-logs: [20, 50]
 snapshot-after: 100
+snapshot-log: Installed remote snapshot
 lists:
   members: "{{host}}:7001"
 command: >
-  exec ./server -data {{data}} -listen {{address}} -self {{host}}:7001 -members {{list.members}}
+  exec ./server -data {{data}} -listen {{address}} -self {{host}}:7001 -members {{list.members}} -joined={{joined}}
   -snapshot-threshold {{set.snapshot-threshold}} -trailing-logs {{set.trailing-logs}}
+hooks:
+  members: exec bash ask {{address}} members
+  leave: exec bash ask {{address}} leave {{member.host}}:7001
+  join: exec bash ask {{address}} join {{member.host}}:7001
 actions:
-  snapshot: exec bash -c 'exec 3<>/dev/tcp/$0/$1; echo snapshot >&3; read -r a <&3; echo "$a"; [ "$a" = ok ]' {{host}} {{port}}
-  transfer:
-    run: exec bash -c 'exec 3<>/dev/tcp/$0/$1; echo transfer >&3; read -r a <&3; echo "$a"; [ "$a" = ok ]' {{host}} {{port}}
-    node: leader
+  snapshot: exec bash ask {{address}} snapshot
+  transfer: {run: "exec bash ask {{address}} transfer", node: leader}
 client:
   program: exec python3 client.py follow delete large
   follows: leader

@@ -132,6 +132,18 @@ func (s server) status() string {
 		stats["state"] == "Leader", stats["term"], stats["commit_index"], s.state.Applied, s.state.Digest)
 }
 
+// members lists the committed members. GetConfiguration also shows a change that the next leader may discard.
+func (s server) members() string {
+	list := func() string { return fmt.Sprint(s.node.GetConfiguration().Configuration().Servers) }
+	before, last := list(), s.node.LastIndex()
+	for end := time.Now().Add(requestTimeout / 2); time.Now().Before(end); time.Sleep(10 * time.Millisecond) {
+		if s.node.AppliedIndex() >= last && list() == before {
+			return "ok " + before
+		}
+	}
+	return "fail uncommitted"
+}
+
 func (s server) answer(request string) string {
 	words := strings.Fields(request)
 	switch {
@@ -141,6 +153,12 @@ func (s server) answer(request string) string {
 		return maintained(s.node.Snapshot())
 	case len(words) == 1 && words[0] == "transfer":
 		return maintained(s.node.LeadershipTransfer())
+	case len(words) == 1 && words[0] == "members":
+		return s.members()
+	case len(words) == 2 && words[0] == "leave":
+		return maintained(s.node.RemoveServer(raft.ServerID(words[1]), 0, requestTimeout))
+	case len(words) == 2 && words[0] == "join":
+		return maintained(s.node.AddVoter(raft.ServerID(words[1]), raft.ServerAddress(words[1]), 0, requestTimeout))
 	case len(words) == 0 || len(words) != wordCounts[words[0]]:
 		return "fail malformed"
 	case s.node.State() != raft.Leader:
@@ -161,7 +179,7 @@ func (s server) answer(request string) string {
 	return applied.Response().(string)
 }
 
-// maintained waits for a maintenance action.
+// maintained waits for a maintenance action or a change of members.
 func maintained(action raft.Future) string {
 	if err := action.Error(); err != nil {
 		return "fail " + err.Error()
@@ -207,7 +225,9 @@ func bootstrap(path string, members []string, config *raft.Config, snapshots raf
 	temporary := path + ".tmp"
 	check(os.RemoveAll(temporary))
 	store := must(raftboltdb.NewBoltStore(temporary))
-	check(raft.BootstrapCluster(config, store, store, snapshots, peers, cluster))
+	if len(members) > 0 {
+		check(raft.BootstrapCluster(config, store, store, snapshots, peers, cluster))
+	}
 	check(store.Close())
 	check(os.Rename(temporary, path))
 }
@@ -218,6 +238,7 @@ func startNode(config *raft.Config, data, self string, members []string, state *
 	config.ElectionTimeout = electionTimeout
 	config.LeaderLeaseTimeout = electionTimeout
 	config.SnapshotInterval = 100 * time.Millisecond
+	config.ShutdownOnRemove = false // a removed leader becomes a follower, and keeps answering
 	config.LogLevel = "INFO"
 
 	snapshots := must(raft.NewFileSnapshotStore(data, 2, os.Stderr))
@@ -256,6 +277,7 @@ func main() {
 	listen := flag.String("listen", "", "the address for clients")
 	self := flag.String("self", "", "this node's Raft address")
 	members := flag.String("members", "", "the comma-separated Raft addresses of all nodes")
+	joined := flag.Bool("joined", false, "whether this node joins an existing cluster")
 	config := raft.DefaultConfig()
 	flag.Uint64Var(&config.SnapshotThreshold, "snapshot-threshold", 300, "the entries between two snapshots")
 	flag.Uint64Var(&config.TrailingLogs, "trailing-logs", 300, "the entries that a snapshot leaves in the log")
@@ -263,7 +285,11 @@ func main() {
 	log.SetFlags(log.LstdFlags | log.Lmicroseconds)
 
 	state := &machine{contents: contents{Registers: map[string]string{}, Sets: map[string][]string{}}}
-	node := startNode(config, *data, *self, strings.Split(*members, ","), state)
+	founders := strings.Split(*members, ",")
+	if *joined {
+		founders = nil // it learns the members from the leader
+	}
+	node := startNode(config, *data, *self, founders, state)
 	listener := must(net.Listen("tcp", *listen))
 	for {
 		go server{node, state}.serve(must(listener.Accept()))

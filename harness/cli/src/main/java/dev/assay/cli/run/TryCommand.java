@@ -1,6 +1,7 @@
 package dev.assay.cli.run;
 
 import dev.assay.checker.exercise.FaultTally;
+import dev.assay.checker.exercise.Joins;
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
@@ -80,7 +81,7 @@ public final class TryCommand extends Subcommand {
       List<TestDefinition> acting = tests(own, actions);
       tests.addAll(tests.isEmpty() ? acting : acting.subList(0, 1));
     }
-    List<Integer> codes = new ArrayList<>();
+    List<RunResult> results = new ArrayList<>();
     for (TestDefinition test : tests) {
       RunResult checked;
       try {
@@ -89,18 +90,25 @@ public final class TryCommand extends Subcommand {
         printHooks(out.resolve("latest"));
         throw failed;
       }
-      print(checked);
-      codes.add(ExitCode.of(checked.judgement().verdict()));
+      print(checked, description);
+      results.add(checked);
     }
-    return ExitCode.gravest(codes);
+    print("snapshots", new SnapshotProbe(request(own), out).lines(tests.getFirst(), results));
+    return ExitCode.gravest(
+        results.stream().map(each -> ExitCode.of(each.judgement().verdict())).toList());
   }
 
-  /** One run for each workload. */
-  private List<TestDefinition> tests(RunSpec.Own own, List<String> faults) throws IOException {
+  private RunRequest request(RunSpec.Own own) {
     RunRequest request = new RunRequest();
     request.own = own;
     request.cluster = cluster;
     request.settings = settings;
+    return request;
+  }
+
+  /** One run for each workload. */
+  private List<TestDefinition> tests(RunSpec.Own own, List<String> faults) throws IOException {
+    RunRequest request = request(own);
     request.workloads = workloads;
     request.faults = faults;
     request.concurrency = CLIENTS;
@@ -109,7 +117,7 @@ public final class TryCommand extends Subcommand {
     return request.tests();
   }
 
-  private void print(RunResult checked) throws IOException {
+  private void print(RunResult checked, Description description) throws IOException {
     printHooks(checked.files().folder());
     List<String> leaders = checked.judgement().leaders().stream().map(LeaderSeen::node).toList();
     print("leaders", leaders.isEmpty() ? List.of("no node was seen as leader") : leaders);
@@ -120,6 +128,7 @@ public final class TryCommand extends Subcommand {
       print("non-voters", Voters.othersAtEnd(history));
     }
     printSuggestion(history);
+    printJoinOrder(Joins.in(history), description.joinsAfterStart());
     VerdictText.printTried(checked);
   }
 
@@ -136,6 +145,22 @@ public final class TryCommand extends Subcommand {
               "a replica that stays behind (docs/invariants.md):",
               "claims: {invariants: {%s: %s}}"
                   .formatted(ClaimedInvariants.CATCHES_UP, positions.name())));
+    }
+  }
+
+  private static void printJoinOrder(Joins joins, boolean afterStart) {
+    if (afterStart && joins.anyFailed()) {
+      print(
+          "join",
+          List.of(
+              "the new node exited or did not join; if it must be added before it starts, remove"
+                  + " after-start: true from the hook join"));
+    } else if (!afterStart && joins.late() > 0) {
+      print(
+          "join",
+          List.of(
+              "it failed for %d s, and worked once the new node ran; write hooks: {join: {run: COMMAND, after-start: true}}"
+                  .formatted(Joins.FALLBACK.toSeconds())));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.assay.cluster.fault;
 
+import dev.assay.checker.exercise.Joins;
 import dev.assay.checker.fault.FaultFields;
 import dev.assay.cluster.Deadline;
 import dev.assay.core.fault.Evidence;
@@ -21,12 +22,6 @@ import java.util.function.Supplier;
 final class MemberChange {
   private static final Duration LEAVE_LIMIT = Duration.ofSeconds(8);
   private static final Duration LEAST_JOIN_LIMIT = Duration.ofSeconds(15);
-
-  /**
-   * The order of the request and the start may be wrong for the server, so the second of them
-   * follows after this time in any case.
-   */
-  private static final Duration START_AFTER = Duration.ofSeconds(7);
 
   /** A change that was accepted is requested again if the lists do not show it after this time. */
   private static final Duration REPEAT_AFTER = Duration.ofSeconds(2);
@@ -179,7 +174,7 @@ final class MemberChange {
   private Evidence join() throws IOException, InterruptedException {
     Duration recovery = Duration.ofMillis(node.server().claims().recoveryMillis());
     Retries retries = new Retries(Collections.max(List.of(recovery, LEAST_JOIN_LIMIT)), calm);
-    Deadline start = Deadline.in(START_AFTER);
+    Deadline fallback = Deadline.in(Joins.FALLBACK);
     Evidence started = new Evidence(true, "", Map.of());
     Optional<List<String>> members = Optional.empty();
     boolean answers;
@@ -187,7 +182,7 @@ final class MemberChange {
       if (!removed && agreed(false).isPresent()) {
         // The removal has taken effect after all.
         removed = true;
-        start = Deadline.in(START_AFTER);
+        fallback = Deadline.in(Joins.FALLBACK);
         members = Optional.empty();
         eraseUnlessKept();
       }
@@ -196,11 +191,11 @@ final class MemberChange {
         lists.prepareJoin();
         started = start();
       }
-      boolean mayAsk = !startsFirst || node.runs() || start.passed();
+      boolean mayAsk = !startsFirst || node.runs() || fallback.passed();
       if (removed && mayAsk && members.isEmpty() && repeat.passed()) {
         lists.join().ifPresent(this::accepted);
       }
-      boolean due = startsFirst || !removed || !acceptedBy.isEmpty() || start.passed();
+      boolean due = startsFirst || !removed || !acceptedBy.isEmpty() || fallback.passed();
       if (due && !startsFirst && !node.runs() && !hasCrashed()) {
         started = start();
       }

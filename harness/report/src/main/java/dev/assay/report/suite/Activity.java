@@ -1,6 +1,9 @@
 package dev.assay.report.suite;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.assay.checker.exercise.Joins;
 import dev.assay.checker.assertion.Assertion;
 import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.exercise.StretchPace;
@@ -36,6 +39,7 @@ import java.util.stream.Stream;
  * @param clusterSizes the distinct numbers of nodes, in ascending order
  * @param assertions whether each coverage assertion of the server was reached, by its message
  * @param snapshotsByLoad the installations in the trials that had a ballast, by its description
+ * @param lateJoins as {@link Joins#late} counts them
  */
 public record Activity(
     long elections,
@@ -47,7 +51,8 @@ public record Activity(
     Map<String, Long> unproven,
     List<Integer> clusterSizes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> assertions,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> snapshotsByLoad) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> snapshotsByLoad,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long lateJoins) {
   private static final int MOST_ASSERTIONS = 20_000;
 
   public static final Activity NONE = new Activity(0, 0, 0, 0, 0, Map.of(), Map.of(), List.of());
@@ -85,7 +90,7 @@ public record Activity(
         unproven,
         clusterSizes,
         Map.of(),
-        Map.of());
+        Map.of(), 0);
   }
 
   /**
@@ -119,7 +124,7 @@ public record Activity(
         unproven,
         nodes.isEmpty() ? List.of() : List.of(nodes.size()),
         coverage(history),
-        Map.of());
+        Map.of(), memberships == 0 ? 0 : Joins.in(history).late());
   }
 
   private static Map<String, Boolean> coverage(List<Entry> history) {
@@ -175,7 +180,7 @@ public record Activity(
         unproven,
         clusterSizes,
         news,
-        snapshotsByLoad);
+        snapshotsByLoad, lateJoins);
   }
 
   /** The activity of a trial with this load. */
@@ -191,7 +196,7 @@ public record Activity(
             Map.of(),
             List.of(),
             Map.of(),
-            Map.of(load, snapshotsInstalled)));
+            Map.of(load, snapshotsInstalled), 0));
   }
 
   public Activity plus(Activity other) {
@@ -211,7 +216,7 @@ public record Activity(
         sum(unproven, other.unproven),
         Stream.concat(clusterSizes.stream(), other.clusterSizes.stream()).toList(),
         all,
-        sum(snapshotsByLoad, other.snapshotsByLoad));
+        sum(snapshotsByLoad, other.snapshotsByLoad), lateJoins + other.lateJoins);
   }
 
   private static Map<String, Long> sum(Map<String, Long> some, Map<String, Long> others) {

@@ -1,6 +1,7 @@
 package dev.assay.report.suite;
 
 import dev.assay.checker.fault.ActionNames;
+import dev.assay.checker.exercise.Joins;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.verdict.Words;
 import dev.assay.report.suite.SearchSummary.Point;
@@ -116,8 +117,9 @@ record ReachedRows(Reached reached, List<Point> points) {
   private Row snapshots() {
     String what = "Snapshots installed";
     String method =
-        "Assay counts the log lines in which a node installs or receives a snapshot from another"
-            + " node, such as “installed snapshot”.";
+        "Assay counts the snapshots that a node installs from another node: by snapshots_installed"
+            + " in its state, by the description's snapshot-log, or else by log lines such as"
+            + " “installed snapshot”.";
     return activity().snapshotsInstalled() > 0
         ? Row.counted(what, activity().snapshotsInstalled(), "", method)
         : new Row(
@@ -125,8 +127,9 @@ record ReachedRows(Reached reached, List<Point> points) {
             Extent.NONE,
             "none recognised in the logs",
             "Make the server compact its log after about 100 writes, with --set or in the"
-                + " description's command or files.",
-            List.of(method + " If the server logs no such line, its snapshots are not counted."));
+                + " description's command or files. If it does install snapshots, name their log line"
+                + " with snapshot-log, or report snapshots_installed in its state.",
+            List.of(method));
   }
 
   /** What the search has tried to make a node need a snapshot, and what came of it. */
@@ -153,7 +156,17 @@ record ReachedRows(Reached reached, List<Point> points) {
     } else {
       advice = activity().unproven().containsKey(kind) ? seeProof(kind) : MORE_TIME;
     }
-    return Row.counted("Membership changes", activity().membershipChanges(), advice);
+    Row row = Row.counted("Membership changes", activity().membershipChanges(), advice);
+    // Other faults delay some joins too.
+    return 2 * activity().lateJoins() <= activity().membershipChanges()
+        ? row
+        : new Row(
+            row.what,
+            row.extent,
+            "%s; in %s, the join first failed for %d s"
+                .formatted(row.result, Wording.count(activity().lateJoins()), Joins.FALLBACK.toSeconds()),
+            "If the server adds only a running node, give the hook join after-start: true.",
+            List.of());
   }
 
   /** A row for each allowed maintenance action. */
