@@ -123,8 +123,8 @@ final class MissingAtEnd {
     String sentence = Words.on(loss.read().key()) + ": " + clause(loss);
     if (shown.isPresent() && result.anomaly().equals(AnomalyNames.REVIVED_KEY)) {
       // This name says more, so it stays.
-      return AnomalyNames.adding(
-          result.followedBy(List.of(lastRead(loss))), List.of(MISSING_AT_END));
+      String lasting = "This was not just a stale read: " + clause(loss);
+      return AnomalyNames.adding(result.followedBy(List.of(lasting)), List.of(MISSING_AT_END));
     }
     String title = result.name().equals("linearizable") ? "Not linearizable" : "A lasting loss";
     String anomaly = shown.isPresent() ? MISSING_AT_END : result.anomaly();

@@ -117,7 +117,9 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
     for (OperationRecord operation : sorted) {
       C call = model.interpret(operation);
       if (call != null) {
-        String name = operation.f().charAt(0) + Integer.toString(shown.size() + 1);
+        // The keys that are deleted have names such as d2.
+        String kind = operation.f().equals("delete") ? "del" : operation.f().substring(0, 1);
+        String name = kind + (shown.size() + 1);
         shown.add(new NamedOperation<>(name, operation, call, model.describe(call)));
       }
     }

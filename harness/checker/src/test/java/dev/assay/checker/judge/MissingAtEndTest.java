@@ -71,7 +71,9 @@ class MissingAtEndTest {
     NODES.forEach(node -> read(node, "a", lasting && node.equals("n2") ? 1L : Nil.NIL));
     assertThat(AnomalyNames.of(checked("register")))
         .isEqualTo(lasting ? List.of("revived-key", MISSING_AT_END) : List.of("revived-key"));
-    assertThat(checked("register").story()).anyMatch(it -> it.contains("d2 had deleted the key"));
+    String story = String.join(" ", checked("register").story());
+    assertThat(story).contains("del2 had deleted the key");
+    assertThat(story.contains("n2 still lacked a delete that was acknowledged")).isEqualTo(lasting);
   }
 
   @Test
