@@ -5,6 +5,7 @@ programs: [java, python3]
 port: 7000
 settings:
   mode: [strong, weak]  # reads through the log, or from the local state machine
+  log: 1000000          # the bytes of entries after which a member takes a snapshot
 lists:
   names: "{{name}}"
   hosts: "{{host}}[7800]"

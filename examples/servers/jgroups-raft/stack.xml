@@ -16,6 +16,7 @@
   <FRAG4/>
   <raft.ELECTION/>
   <raft.RAFT raft_id="${ASSAY_NAME}" members="${ASSAY_LIST_NAMES}" log_dir="${ASSAY_DATA}"
-             log_class="org.jgroups.protocols.raft.FileBasedLog" log_use_fsync="true"/>
+             log_class="org.jgroups.protocols.raft.FileBasedLog" log_use_fsync="true"
+             max_log_size="${ASSAY_SET_LOG:1000000}"/>
   <raft.REDIRECT/>
 </config>

@@ -37,6 +37,7 @@ final class FoundBugsIT {
         new Bug("dqlite-zeroed-metadata", "survives", "metadata2: bad format version 0"),
         new Bug("dqlite-demo-locked", "survives", "^Error: database is locked"),
         new Bug("pysyncobj-failed-write", "recovers", "failed _onTick"),
+        new Bug("jgroups-emptied-log", "linearizable", "log entry for index 1 not found in log"),
         new Bug("ovsdb-failed-sync", "durable", "kv.db: parse error at offset"),
         new Bug("ovsdb-interrupted-join", "survives", "server does not belong to cluster"),
         new Bug("ovsdb-late-snapshot-reply", "survives", "failed in raft_send_append_request"),
