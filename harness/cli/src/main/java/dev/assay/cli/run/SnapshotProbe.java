@@ -39,7 +39,7 @@ final class SnapshotProbe {
       """
       millis=100
       kill 0 10 stretch=1 roles=f1 await=leader+writes:1 until=ballast:%d+idle+time:50
-      pause 20 10 stretch=1 roles=f1 await=writes:1+quiet:2
+      pause 20 10 stretch=1 roles=f1 await=writes:1+quiet:1
       """;
 
   private static final String ADD =

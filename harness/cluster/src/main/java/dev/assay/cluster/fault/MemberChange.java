@@ -32,6 +32,7 @@ final class MemberChange {
   private final String name;
   private final MemberLists lists;
   private final Supplier<Duration> calm;
+  private final boolean asksMember;
 
   /** The node that accepted the latest request; empty if none has. */
   private String acceptedBy = "";
@@ -45,15 +46,16 @@ final class MemberChange {
   /** The node's process before the join; its crash is no reason not to start another. */
   private Optional<? extends FaultyNode.Life> former = Optional.empty();
 
-  /** {@code action} has one node. */
+  /** {@code action} has one node, which {@code asksMember} lets remove itself if no other does. */
   MemberChange(
-      NodeFaults processes, FaultAction action, MemberLists lists, Supplier<Duration> calm) {
+      NodeFaults processes, FaultAction action, MemberLists lists, Supplier<Duration> calm, boolean asksMember) {
     this.processes = processes;
     this.action = action;
     this.name = action.nodes().getFirst();
     this.node = processes.node(name);
     this.lists = lists;
     this.calm = calm;
+    this.asksMember = asksMember;
   }
 
   int fault() {
@@ -107,7 +109,7 @@ final class MemberChange {
   private Optional<List<String>> leave(Retries retries) throws IOException, InterruptedException {
     do {
       if (repeat.passed()) {
-        lists.leave().ifPresent(this::accepted);
+        lists.leave(asksMember && calm.get().isPositive()).ifPresent(this::accepted);
       }
       Optional<List<String>> left = agreed(false);
       if (left.isPresent()) {

@@ -124,13 +124,24 @@ final class MemberLists {
     return acknowledged && !disputed ? agreeing.stream().findFirst() : Optional.empty();
   }
 
-  /** Asks one node to remove the member; returns its name if it succeeds. */
-  Optional<String> leave() throws IOException, InterruptedException {
+  /**
+   * Asks one node to remove the member; returns its name if it succeeds.
+   *
+   * @param inTurn whether the member is asked too once all others have failed. It may be the
+   *     leader, to which they do not forward the request.
+   */
+  Optional<String> leave(boolean inTurn) throws IOException, InterruptedException {
     List<FaultyNode> nodes = others();
-    if (!failed.contains(member) && preferred.contains(member.name()) && member.runs()) {
+    boolean chosen = !failed.contains(member) && preferred.contains(member.name());
+    if ((chosen || (inTurn && allFailedSinceTheMember(nodes))) && member.runs()) {
       nodes.addFirst(member);
     }
     return change(nodes, membership::leave);
+  }
+
+  private boolean allFailedSinceTheMember(List<FaultyNode> nodes) {
+    return !nodes.isEmpty()
+        && failed.reversed().stream().takeWhile(node -> !node.equals(member)).toList().containsAll(nodes);
   }
 
   boolean joinsAfterStart() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -22,12 +23,17 @@ public final class MembershipFaults implements FaultFamily {
 
   private final NodeFaults processes;
   private final Supplier<Duration> calm;
+  private final BooleanSupplier asksMember;
 
   /** By node, the change that is not known to be undone. */
   private final Map<String, MemberChange> changes = new ConcurrentHashMap<>();
 
-  /** {@code calm} is as {@link FaultDispatcher#calm}. */
-  public MembershipFaults(NodeFaults processes, Supplier<Duration> calm) {
+  /**
+   * @param calm as {@link FaultDispatcher#calm}
+   * @param asksMember whether a member is asked to remove itself when the others have refused
+   */
+  public MembershipFaults(NodeFaults processes, Supplier<Duration> calm, BooleanSupplier asksMember) {
+    this.asksMember = asksMember;
     this.processes = processes;
     this.calm = calm;
   }
@@ -48,7 +54,7 @@ public final class MembershipFaults implements FaultFamily {
     List<Evidence> parts = new ArrayList<>();
     for (String name : action.nodes()) {
       var lists = new MemberLists(processes, name, action, changes::containsKey);
-      var change = new MemberChange(processes, action.on(List.of(name)), lists, calm);
+      var change = new MemberChange(processes, action.on(List.of(name)), lists, calm, asksMember.getAsBoolean());
       Evidence removed =
           changes.putIfAbsent(name, change) == null
               ? change.remove()

@@ -65,6 +65,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   private volatile @Nullable FirstStart firstStart;
 
   private volatile Predicate<String> leaving = _ -> false;
+  private volatile boolean asksMember = true;
 
   @SuppressWarnings("this-escape") // Actions look their nodes up only after the start.
   protected StartedCluster(Topology topology, @Nullable LinkProxy proxy) {
@@ -78,6 +79,11 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   private MaintenanceAction.Member member(String name) {
     NodePlan plan = node(name).statusPlan();
     return new MaintenanceAction.Member(name, "127.0.0.1", plan.clientPort(), Optional.of(plan));
+  }
+
+  /** For replays of release 1.0, which asked a member to remove itself only if a step said so. */
+  public final void askOnlyOthersToRemove() {
+    asksMember = false;
   }
 
   /** The faults that processes and containers have in common. */
@@ -97,7 +103,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     }
     if (nodes.values().stream()
         .anyMatch(node -> node.server().ability(Membership.class).isPresent())) {
-      var changes = new MembershipFaults(processes, dispatcher::calm);
+      var changes = new MembershipFaults(processes, dispatcher::calm, () -> asksMember);
       families.add(changes);
       leaving = changes::isLeaving;
     }

@@ -37,6 +37,8 @@ class MembershipFaultsTest {
   private Function<String, List<String>> listing = _ -> List.copyOf(members);
 
   private BooleanSupplier mayJoin = () -> true;
+  private List<String> removers = ALL;
+  private boolean asksMember = true;
   private boolean afterStart;
   private long nanos;
 
@@ -48,7 +50,7 @@ class MembershipFaultsTest {
       var _ = node.start();
     }
     processes = new NodeFaults(nodes, new NodeFaultsTest.Killing());
-    faults = new MembershipFaults(processes, () -> Duration.ofDays(1));
+    faults = new MembershipFaults(processes, () -> Duration.ofDays(1), () -> asksMember);
   }
 
   private PretendedNode node(String name) {
@@ -89,6 +91,28 @@ class MembershipFaultsTest {
     assertThat(calls).containsExactly("n3 leave", "n1 join");
     assertThat(node("n3").runs()).isTrue();
     assertThat(node("n3").excuses().isEmpty()).isTrue();
+  }
+
+  @Test
+  void aLeaderThatAloneAcceptsChangesIsAskedToRemoveItself() {
+    removers = List.of("n3");
+    assertThat(take(faults::inject, Map.of()).proven()).isTrue();
+    assertThat(calls).containsExactly("n1 leave", "n2 leave", "n3 leave");
+  }
+
+  @Test
+  void aMemberThatRefusesTooIsAskedOnlyInItsTurn() {
+    removers = List.of();
+    assertThat(take(faults::inject, Map.of()).proven()).isFalse();
+    assertThat(calls).startsWith("n1 leave", "n2 leave", "n3 leave", "n1 leave", "n2 leave", "n3 leave");
+  }
+
+  @Test
+  void aReplayOfAnEarlierReleaseAsksOnlyTheOthers() {
+    removers = List.of("n3");
+    asksMember = false;
+    assertThat(take(faults::inject, Map.of()).proven()).isFalse();
+    assertThat(calls).doesNotContain("n3 leave");
   }
 
   @Test
@@ -171,8 +195,11 @@ class MembershipFaultsTest {
     }
 
     @Override
-    public void leave(NodePlan member, NodePlan asked) {
+    public void leave(NodePlan member, NodePlan asked) throws IOException {
       calls.add(asked.name() + " leave");
+      if (!removers.contains(asked.name())) {
+        throw new IOException("not the leader");
+      }
       members.remove(member.name());
     }
 

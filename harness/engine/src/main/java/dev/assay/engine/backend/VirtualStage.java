@@ -225,6 +225,8 @@ final class VirtualStage implements Stage {
     }
     if (rules.backsOff) {
       runner.backOff();
+    } else {
+      cluster.askOnlyOthersToRemove();
     }
     if (choice != null) {
       runner.choose(choice);
