@@ -203,6 +203,14 @@
           <exclude>results/**</exclude>
         </excludes>
       </resource>
+      <resource>
+        <directory>${project.basedir}/../../examples/raft-java</directory>
+        <targetPath>dev/assay/cli/run/raft-java</targetPath>
+        <excludes>
+          <exclude>target/**</exclude>
+          <exclude>results/**</exclude>
+        </excludes>
+      </resource>
     </resources>
     <plugins>
       <plugin>

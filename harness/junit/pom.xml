@@ -39,6 +39,13 @@
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the template of "assay init" on this library, which is compiled and linted here. -->
+    <dependency>
+      <groupId>io.microraft</groupId>
+      <artifactId>microraft</artifactId>
+      <version>0.9</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Modules build in parallel, and the tests here need these in target/dist first. -->
     <dependency>
       <groupId>dev.assay</groupId>
@@ -66,7 +73,31 @@
                 <root>${project.basedir}/src/test/java</root>
                 <root>${project.basedir}/../../examples/own-server/src/main/java</root>
                 <root>${project.basedir}/../../examples/store/java/src/main/java</root>
+                <root>${project.basedir}/../../examples/raft-java/src/main/java</root>
               </compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Projects that have only a release take the jar from there. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>own</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>${project.groupId}</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.basedir}/../../target/dist/junit</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -55,6 +55,24 @@ public final class InitCommand extends Subcommand {
               "src/main/java/store/package-info.java",
               "src/main/resources/META-INF/services/dev.assay.plugin.OwnServer"));
 
+  /** The files of examples/raft-java. */
+  private static final List<String> RAFT =
+      List.of(
+          README,
+          "pom.xml",
+          "assay.yaml",
+          "ask.sh",
+          "client.py",
+          "src/main/java/raft/FileStore.java",
+          "src/main/java/raft/Member.java",
+          "src/main/java/raft/Network.java",
+          "src/main/java/raft/Replica.java",
+          "src/main/java/raft/Server.java",
+          "src/main/java/raft/Values.java",
+          "src/main/java/raft/package-info.java",
+          "src/main/resources/simplelogger.properties",
+          "src/test/java/raft/SearchIT.java");
+
   private static final List<String> KINDS = List.of("registers", "kv", "queue", "lock");
 
   /** Lines between the comments {@code for KIND…} and {@code end}. */
@@ -75,6 +93,9 @@ public final class InitCommand extends Subcommand {
   @Option(names = "--description")
   private boolean description;
 
+  @Option(names = "--raft")
+  private boolean raft;
+
   @Override
   public Integer call() throws IOException {
     Map<String, String> files = files();
@@ -93,6 +114,15 @@ public final class InitCommand extends Subcommand {
   /** Maps each file to write to the resource that it is copied from. */
   private Map<String, String> files() {
     Map<String, String> files = new TreeMap<>();
+    if (raft) {
+      UsageException.refuse(
+          description || !kinds.isEmpty(), "--raft cannot be combined with --description or --kind");
+      UsageException.refuse(
+          language != null && !language.equals("java"),
+          "--raft writes only a Java project: omit --language, or see docs/raft-library.md for Go");
+      RAFT.forEach(file -> files.put(file, "raft-java/" + file));
+      return files;
+    }
     if (description) {
       UsageException.refuse(
           !kinds.isEmpty() || language != null,

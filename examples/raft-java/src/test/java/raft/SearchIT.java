@@ -1,0 +1,11 @@
+package raft;
+
+import dev.assay.junit.AssaySearch;
+
+class SearchIT {
+  @AssaySearch(
+      file = "assay.yaml",
+      timeBudget = "1m",
+      options = {"--cluster=virtual", "--max-findings=1"})
+  void aShortSearchFindsNoViolation() {}
+}
