@@ -1,0 +1,74 @@
+package dev.assay.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.assay.cli.output.ExitCode;
+import dev.assay.cluster.linux.Program;
+import dev.assay.cluster.process.Sandbox;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The template of {@code init --raft}, with the commands of docs/java.md. */
+@Tag("runs")
+final class RaftJavaIT {
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path folder;
+
+  @Test
+  void initWritesEveryFileOfTheExampleAndItsPomFindsAssay() throws Exception {
+    AssayProcess init = AssayProcess.run(folder, "init", "--raft", "my-raft");
+    assertThat(init.exitCode()).as(init.err()).isZero();
+    assertThat(files(folder.resolve("my-raft")))
+        .isEqualTo(files(SourceTree.ofProject().root().resolve("examples/raft-java")));
+    assertThat(folder.resolve("my-raft/pom.xml")).content().doesNotContain("../..");
+  }
+
+  @Test
+  void anotherLanguageIsRefusedBeforeAnythingIsWritten() throws Exception {
+    AssayProcess init = AssayProcess.run(folder, "init", "--raft", "--language", "go", "my-raft");
+    assertThat(init.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(init.err()).contains("--raft writes only a Java project");
+    assertThat(folder.resolve("my-raft")).doesNotExist();
+  }
+
+  @Test
+  @Tag("slow")
+  void theTemplatePassesItsBuildAndFailsItWithoutItsSync() throws Exception {
+    assumeTrue(Program.isThere("python3") && Program.isThere("mvn"), "needs python3 and mvn");
+    assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
+    var _ = Checkout.create(folder);
+    DocPage page = DocPage.of("docs/java.md");
+    assertThat(typed(0, page.block("", "assay init --raft"))).contains("proven (membership)");
+    String verify = "cd my-raft\n" + page.block("", "mvn verify");
+    assertThat(typed(0, verify)).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    assertThat(typed(1, "cd my-raft\n" + page.block("", "sed -i")))
+        .contains("INVALID: 1 finding", "power-loss");
+  }
+
+  private String typed(int exitCode, String commands) throws IOException, InterruptedException {
+    Checkout.Said said =
+        Checkout.type(
+            folder, commands, Map.of("PATH", folder + ":/usr/bin:" + System.getenv("PATH")));
+    assertThat(said.exitCode()).as(commands + "\n" + said.text()).isEqualTo(exitCode);
+    return said.text();
+  }
+
+  private static List<Path> files(Path project) throws IOException {
+    try (Stream<Path> all = Files.walk(project)) {
+      return all.filter(Files::isRegularFile)
+          .map(project::relativize)
+          .filter(file -> !file.startsWith("target") && !file.startsWith("results"))
+          .sorted()
+          .toList();
+    }
+  }
+}
