@@ -7,6 +7,7 @@ settings:
 vary:
   snapshot-every: [10, 30]
 snapshot-after: 50
+snapshot-log: snapshot is installed at commit index
 lists:
   hosts: "{{host}}"
 command: >
@@ -17,6 +18,7 @@ hooks:
   leave: exec bash ask.sh {{host}} {{port}} leave {{member.host}}
   join:
     run: exec bash ask.sh {{host}} {{port}} join {{member.host}}
+    after-start: true
 actions:
   transfer:
     run: exec bash ask.sh {{host}} {{port}} transfer {{member.host}}

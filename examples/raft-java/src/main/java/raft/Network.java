@@ -1,5 +1,6 @@
 package raft;
 
+import static java.util.concurrent.CompletableFuture.delayedExecutor;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.microraft.RaftEndpoint;
@@ -20,8 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -41,7 +41,7 @@ final class Network implements Transport {
   }
 
   private final Map<String, BlockingQueue<Envelope>> queues = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final Executor later = delayedExecutor(CONNECTION_SECONDS, SECONDS, Runnable::run);
 
   @Override
   public void send(RaftEndpoint target, RaftMessage message) {
@@ -84,7 +84,7 @@ final class Network implements Transport {
         try (Socket socket = new Socket()) {
           socket.connect(address, 500);
           socket.setTcpNoDelay(true);
-          var unused = timer.schedule(() -> close(socket), CONNECTION_SECONDS, SECONDS);
+          later.execute(() -> close(socket));
           var out = new ObjectOutputStream(new BufferedOutputStream(socket.getOutputStream()));
           for (; !socket.isClosed(); next = queue.take()) {
             out.writeObject(next);

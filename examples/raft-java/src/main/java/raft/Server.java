@@ -115,6 +115,7 @@ public final class Server {
     return request.equals(READ_INDEX) ? replica.readIndex() : replica.replicate(request);
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // the sender times out without a reply
   private void deliver(Network.Envelope envelope) {
     Replica target = become(envelope.to());
     if (!target.self().equals(envelope.to())) {
@@ -123,9 +124,8 @@ public final class Server {
     if (envelope.body() instanceof RaftMessage message) {
       target.handle(message);
     } else if (envelope.body() instanceof Forwarded asked) {
-      var unused =
-          lead(asked.request())
-              .thenAccept(answer -> network.post(asked.from(), new Reply(asked.id(), answer)));
+      lead(asked.request())
+          .thenAccept(answer -> network.post(asked.from(), new Reply(asked.id(), answer)));
     } else if (envelope.body() instanceof Reply reply) {
       Optional.ofNullable(forwarded.get(reply.id())).ifPresent(one -> one.complete(reply.answer()));
     }

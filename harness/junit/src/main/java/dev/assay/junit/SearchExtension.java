@@ -103,7 +103,6 @@ final class SearchExtension implements BeforeTestExecutionCallback {
         .findFirst()
         .orElseThrow(() ->
             new ExtensionConfigurationException(
-                "@AssaySearch finds no Assay%s: set ASSAY_HOME (or -Dassay.home) to an unpacked release or a checkout"
-                    .formatted(home.map(folder -> " in " + folder).orElse(""))));
+                "@AssaySearch finds no Assay" + home.map(folder -> " in " + folder).orElse("") + ": set ASSAY_HOME (or -Dassay.home) to an unpacked release or a checkout"));
   }
 }

@@ -115,11 +115,7 @@ public final class InitCommand extends Subcommand {
   private Map<String, String> files() {
     Map<String, String> files = new TreeMap<>();
     if (raft) {
-      UsageException.refuse(
-          description || !kinds.isEmpty(), "--raft cannot be combined with --description or --kind");
-      UsageException.refuse(
-          language != null && !language.equals("java"),
-          "--raft writes only a Java project: omit --language, or see docs/raft-library.md for Go");
+      refuseOtherTemplates();
       RAFT.forEach(file -> files.put(file, "raft-java/" + file));
       return files;
     }
@@ -151,6 +147,15 @@ public final class InitCommand extends Subcommand {
       files.put("build.sh", SKELETON + "build.sh");
     }
     return files;
+  }
+
+  private void refuseOtherTemplates() {
+      UsageException.refuse(
+          description || !kinds.isEmpty(),
+          "--raft cannot be combined with --description or --kind");
+      UsageException.refuse(
+          language != null && !language.equals("java"),
+          "--raft writes only a Java project: omit --language, or see docs/raft-library.md for Go");
   }
 
   private String ofKinds(String text) {
