@@ -103,6 +103,8 @@ final class SearchExtension implements BeforeTestExecutionCallback {
         .findFirst()
         .orElseThrow(() ->
             new ExtensionConfigurationException(
-                "@AssaySearch finds no Assay" + home.map(folder -> " in " + folder).orElse("") + ": set ASSAY_HOME (or -Dassay.home) to an unpacked release or a checkout"));
+                "@AssaySearch finds no Assay"
+                    + home.map(folder -> " in " + folder).orElse("")
+                    + ": set ASSAY_HOME (or -Dassay.home) to an unpacked release or a checkout"));
   }
 }

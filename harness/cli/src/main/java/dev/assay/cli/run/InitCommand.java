@@ -150,12 +150,11 @@ public final class InitCommand extends Subcommand {
   }
 
   private void refuseOtherTemplates() {
-      UsageException.refuse(
-          description || !kinds.isEmpty(),
-          "--raft cannot be combined with --description or --kind");
-      UsageException.refuse(
-          language != null && !language.equals("java"),
-          "--raft writes only a Java project: omit --language, or see docs/raft-library.md for Go");
+    UsageException.refuse(
+        description || !kinds.isEmpty(), "--raft cannot be combined with --description or --kind");
+    UsageException.refuse(
+        language != null && !language.equals("java"),
+        "--raft writes only a Java project: omit --language, or see docs/raft-library.md for Go");
   }
 
   private String ofKinds(String text) {
