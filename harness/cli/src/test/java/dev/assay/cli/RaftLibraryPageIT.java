@@ -49,6 +49,12 @@ final class RaftLibraryPageIT {
             .replace("3m", "20s --cluster virtual --seed 1 || [ $? = 2 ]");
     Checkout.Said correct = Checkout.type(folder, commands, Map.of());
     assertThat(correct.exitCode()).as(correct.text()).isZero();
+    assertThat(correct.text())
+        .contains("proven (membership)")
+        .containsPattern("installations? w\\w+ recognised")
+        .doesNotContain("after-start");
+
+    assertThatTryReportsAWrongOrderAndAWrongCounter();
 
     String withABug =
         """
@@ -61,5 +67,20 @@ final class RaftLibraryPageIT {
     Checkout.Said wrong = Checkout.type(folder, withABug, Map.of());
     assertThat(wrong.exitCode()).as(wrong.text()).isEqualTo(1);
     assertThat(wrong.text()).contains("invariants", "digest");
+  }
+
+  /** This join needs the new node, and the counter of snapshots is stuck. */
+  private void assertThatTryReportsAWrongOrderAndAWrongCounter() throws Exception {
+    String variant =
+        Files.readString(EXAMPLE.resolve("assay.yaml"))
+            .replaceAll("actions:\n(  .*\n)+|snapshot-log: .*\n", "")
+            .replace("join: exec", "join: bash ask {{member.address}} leads && exec")
+            .replace("hooks:\n", "hooks:\n  state: echo snapshots_installed=0\n")
+            .replaceAll("  invariants:\n(    .*\n)+", "");
+    Files.writeString(folder.resolve("my-raft/variant.yaml"), variant);
+    String tried =
+        Checkout.type(folder, "./assay try --file my-raft/variant.yaml --cluster virtual", Map.of())
+            .text();
+    assertThat(tried).contains("after-start: true", "correct snapshots_installed");
   }
 }

@@ -46,7 +46,8 @@ public final class Joins {
 
   /** Whether a new member exited or never served. Other faults than these would explain that. */
   public boolean anyFailed() {
-    return changes.stream().anyMatch(change -> !change.isHealed() || exited(change) || idles(change));
+    return changes.stream()
+        .anyMatch(change -> !change.isHealed() || exited(change) || idles(change));
   }
 
   /** The next removal of the node kills it. */

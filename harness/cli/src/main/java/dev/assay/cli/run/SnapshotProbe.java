@@ -1,10 +1,10 @@
 package dev.assay.cli.run;
 
-import dev.assay.core.spi.Workload;
-import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
 import dev.assay.checker.invariant.NodeState;
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.spi.Workload;
 import dev.assay.core.system.Abilities;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.NotStartedException;
@@ -34,14 +34,6 @@ final class SnapshotProbe {
   private static final int CLIENTS = 10;
   private static final double RATE = 1_000;
 
-  /** The last step only gives the follower time to catch up. */
-  private static final String SCHEDULE =
-      """
-      millis=100
-      kill 0 10 stretch=1 roles=f1 await=leader+writes:1 until=ballast:%d+idle+time:50
-      pause 20 10 stretch=1 roles=f1 await=writes:1+quiet:1
-      """;
-
   private static final String ADD =
       "add snapshot-log: 'REGEX' for the line that a node logs when it has installed one, or report"
           + " snapshots_installed in its state (docs/describing.md#snapshots)";
@@ -65,7 +57,8 @@ final class SnapshotProbe {
     if (seen > 0) {
       return List.of(recognised(seen));
     }
-    Abilities.Tunable tunable = first.system().server().ability(Abilities.Tunable.class).orElseThrow();
+    Abilities.Tunable tunable =
+        first.system().server().ability(Abilities.Tunable.class).orElseThrow();
     int writes = tunable.writesToOutrun(request.settings);
     Optional<String> obstacle = obstacle(first, results, writes);
     if (obstacle.isPresent()) {
@@ -78,7 +71,8 @@ final class SnapshotProbe {
     }
   }
 
-  private static Optional<String> obstacle(TestDefinition first, List<RunResult> results, int writes) {
+  private static Optional<String> obstacle(
+      TestDefinition first, List<RunResult> results, int writes) {
     if (writes == 0 || writes > MOST_WRITES) {
       return Optional.of("the description has no snapshot-after of at most " + MOST_WRITES);
     }
@@ -98,13 +92,25 @@ final class SnapshotProbe {
       throws IOException, InterruptedException {
     Map<String, String> settings = new TreeMap<>(request.settings);
     varied.forEach((name, values) -> settings.putIfAbsent(name, values.getFirst()));
-    FaultSchedule schedule = FaultSchedule.parse("the schedule of try", SCHEDULE.formatted(writes));
+    FaultSchedule schedule = schedule(writes);
     request.settings = settings;
     request.workloads = List.of(first.spec().workload());
     request.faults = schedule.kinds();
     request.concurrency = CLIENTS;
     request.rate = RATE;
     return Run.trial(schedule.in(request.tests().getFirst(), false), out, _ -> {}, false);
+  }
+
+  /** The last step only gives the follower time to catch up. */
+  private static FaultSchedule schedule(int writes) {
+    return FaultSchedule.parse(
+        "the schedule of try",
+        """
+        millis=100
+        kill 0 10 stretch=1 roles=f1 await=leader+writes:1 until=ballast:%d+idle+time:50
+        pause 20 10 stretch=1 roles=f1 await=writes:1+quiet:1
+        """
+            .formatted(writes));
   }
 
   private static List<String> provoked(Run.Checked run, int writes) {
@@ -123,7 +129,8 @@ final class SnapshotProbe {
     }
     if (result.judgement().verdict() == Verdict.INVALID) {
       lines.add(
-          "that run, %s, is invalid: %s".formatted(result.files().folder(), result.judgement().reason()));
+          "that run, %s, is invalid: %s"
+              .formatted(result.files().folder(), result.judgement().reason()));
     }
     return lines;
   }

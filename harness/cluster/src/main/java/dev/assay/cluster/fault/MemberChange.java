@@ -48,7 +48,11 @@ final class MemberChange {
 
   /** {@code action} has one node, which {@code asksMember} lets remove itself if no other does. */
   MemberChange(
-      NodeFaults processes, FaultAction action, MemberLists lists, Supplier<Duration> calm, boolean asksMember) {
+      NodeFaults processes,
+      FaultAction action,
+      MemberLists lists,
+      Supplier<Duration> calm,
+      boolean asksMember) {
     this.processes = processes;
     this.action = action;
     this.name = action.nodes().getFirst();

@@ -141,7 +141,10 @@ final class MemberLists {
 
   private boolean allFailedSinceTheMember(List<FaultyNode> nodes) {
     return !nodes.isEmpty()
-        && failed.reversed().stream().takeWhile(node -> !node.equals(member)).toList().containsAll(nodes);
+        && failed.reversed().stream()
+            .takeWhile(node -> !node.equals(member))
+            .toList()
+            .containsAll(nodes);
   }
 
   boolean joinsAfterStart() {

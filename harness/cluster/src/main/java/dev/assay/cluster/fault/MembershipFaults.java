@@ -32,7 +32,8 @@ public final class MembershipFaults implements FaultFamily {
    * @param calm as {@link FaultDispatcher#calm}
    * @param asksMember whether a member is asked to remove itself when the others have refused
    */
-  public MembershipFaults(NodeFaults processes, Supplier<Duration> calm, BooleanSupplier asksMember) {
+  public MembershipFaults(
+      NodeFaults processes, Supplier<Duration> calm, BooleanSupplier asksMember) {
     this.asksMember = asksMember;
     this.processes = processes;
     this.calm = calm;
@@ -54,7 +55,9 @@ public final class MembershipFaults implements FaultFamily {
     List<Evidence> parts = new ArrayList<>();
     for (String name : action.nodes()) {
       var lists = new MemberLists(processes, name, action, changes::containsKey);
-      var change = new MemberChange(processes, action.on(List.of(name)), lists, calm, asksMember.getAsBoolean());
+      var change =
+          new MemberChange(
+              processes, action.on(List.of(name)), lists, calm, asksMember.getAsBoolean());
       Evidence removed =
           changes.putIfAbsent(name, change) == null
               ? change.remove()

@@ -104,7 +104,8 @@ class MembershipFaultsTest {
   void aMemberThatRefusesTooIsAskedOnlyInItsTurn() {
     removers = List.of();
     assertThat(take(faults::inject, Map.of()).proven()).isFalse();
-    assertThat(calls).startsWith("n1 leave", "n2 leave", "n3 leave", "n1 leave", "n2 leave", "n3 leave");
+    assertThat(calls)
+        .startsWith("n1 leave", "n2 leave", "n3 leave", "n1 leave", "n2 leave", "n3 leave");
   }
 
   @Test

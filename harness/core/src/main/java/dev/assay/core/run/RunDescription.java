@@ -63,8 +63,8 @@ public record RunDescription(
 
   /**
    * Present in virtual runs after release 1.0, whose clients lower their rate in long waits, and
-   * read a key again at the end if the nodes differed on it. Such a run also asks a member to remove
-   * itself if the others refuse.
+   * read a key again at the end if the nodes differed on it. Such a run also asks a member to
+   * remove itself if the others refuse.
    */
   public static final String BACKS_OFF = "backsOff";
 

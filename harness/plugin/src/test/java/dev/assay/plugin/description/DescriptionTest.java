@@ -51,7 +51,8 @@ final class DescriptionTest {
       files: {i/j: k}
       settings: {l: m}
       lists: {o: {each: p, separator: q, self: false}}
-      hooks: {init: {run: r, timeout: 1s}, ready: s, leader: t, leave: u, join: v, members: w}
+      hooks: {init: {run: r, timeout: 1s}, ready: s, leader: t, leave: u, members: w,
+              join: {run: v, after-start: true}}
       client: {program: x, follows: leader}
       claims: {registers: none, transactions: serializable, failover: 1s, recovery: 1s,
                keeps-data: false, power-loss: false, checked-files: z}
@@ -97,6 +98,11 @@ final class DescriptionTest {
           hooks: {ready: 'echo $(({{name}}))'} | {{name}} is not allowed in $((...))
           hooks: {ready: 'cat <<E {{name}}'} | write ${ASSAY_NAME}
           hooks: {join: a} | :5: hooks: leave, join and members must be given together
+          hooks: {leave: {run: a, after-start: true}} | :5: hooks.leave: unknown key after-start
+          hooks: {leave: a, members: b, join: {run: c, after-start: 1}} | expected true or false
+          snapshot-log: 'got [snapshot' | :5: snapshot-log: not a regular expression: Unclosed
+          snapshot-log: '.*' | :5: snapshot-log: matches an empty line
+          snapshot-log: [a] | :5: snapshot-log: expected a regular expression of up to 200
           version: echo {{host}} | :5: version: unknown placeholder host
           image: {{set.a}}:1 | :5: not YAML
           defaults: {workloads: [regster]} | (did you mean register?)

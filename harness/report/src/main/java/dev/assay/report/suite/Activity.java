@@ -3,8 +3,8 @@ package dev.assay.report.suite;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.assay.checker.exercise.Joins;
 import dev.assay.checker.assertion.Assertion;
+import dev.assay.checker.exercise.Joins;
 import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.fault.ActionNames;
@@ -52,7 +52,8 @@ public record Activity(
     List<Integer> clusterSizes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> assertions,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> snapshotsByLoad,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) long lateJoins) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        long lateJoins) {
   private static final int MOST_ASSERTIONS = 20_000;
 
   public static final Activity NONE = new Activity(0, 0, 0, 0, 0, Map.of(), Map.of(), List.of());
@@ -90,7 +91,8 @@ public record Activity(
         unproven,
         clusterSizes,
         Map.of(),
-        Map.of(), 0);
+        Map.of(),
+        0);
   }
 
   /**
@@ -124,7 +126,8 @@ public record Activity(
         unproven,
         nodes.isEmpty() ? List.of() : List.of(nodes.size()),
         coverage(history),
-        Map.of(), memberships == 0 ? 0 : Joins.in(history).late());
+        Map.of(),
+        memberships == 0 ? 0 : Joins.in(history).late());
   }
 
   private static Map<String, Boolean> coverage(List<Entry> history) {
@@ -180,7 +183,8 @@ public record Activity(
         unproven,
         clusterSizes,
         news,
-        snapshotsByLoad, lateJoins);
+        snapshotsByLoad,
+        lateJoins);
   }
 
   /** The activity of a trial with this load. */
@@ -196,7 +200,8 @@ public record Activity(
             Map.of(),
             List.of(),
             Map.of(),
-            Map.of(load, snapshotsInstalled), 0));
+            Map.of(load, snapshotsInstalled),
+            0));
   }
 
   public Activity plus(Activity other) {
@@ -216,7 +221,8 @@ public record Activity(
         sum(unproven, other.unproven),
         Stream.concat(clusterSizes.stream(), other.clusterSizes.stream()).toList(),
         all,
-        sum(snapshotsByLoad, other.snapshotsByLoad), lateJoins + other.lateJoins);
+        sum(snapshotsByLoad, other.snapshotsByLoad),
+        lateJoins + other.lateJoins);
   }
 
   private static Map<String, Long> sum(Map<String, Long> some, Map<String, Long> others) {

@@ -1,7 +1,7 @@
 package dev.assay.report.suite;
 
-import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.exercise.Joins;
+import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.verdict.Words;
 import dev.assay.report.suite.SearchSummary.Point;
@@ -127,9 +127,9 @@ record ReachedRows(Reached reached, List<Point> points) {
             Extent.NONE,
             "none recognised in the logs",
             "Make the server compact its log after about 100 writes, with --set or in the"
-                + " description's command or files. If it does install snapshots, name their log line"
-                + " with snapshot-log, or report snapshots_installed in its state.",
-            List.of(method));
+                + " description's command or files. If it does install snapshots, name their log"
+                + " line with snapshot-log, or report snapshots_installed in its state.",
+            List.of(method + " If the server has none of these, its snapshots are not counted."));
   }
 
   /** What the search has tried to make a node need a snapshot, and what came of it. */
@@ -164,7 +164,8 @@ record ReachedRows(Reached reached, List<Point> points) {
             row.what,
             row.extent,
             "%s; in %s, the join first failed for %d s"
-                .formatted(row.result, Wording.count(activity().lateJoins()), Joins.FALLBACK.toSeconds()),
+                .formatted(
+                    row.result, Wording.count(activity().lateJoins()), Joins.FALLBACK.toSeconds()),
             "If the server adds only a running node, give the hook join after-start: true.",
             List.of());
   }

@@ -3,8 +3,10 @@ package dev.assay.report.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.assertion.Assertion;
+import dev.assay.checker.exercise.Joins;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.invariant.NodeState;
 import dev.assay.core.run.RunFiles;
 import dev.assay.report.Lines;
 import java.io.IOException;
@@ -44,6 +46,78 @@ class ActivityTest {
 
   private Activity activity() {
     return Activity.of(new RunFiles(folder), lines.history());
+  }
+
+  private void log(String node, String text) throws IOException {
+    Path log = new RunFiles(folder).nodeLog(node);
+    Files.createDirectories(log.getParent());
+    Files.writeString(log, text);
+  }
+
+  private void counter(long time, Actor node, String value) {
+    lines.event(
+        time, node, "state", NodeState.toValue(false, Map.of("snapshots_installed", value)));
+  }
+
+  @Test
+  void theCountersOfANodesProcessesAddUpAndReplaceTheUsualWordings() throws IOException {
+    run();
+    log("n3", "installed snapshot\n");
+    counter(20, N1, "1");
+    counter(21, N1, "2");
+    counter(22, N2, "many");
+    lines.event(23, N1, "started", null);
+    counter(24, N1, "2");
+    counter(25, N1, "3");
+    assertThat(activity().snapshotsInstalled()).isEqualTo(5);
+  }
+
+  @Test
+  void aSnapshotThatIsBothLoggedAndReportedCountsOnce() throws IOException {
+    lines.event(
+        0, HARNESS, "run", Map.of("nodes", List.of("n1", "n2"), "snapshotLog", "über n\\d"));
+    log("n1", "Stand über n2\ninstalled snapshot\n");
+    log("n2", "Stand über n1\nStand über n1\n");
+    counter(1, N1, "1");
+    assertThat(activity().snapshotsInstalled()).isEqualTo(3);
+  }
+
+  @Test
+  void anExpressionThatBacktracksWithoutEndSkipsOnlyThatLine() throws IOException {
+    lines.event(0, HARNESS, "run", Map.of("nodes", List.of("n1"), "snapshotLog", "(.*a){12}b"));
+    log("n1", "a".repeat(900) + "\n" + "a".repeat(12) + "b\n");
+    assertThat(activity().snapshotsInstalled()).isOne();
+  }
+
+  /** A change of n1, whose join begins at {@code heal} and whose node starts at {@code start}. */
+  private void change(long id, long heal, long start) {
+    var nodes = List.of("n1");
+    lines.nemesis(heal, EntryType.INVOKE, "membership", id, Map.of("fault", id, "phase", "begin"));
+    lines.nemesis(
+        heal,
+        EntryType.INFO,
+        "membership",
+        id,
+        Map.of("fault", id, "phase", "begin", "proven", true, "nodes", nodes));
+    lines.nemesis(
+        heal, EntryType.INVOKE, "membership", id + 1, Map.of("fault", id, "phase", "end"));
+    lines.event(start, N1, "started", null);
+    lines.nemesis(
+        start,
+        EntryType.INFO,
+        "membership",
+        id + 1,
+        Map.of("fault", id, "phase", "end", "proven", true));
+  }
+
+  @Test
+  void aJoinIsLateOnlyIfItsNodeWasStartedByTheFallback() {
+    change(100, 1_000, 1_500);
+    change(200, 2_000, 9_200);
+    assertThat(activity().plus(activity()).lateJoins()).isEqualTo(2);
+    assertThat(Joins.in(lines.history()).anyFailed()).isFalse();
+    lines.event(9_300, N1, "died", null);
+    assertThat(Joins.in(lines.history()).anyFailed()).isTrue();
   }
 
   @Test

@@ -131,6 +131,18 @@ class ExplorePageTest {
   }
 
   @Test
+  void theOtherOrderOfAJoinIsAdvisedOnlyIfMostJoinsWereLate() {
+    for (int late : List.of(2, 3)) {
+      var activity =
+          new Activity(0, 0, 0, 4, 0, Map.of(), Map.of(), List.of(), Map.of(), Map.of(), late);
+      Reached reached =
+          new Reached(activity, List.of("membership"), List.of(), Map.of(), List.of());
+      assertThat(lines(List.of(), reached).toString().contains("after-start: true"))
+          .isEqualTo(late == 3);
+    }
+  }
+
+  @Test
   void eachActionIsCountedOrListedAsNeverDone() {
     Activity activity =
         new Activity(
