@@ -159,7 +159,8 @@ public final class TryCommand extends Subcommand {
       print(
           "join",
           List.of(
-              "it failed for %d s, and worked once the new node ran; write hooks: {join: {run: COMMAND, after-start: true}}"
+              ("it failed for %d s, and worked once the new node ran; write"
+                      + " hooks: {join: {run: COMMAND, after-start: true}}")
                   .formatted(Joins.FALLBACK.toSeconds())));
     }
   }

@@ -268,6 +268,12 @@ public final class Runner implements Execution {
     } else if (settings.failoverMillis() >= 0) {
       value.put(Events.FAILOVER, settings.failoverMillis());
     }
+    describeServer(value);
+    main.describe(value);
+    return value;
+  }
+
+  private void describeServer(Map<String, Object> value) {
     if (settings.partialPartitions()) {
       value.put(Events.PARTIAL_PARTITIONS, true);
     }
@@ -277,8 +283,6 @@ public final class Runner implements Execution {
     if (!settings.snapshotLog().isEmpty()) {
       value.put(Events.SNAPSHOT_LOG, settings.snapshotLog());
     }
-    main.describe(value);
-    return value;
   }
 
   private void nodeEvent(Cluster.NodeEvent event) {

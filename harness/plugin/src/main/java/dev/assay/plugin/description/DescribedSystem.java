@@ -76,7 +76,6 @@ public record DescribedSystem(
             .with(
                 Abilities.Tunable.class, new Tuning(description.varied, description.snapshotAfter))
             .with(Abilities.NonVoters.class, new Abilities.NonVoters(description.nonVoters))
-            .with(Abilities.SnapshotLog.class, new Abilities.SnapshotLog(description.snapshotLog))
             .with(Bounds.class, description.bounds)
             .with(Abilities.User.class, description.user.orElse(null)),
         clients,
@@ -97,6 +96,7 @@ public record DescribedSystem(
         .with(
             Abilities.IsolatedLogWrites.class,
             own.isolatedLogWrites() ? new Abilities.IsolatedLogWrites() : null)
+        .with(Abilities.SnapshotLog.class, new Abilities.SnapshotLog(description.snapshotLog))
         .with(ClaimedInvariants.class, own.invariants())
         .with(Abilities.LostDisks.class, own.lostDisks())
         .with(Abilities.ClockDrift.class, own.clockDrift().orElse(null))

@@ -98,11 +98,6 @@ final class DescriptionTest {
           hooks: {ready: 'echo $(({{name}}))'} | {{name}} is not allowed in $((...))
           hooks: {ready: 'cat <<E {{name}}'} | write ${ASSAY_NAME}
           hooks: {join: a} | :5: hooks: leave, join and members must be given together
-          hooks: {leave: {run: a, after-start: true}} | :5: hooks.leave: unknown key after-start
-          hooks: {leave: a, members: b, join: {run: c, after-start: 1}} | expected true or false
-          snapshot-log: 'got [snapshot' | :5: snapshot-log: not a regular expression: Unclosed
-          snapshot-log: '.*' | :5: snapshot-log: matches an empty line
-          snapshot-log: [a] | :5: snapshot-log: expected a regular expression of up to 200
           version: echo {{host}} | :5: version: unknown placeholder host
           image: {{set.a}}:1 | :5: not YAML
           defaults: {workloads: [regster]} | (did you mean register?)
@@ -119,6 +114,22 @@ final class DescriptionTest {
         .withMessageStartingWith(folder.resolve("assay.yaml").toString())
         .withMessageContaining(message)
         .withMessageNotContaining("\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          hooks: {leave: {run: a, after-start: true}} | :5: hooks.leave: unknown key after-start
+          hooks: {leave: a, members: b, join: {run: c, after-start: 1}} | expected true or false
+          snapshot-log: 'got [snapshot' | :5: snapshot-log: not a regular expression: Unclosed
+          snapshot-log: '.*' | :5: snapshot-log: matches an empty line
+          snapshot-log: [a] | :5: snapshot-log: expected a regular expression of up to 200
+          """)
+  void aWrongOrderOfTheJoinOrLogLineIsReportedLikewise(String added, String message) {
+    aMistakeIsReportedWithFileAndLine(added, message);
   }
 
   @Test
