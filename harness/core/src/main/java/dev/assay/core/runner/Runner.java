@@ -8,7 +8,6 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
 import dev.assay.checker.invariant.CatchUp;
-import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.plan.FailoverFaults;
@@ -268,21 +267,9 @@ public final class Runner implements Execution {
     } else if (settings.failoverMillis() >= 0) {
       value.put(Events.FAILOVER, settings.failoverMillis());
     }
-    describeServer(value);
+    settings.describe(value);
     main.describe(value);
     return value;
-  }
-
-  private void describeServer(Map<String, Object> value) {
-    if (settings.partialPartitions()) {
-      value.put(Events.PARTIAL_PARTITIONS, true);
-    }
-    if (!settings.invariants().isEmpty()) {
-      value.put(ClaimedInvariants.NAME, settings.invariants().toValue());
-    }
-    if (!settings.snapshotLog().isEmpty()) {
-      value.put(Events.SNAPSHOT_LOG, settings.snapshotLog());
-    }
   }
 
   private void nodeEvent(Cluster.NodeEvent event) {

@@ -1,6 +1,8 @@
 package dev.assay.core.runner;
 
+import dev.assay.checker.history.Events;
 import dev.assay.checker.invariant.ClaimedInvariants;
+import java.util.Map;
 
 /**
  * The runner's time limits.
@@ -84,6 +86,19 @@ public record RunnerSettings(
 
   public RunnerSettings withSnapshotLog(String pattern) {
     return with(nemesisNanos, startNanos, partialPartitions, invariants, pattern);
+  }
+
+  /** Adds what the system states about itself to the value of the event {@code run}. */
+  void describe(Map<String, Object> value) {
+    if (partialPartitions) {
+      value.put(Events.PARTIAL_PARTITIONS, true);
+    }
+    if (!invariants.isEmpty()) {
+      value.put(ClaimedInvariants.NAME, invariants.toValue());
+    }
+    if (!snapshotLog.isEmpty()) {
+      value.put(Events.SNAPSHOT_LOG, snapshotLog);
+    }
   }
 
   /** A copy with more time for beginning and ending a fault. */
