@@ -5,7 +5,7 @@ import dev.assay.junit.AssaySearch;
 class SearchIT {
   @AssaySearch(
       file = "assay.yaml",
-      timeBudget = "1m",
+      timeBudget = "2m",
       options = {"--cluster=virtual", "--max-findings=1"})
   void aShortSearchFindsNoViolation() {}
 }
