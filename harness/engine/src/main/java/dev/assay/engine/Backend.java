@@ -1,5 +1,6 @@
 package dev.assay.engine;
 
+import dev.assay.virtual.cluster.NodeJvms;
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Verdict;
@@ -116,6 +117,17 @@ public interface Backend {
 
   default Variation variation() {
     return Variation.NONE;
+  }
+
+  /** Decides what the JVMs of a run's nodes do about a class-data archive. It may block. */
+  @FunctionalInterface
+  interface Archives {
+    NodeJvms of(RunSpec spec, RunListener listener) throws IOException, InterruptedException;
+  }
+
+  /** This backend with that source, if it uses archives. */
+  default Backend withArchives(Archives source) {
+    return this;
   }
 
   /** This backend with another variation. Throws {@code UsageException} if it has none. */

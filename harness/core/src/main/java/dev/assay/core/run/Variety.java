@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
  * @param valueBytes the largest size to which values are {@linkplain Padding padded}; 0 for none
  * @param extras the features of the workload that are off unless they are named here, and not in
  *     {@code without}. Runs of earlier releases thus have none.
+ * @param classArchive whether nodes on virtual time start their JVMs from a class-data archive
  */
 public record Variety(
     Micros latency,
@@ -39,7 +40,8 @@ public record Variety(
     Map<String, String> tuning,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         int valueBytes,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> extras) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> extras,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) boolean classArchive) {
   public static final Variety USUAL =
       new Variety(new Micros(100, 300), new Micros(200, 1_000), 16, 0);
 
@@ -49,6 +51,7 @@ public record Variety(
   private static final String KEYS = "keys";
   public static final String WITHOUT = "without";
   public static final String WITH = "with";
+  private static final String CLASS_ARCHIVE = "classArchive";
   public static final String TUNING = "tuning";
   public static final String VALUE_BYTES = "valueBytes";
 
@@ -57,7 +60,7 @@ public record Variety(
 
   /** The names of the {@link #entries}. */
   public static final List<String> NAMES =
-      List.of(LATENCY, SYNC, PREEMPTION, KEYS, WITHOUT, TUNING, VALUE_BYTES, WITH);
+      List.of(LATENCY, SYNC, PREEMPTION, KEYS, WITHOUT, TUNING, VALUE_BYTES, WITH, CLASS_ARCHIVE);
 
   /** The nodes stall for 50 µs while a fault is injected at an event, which must come first. */
   private static final int LEAST_MICROS = 60;
@@ -125,8 +128,12 @@ public record Variety(
     this(latency, sync, preemption, keys, List.of(), Map.of());
   }
 
+  public Variety withClassArchive(boolean used) {
+    return with(CLASS_ARCHIVE, Boolean.toString(used));
+  }
+
   public Variety withValueBytes(int bytes) {
-    return new Variety(latency, sync, preemption, keys, without, tuning, bytes, extras);
+    return new Variety(latency, sync, preemption, keys, without, tuning, bytes, extras, classArchive);
   }
 
   public Variety(
@@ -136,12 +143,12 @@ public record Variety(
       int keys,
       List<String> without,
       Map<String, String> tuning) {
-    this(latency, sync, preemption, keys, without, tuning, 0, List.of());
+    this(latency, sync, preemption, keys, without, tuning, 0, List.of(), false);
   }
 
   /** These values with exactly these extras. */
   public Variety withExtras(List<String> others) {
-    return new Variety(latency, sync, preemption, keys, without, tuning, valueBytes, others);
+    return new Variety(latency, sync, preemption, keys, without, tuning, valueBytes, others, classArchive);
   }
 
   /** The extras that are on. */
@@ -166,7 +173,7 @@ public record Variety(
     new TreeMap<>(settings)
         .forEach((name, values) -> drawn.put(name, values.get(random.nextInt(values.size()))));
     List<String> omitted = features.stream().filter(_ -> random.nextBoolean()).toList();
-    return new Variety(latency, sync, preemption, keys, omitted, drawn, valueBytes, extras);
+    return new Variety(latency, sync, preemption, keys, omitted, drawn, valueBytes, extras, classArchive);
   }
 
   /**
@@ -190,7 +197,7 @@ public record Variety(
   /** Only the values that real time can honour. */
   public Variety onRealTime() {
     return new Variety(
-        USUAL.latency, USUAL.sync, USUAL.preemption, keys, without, tuning, valueBytes, extras);
+        USUAL.latency, USUAL.sync, USUAL.preemption, keys, without, tuning, valueBytes, extras, classArchive);
   }
 
   /** Only the values that the cluster of this name can honour. */
@@ -227,6 +234,7 @@ public record Variety(
             .map(entry -> entry.getKey() + ":" + entry.getValue())
             .collect(Collectors.joining(",")));
     all.put(VALUE_BYTES, Integer.toString(valueBytes));
+    all.put(CLASS_ARCHIVE, Boolean.toString(classArchive));
     return all;
   }
 
@@ -257,7 +265,8 @@ public record Variety(
         name.equals(WITHOUT) ? List.of(value.split(",", -1)) : without,
         name.equals(TUNING) ? settings(value) : tuning,
         name.equals(VALUE_BYTES) ? number(value) : valueBytes,
-        name.equals(WITH) ? List.of(value.split(",", -1)) : extras);
+        name.equals(WITH) ? List.of(value.split(",", -1)) : extras,
+        name.equals(CLASS_ARCHIVE) ? truth(value) : classArchive);
   }
 
   private static Map<String, String> settings(String text) {
@@ -270,6 +279,11 @@ public record Variety(
   }
 
   /** Any other text yields a number that every bound refuses. */
+  private static boolean truth(String text) {
+    require(text.matches("true|false"), "must be true or false");
+    return text.equals("true");
+  }
+
   private static int number(String text) {
     return text.matches("\\d{1,9}") ? Integer.parseInt(text) : -1;
   }

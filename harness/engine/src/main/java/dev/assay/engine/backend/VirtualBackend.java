@@ -1,5 +1,6 @@
 package dev.assay.engine.backend;
 
+import dev.assay.virtual.cluster.NodeJvms;
 import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -65,19 +66,22 @@ final class VirtualBackend extends RealBackend {
 
   private final @Nullable ReplayedRun earlier;
   private final Variation variation;
+  private final Archives archives;
 
   VirtualBackend() {
-    this(null, null, Variation.NONE);
+    this(null, null, Variation.NONE, (_, _) -> NodeJvms.USUAL);
   }
 
   private VirtualBackend(
       @Nullable Map<String, String> environment,
       @Nullable ReplayedRun earlier,
-      Variation variation) {
+      Variation variation,
+      Archives archives) {
     super(StartDate.CLUSTER, "");
     this.environment = environment;
     this.earlier = earlier;
     this.variation = variation;
+    this.archives = archives;
   }
 
   @Override
@@ -158,19 +162,24 @@ final class VirtualBackend extends RealBackend {
 
   @Override
   public Backend with(Variation other) {
-    return new VirtualBackend(environment, earlier, other);
+    return new VirtualBackend(environment, earlier, other, archives);
+  }
+
+  @Override
+  public Backend withArchives(Archives source) {
+    return new VirtualBackend(environment, earlier, variation, source);
   }
 
   @Override
   public Backend resembling(RunDescription run) {
-    return new VirtualBackend(environment(run), null, variation);
+    return new VirtualBackend(environment(run), null, variation, archives);
   }
 
   @Override
   public Backend replaying(RunDescription run, RunFiles files, List<String> changes)
       throws IOException {
     return ReplayedRun.of(run, files, changes)
-        .<Backend>map(it -> new VirtualBackend(environment(run), it, variation))
+        .<Backend>map(it -> new VirtualBackend(environment(run), it, variation, archives))
         .orElse(this);
   }
 
@@ -220,7 +229,7 @@ final class VirtualBackend extends RealBackend {
     RunFiles files = recording.files();
     UsageException.refuse(
         recording.listener().keep(), "nothing can reach a virtual cluster: omit --keep");
-    VirtualCluster.Setting setting = setting(test, files);
+    VirtualCluster.Setting setting = setting(test, files, archives.of(test.spec(), recording.listener()));
     var rules = new VirtualStage.Rules(claims(test), earlier == null || earlier.backsOff());
     VirtualStage stage = VirtualStage.record(recording, setting, variation, rules);
     store(recording, setting, stage.executed(), rules);
@@ -250,7 +259,7 @@ final class VirtualBackend extends RealBackend {
     return earlier == null ? claims : earlier.repeated(claims);
   }
 
-  private VirtualCluster.Setting setting(TestDefinition test, RunFiles files) throws IOException {
+  private VirtualCluster.Setting setting(TestDefinition test, RunFiles files, NodeJvms jvms) throws IOException {
     return new VirtualCluster.Setting(
         files.folder(),
         planned(test),
@@ -260,6 +269,7 @@ final class VirtualBackend extends RealBackend {
         environment == null ? Layout.environment() : environment,
         namedPaths(test),
         systemFile(test.spec().own()),
+        jvms,
         new Fingerprint(earlier == null ? new byte[0] : earlier.trail()));
   }
 

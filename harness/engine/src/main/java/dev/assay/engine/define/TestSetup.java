@@ -105,7 +105,11 @@ public record TestSetup(
         Sharding.of(system)
             .map(shards -> shards.workload(spec))
             .orElseGet(() -> forClients(spec, workloads.named(spec.workload())));
-    return new TestDefinition(spec, system, hosting, workload, faults, rerun).varied();
+    return new TestDefinition(spec, system, hosting.withArchives(archives()), workload, faults, rerun).varied();
+  }
+
+  private ClassArchives archives() {
+    return new ClassArchives(() -> !unserved().containsKey("register"), TestSetup::define);
   }
 
   private Workload forClients(RunSpec spec, Workload workload) {

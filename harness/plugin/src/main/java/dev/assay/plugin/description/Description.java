@@ -407,4 +407,9 @@ public final class Description {
   public boolean hasCommand() {
     return servers().allMatch(each -> each.command.isPresent());
   }
+
+  /** Whether its command or its list of programs names Java. */
+  public boolean runsJava() {
+    return programs.contains("java") || command.orElse("").matches("(?s).*\\bjava\\b.*");
+  }
 }

@@ -31,6 +31,7 @@ public final class Layout {
   static final String SUBNET = "10.77.0.";
   static final int FIRST_HOST = 10;
 
+  final NodeJvms jvms;
   private final Path nodes;
   private final Map<String, String> environment;
 
@@ -38,6 +39,11 @@ public final class Layout {
   private final Optional<Path> file;
 
   Layout(Path nodes, Map<String, String> environment, Optional<Path> description) {
+    this(nodes, environment, description, NodeJvms.USUAL);
+  }
+
+  Layout(Path nodes, Map<String, String> environment, Optional<Path> description, NodeJvms jvms) {
+    this.jvms = jvms;
     this.nodes = nodes;
     this.environment = environment;
     this.file =
@@ -139,6 +145,6 @@ public final class Layout {
             : new DescriptionFolder(
                 file.get().resolveSibling("").toRealPath(),
                 new String(Files.readAllBytes(file.get()), StandardCharsets.UTF_8));
-    return new RootFolder(nodes, nodes.resolveSibling("tmp"), shared, files, description);
+    return new RootFolder(nodes, nodes.resolveSibling("tmp"), shared, files, description, jvms.archive());
   }
 }

@@ -81,6 +81,7 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
       Map<String, String> environment,
       List<String> named,
       Optional<Path> description,
+      NodeJvms jvms,
       Fingerprint fingerprint) {}
 
   /** Must be created, used and closed on the machine's driver. Starts no node. */
@@ -91,7 +92,7 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
     Path parent = setting.runFolder.toAbsolutePath().normalize().resolve("nodes");
     List<PlannedNode> planned =
         PlannedNode.addressed(topology, parent, at -> Layout.SUBNET + (Layout.FIRST_HOST + at));
-    Layout layout = new Layout(parent, setting.environment, setting.description);
+    Layout layout = new Layout(parent, setting.environment, setting.description, setting.jvms);
     this.root = layout.root(planned, setting.named);
     this.kernel =
         new Kernel(

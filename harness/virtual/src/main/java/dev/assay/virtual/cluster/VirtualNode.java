@@ -253,6 +253,7 @@ final class VirtualNode implements FaultyNode {
     Map<String, String> variables =
         AssertionFile.environment(version.folder(), command.environment());
     variables.put("ASSAY_NODE", name());
+    shared.layout.jvms.addTo(variables, name());
     return shared.layout.hosted(command.words(), variables);
   }
 

@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param shared the entries of the machine's {@link #TMP} and {@link #MEMORY} that guests see,
  *     read-only
  * @param fixed the content of the files that replace the machine's, by their paths
+ * @param archive the real path of the file {@link #ARCHIVE}
  */
 public record RootFolder(
     Path nodes,
     Path temporary,
     Set<Path> shared,
     Map<String, String> fixed,
-    @Nullable DescriptionFolder description) {
+    @Nullable DescriptionFolder description,
+    @Nullable Path archive) {
   public static final String NODES = "/assay";
 
   public static final Path TMP = Path.of("/tmp");
@@ -36,6 +38,9 @@ public record RootFolder(
   public static final String FIXED = "/.assay/fixed";
 
   public static final String OWN = "/.assay";
+
+  /** The class-data archive of the nodes' JVMs. */
+  public static final String ARCHIVE = OWN + "/classes.jsa";
 
   /** Has only the processes' own files of {@code /proc}, so nothing in it affects the machine. */
   public static final String WRITABLE_PROC = OWN + "/proc";
@@ -75,6 +80,9 @@ public record RootFolder(
     bind(process, nodes.toRealPath(), NODES);
     if (description != null) {
       description.mount(process);
+    }
+    if (archive != null) {
+      share(process, archive, ARCHIVE);
     }
     for (Map.Entry<String, String> file : fixed.entrySet()) {
       Path path = process.path((file.getKey().startsWith("/sys/") ? "" : FIXED) + file.getKey());

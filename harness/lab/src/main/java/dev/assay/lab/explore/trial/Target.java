@@ -1,5 +1,6 @@
 package dev.assay.lab.explore.trial;
 
+import dev.assay.plugin.description.Description;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.run.RunSpec;
@@ -283,6 +284,13 @@ public record Target(
   /** Whether a trial's seed and trial repeat it exactly. */
   public boolean isDeterministic() {
     return Backends.named(place.cluster()).supports(Backend.Feature.EXACT_REPLAY);
+  }
+
+  /** Whether the nodes seem to be JVMs. A wrong guess costs one short run. */
+  public boolean runsJvms() {
+    return Descriptions.of(place.own())
+        .map(Description::runsJava)
+        .orElseGet(() -> place.system().equals("zookeeper"));
   }
 
   public boolean keepsData() {

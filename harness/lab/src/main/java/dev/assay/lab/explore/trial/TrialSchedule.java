@@ -23,13 +23,14 @@ public record TrialSchedule(Target target, Trial trial) {
   public String text() {
     RunSpec spec = sized();
     Variety usual = Variety.USUAL.withExtras(target.extras(trial.workload()));
+    boolean archives = target.isDeterministic() && target.runsJvms();
     return "workload=%s\nnodes=%d\nconcurrency=%d\nrate=%d\n%s%s%s%s"
         .formatted(
             trial.workload(),
             spec.nodes(),
             spec.concurrency(),
             rate(),
-            Objects.requireNonNullElse(trial.shape().variety(), usual).lines(),
+            Objects.requireNonNullElse(trial.shape().variety(), usual).withClassArchive(archives).lines(),
             target.watchesDisks() && trial.stretches().isEmpty()
                 ? PlanCodec.WATCH_DISKS + "=true\n"
                 : "",
