@@ -39,6 +39,7 @@ final class Replica {
         RaftNode.newBuilder()
             .setGroupId("values")
             .setConfig(config)
+            .setClock(SteadyClock.start())
             .setRestoredState(store.restored(founders))
             .setStore(store)
             .setTransport(network)

@@ -42,16 +42,34 @@ final class RaftJavaIT {
 
   @Test
   @Tag("slow")
-  void theTemplatePassesItsBuildAndFailsItWithoutItsSync() throws Exception {
-    assumeTrue(Program.isThere("python3") && Program.isThere("mvn"), "needs python3 and mvn");
-    assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
-    var _ = Checkout.create(folder);
+  void theTemplatePassesItsBuildAndASearchFindsItsMissingSync() throws Exception {
+    prepare();
     DocPage page = DocPage.of("docs/java.md");
     assertThat(typed(0, page.block("", "assay init --raft"))).contains("proven (membership)");
     String verify = "cd my-raft\n" + page.block("", "mvn verify");
     assertThat(typed(0, verify)).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
-    assertThat(typed(1, "cd my-raft\n" + page.block("", "sed -i")))
-        .contains("INVALID: 1 finding", "power-loss");
+    assertThat(typed(1, "cd my-raft\n" + page.block("", "sed -i"))).contains("INVALID: 1 finding");
+  }
+
+  @Test
+  @Tag("slow")
+  void theTemplateFailsOverAfterAClockIsSetBackOnlyWithItsSteadyClock() throws Exception {
+    Path schedule =
+        SourceTree.ofProject().root().resolve("docs/schedules/microraft-clock-set-back.schedule");
+    Files.copy(schedule, folder.resolve("s"));
+    String run =
+        "cd my; mvn -q package; assay run --file assay.yaml --cluster virtual --seed 1 --schedule"
+            + " ../s";
+    prepare();
+    assertThat(typed(0, "assay init --raft my; " + run)).contains("the majority served within");
+    assertThat(typed(1, "sed -i /setClock/d my/src/main/java/raft/Replica.java; " + run))
+        .containsPattern("progress +invalid");
+  }
+
+  private void prepare() throws IOException {
+    assumeTrue(Program.isThere("python3") && Program.isThere("mvn"), "needs python3 and mvn");
+    assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
+    var _ = Checkout.create(folder);
   }
 
   private String typed(int exitCode, String commands) throws IOException, InterruptedException {

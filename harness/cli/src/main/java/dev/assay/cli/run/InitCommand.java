@@ -68,6 +68,7 @@ public final class InitCommand extends Subcommand {
           "src/main/java/raft/Network.java",
           "src/main/java/raft/Replica.java",
           "src/main/java/raft/Server.java",
+          "src/main/java/raft/SteadyClock.java",
           "src/main/java/raft/Values.java",
           "src/main/java/raft/package-info.java",
           "src/main/resources/simplelogger.properties",
