@@ -15,7 +15,7 @@ files:
     raft.server.rpc.timeout.min=1s
     raft.server.rpc.timeout.max=2s
 command: >
-  exec java -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp 'lib:lib/*'
+  exec java -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp 'lib/*:lib'
   Node {{folder}}/ratis.properties {{host}} {{port}} {{set.mode}} {{list.peers}}
 client:
   program: python3 client.py
