@@ -32,7 +32,8 @@ final class ClassArchiveIT {
         Files.copy(jar, jars.resolve(jar.getFileName()));
       }
     }
-    String run = "run --system zookeeper --cluster virtual --seed 1 --schedule s --set jars=" + jars;
+    String run =
+        "run --system zookeeper --cluster virtual --seed 1 --schedule s --set jars=" + jars;
 
     long plain = calls(scripted(run, ""));
     String archived = scripted(run, "classArchive=true\n");

@@ -1,6 +1,5 @@
 package dev.assay.engine;
 
-import dev.assay.virtual.cluster.NodeJvms;
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Verdict;
@@ -23,6 +22,7 @@ import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.OfferedActions;
 import dev.assay.nemesis.RandomPlan;
+import dev.assay.virtual.cluster.NodeJvms;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

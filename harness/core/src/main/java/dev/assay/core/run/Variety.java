@@ -41,7 +41,8 @@ public record Variety(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         int valueBytes,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> extras,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY) boolean classArchive) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean classArchive) {
   public static final Variety USUAL =
       new Variety(new Micros(100, 300), new Micros(200, 1_000), 16, 0);
 
@@ -133,7 +134,8 @@ public record Variety(
   }
 
   public Variety withValueBytes(int bytes) {
-    return new Variety(latency, sync, preemption, keys, without, tuning, bytes, extras, classArchive);
+    return new Variety(
+        latency, sync, preemption, keys, without, tuning, bytes, extras, classArchive);
   }
 
   public Variety(
@@ -148,7 +150,8 @@ public record Variety(
 
   /** These values with exactly these extras. */
   public Variety withExtras(List<String> others) {
-    return new Variety(latency, sync, preemption, keys, without, tuning, valueBytes, others, classArchive);
+    return new Variety(
+        latency, sync, preemption, keys, without, tuning, valueBytes, others, classArchive);
   }
 
   /** The extras that are on. */
@@ -173,7 +176,8 @@ public record Variety(
     new TreeMap<>(settings)
         .forEach((name, values) -> drawn.put(name, values.get(random.nextInt(values.size()))));
     List<String> omitted = features.stream().filter(_ -> random.nextBoolean()).toList();
-    return new Variety(latency, sync, preemption, keys, omitted, drawn, valueBytes, extras, classArchive);
+    return new Variety(
+        latency, sync, preemption, keys, omitted, drawn, valueBytes, extras, classArchive);
   }
 
   /**
@@ -197,7 +201,15 @@ public record Variety(
   /** Only the values that real time can honour. */
   public Variety onRealTime() {
     return new Variety(
-        USUAL.latency, USUAL.sync, USUAL.preemption, keys, without, tuning, valueBytes, extras, classArchive);
+        USUAL.latency,
+        USUAL.sync,
+        USUAL.preemption,
+        keys,
+        without,
+        tuning,
+        valueBytes,
+        extras,
+        classArchive);
   }
 
   /** Only the values that the cluster of this name can honour. */

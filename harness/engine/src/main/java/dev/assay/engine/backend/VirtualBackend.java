@@ -1,6 +1,5 @@
 package dev.assay.engine.backend;
 
-import dev.assay.virtual.cluster.NodeJvms;
 import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -36,6 +35,7 @@ import dev.assay.engine.Variation;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.report.cause.Payload;
 import dev.assay.virtual.cluster.Layout;
+import dev.assay.virtual.cluster.NodeJvms;
 import dev.assay.virtual.cluster.Support;
 import dev.assay.virtual.cluster.VirtualCluster;
 import dev.assay.virtual.kernel.EventTrace;
@@ -229,7 +229,8 @@ final class VirtualBackend extends RealBackend {
     RunFiles files = recording.files();
     UsageException.refuse(
         recording.listener().keep(), "nothing can reach a virtual cluster: omit --keep");
-    VirtualCluster.Setting setting = setting(test, files, archives.of(test.spec(), recording.listener()));
+    VirtualCluster.Setting setting =
+        setting(test, files, archives.of(test.spec(), recording.listener()));
     var rules = new VirtualStage.Rules(claims(test), earlier == null || earlier.backsOff());
     VirtualStage stage = VirtualStage.record(recording, setting, variation, rules);
     store(recording, setting, stage.executed(), rules);
@@ -259,7 +260,8 @@ final class VirtualBackend extends RealBackend {
     return earlier == null ? claims : earlier.repeated(claims);
   }
 
-  private VirtualCluster.Setting setting(TestDefinition test, RunFiles files, NodeJvms jvms) throws IOException {
+  private VirtualCluster.Setting setting(TestDefinition test, RunFiles files, NodeJvms jvms)
+      throws IOException {
     return new VirtualCluster.Setting(
         files.folder(),
         planned(test),

@@ -2,29 +2,27 @@ package dev.assay.engine.define;
 
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.FaultPolicy;
-import dev.assay.core.run.TimeRange;
-import dev.assay.engine.NotStartedException;
-import dev.assay.engine.RunListener;
-import dev.assay.engine.ScriptedRun;
-import dev.assay.engine.UsageException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.TimeRange;
 import dev.assay.core.run.Variety;
-import dev.assay.engine.Run;
-import dev.assay.engine.TestDefinition;
 import dev.assay.engine.Backend;
+import dev.assay.engine.NotStartedException;
+import dev.assay.engine.Run;
+import dev.assay.engine.RunListener;
+import dev.assay.engine.ScriptedRun;
+import dev.assay.engine.TestDefinition;
+import dev.assay.engine.UsageException;
 import dev.assay.virtual.cluster.NodeJvms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,12 +80,15 @@ record ClassArchives(BooleanSupplier hasRegisters, Definer definer) implements B
             .withClients(nodes, 20, 1_500)
             .withSettings(settings)
             .withVariety(Variety.USUAL)
-            .withFaultPolicy(new FaultPolicy(TimeRange.NONE, TimeRange.NONE, spec.faultPolicy().keepsData()))
+            .withFaultPolicy(
+                new FaultPolicy(TimeRange.NONE, TimeRange.NONE, spec.faultPolicy().keepsData()))
             .withFaults(List.of());
     return new ScriptedRun(plain, List.of());
   }
 
-  /** Returns null if it makes none. The runs then show whatever has kept the nodes from starting. */
+  /**
+   * Returns null if it makes none. The runs then show whatever has kept the nodes from starting.
+   */
   private @Nullable Path make(ScriptedRun training, RunListener listener)
       throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("assay-classes-");

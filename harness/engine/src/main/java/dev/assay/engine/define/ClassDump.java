@@ -2,7 +2,6 @@ package dev.assay.engine.define;
 
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.JvmFlags;
-import java.nio.file.LinkOption;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.virtual.cluster.NodeJvms;

@@ -105,7 +105,9 @@ public record TestSetup(
         Sharding.of(system)
             .map(shards -> shards.workload(spec))
             .orElseGet(() -> forClients(spec, workloads.named(spec.workload())));
-    return new TestDefinition(spec, system, hosting.withArchives(archives()), workload, faults, rerun).varied();
+    return new TestDefinition(
+            spec, system, hosting.withArchives(archives()), workload, faults, rerun)
+        .varied();
   }
 
   private ClassArchives archives() {

@@ -23,7 +23,8 @@ class ClassDumpTest {
                 lib/b c.jar
             java.class.version = 61.0
         """;
-    assertThat(ClassDump.property(log, "java.class.path")).containsExactly("lib/a.jar", "lib/b c.jar");
+    assertThat(ClassDump.property(log, "java.class.path"))
+        .containsExactly("lib/a.jar", "lib/b c.jar");
     assertThat(ClassDump.property(log, "java.home")).isEmpty();
   }
 

@@ -145,6 +145,7 @@ public final class Layout {
             : new DescriptionFolder(
                 file.get().resolveSibling("").toRealPath(),
                 new String(Files.readAllBytes(file.get()), StandardCharsets.UTF_8));
-    return new RootFolder(nodes, nodes.resolveSibling("tmp"), shared, files, description, jvms.archive());
+    return new RootFolder(
+        nodes, nodes.resolveSibling("tmp"), shared, files, description, jvms.archive());
   }
 }

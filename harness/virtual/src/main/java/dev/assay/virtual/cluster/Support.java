@@ -45,7 +45,9 @@ public final class Support {
       Path folder = Files.createTempDirectory("assay-virtual");
       try {
         namespaces.open(
-            new RootFolder(folder, folder, Set.of(), Map.of(), null, null), List.of("n"), List.of());
+            new RootFolder(folder, folder, Set.of(), Map.of(), null, null),
+            List.of("n"),
+            List.of());
         var _ = namespaces.add("n");
         return "";
       } finally {

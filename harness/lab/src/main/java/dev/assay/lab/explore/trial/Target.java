@@ -1,6 +1,5 @@
 package dev.assay.lab.explore.trial;
 
-import dev.assay.plugin.description.Description;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.run.RunSpec;
@@ -18,6 +17,7 @@ import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.Walks;
+import dev.assay.plugin.description.Description;
 import dev.assay.workloads.BuiltInWorkload;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;

@@ -30,7 +30,9 @@ public record TrialSchedule(Target target, Trial trial) {
             spec.nodes(),
             spec.concurrency(),
             rate(),
-            Objects.requireNonNullElse(trial.shape().variety(), usual).withClassArchive(archives).lines(),
+            Objects.requireNonNullElse(trial.shape().variety(), usual)
+                .withClassArchive(archives)
+                .lines(),
             target.watchesDisks() && trial.stretches().isEmpty()
                 ? PlanCodec.WATCH_DISKS + "=true\n"
                 : "",
