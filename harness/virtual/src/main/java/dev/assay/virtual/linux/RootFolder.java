@@ -77,13 +77,7 @@ public record RootFolder(
       }
     }
     addDevices(process);
-    bind(process, nodes.toRealPath(), NODES);
-    if (description != null) {
-      description.mount(process);
-    }
-    if (archive != null) {
-      share(process, archive, ARCHIVE);
-    }
+    addFilesOfRun(process);
     for (Map.Entry<String, String> file : fixed.entrySet()) {
       Path path = process.path((file.getKey().startsWith("/sys/") ? "" : FIXED) + file.getKey());
       Files.createDirectories(path.resolveSibling(""));
@@ -105,6 +99,16 @@ public record RootFolder(
       share(process, entry, SHARED + entry);
     }
     process.call("umount2", OLD, 2);
+  }
+
+  private void addFilesOfRun(Puppet process) throws IOException {
+    bind(process, nodes.toRealPath(), NODES);
+    if (description != null) {
+      description.mount(process);
+    }
+    if (archive != null) {
+      share(process, archive, ARCHIVE);
+    }
   }
 
   /** Empties the folders of a guest that a real machine keeps in memory. */
