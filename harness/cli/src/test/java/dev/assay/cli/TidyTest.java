@@ -37,6 +37,7 @@ final class TidyTest {
           "dev.assay.core.machine.RealMachine", "the timeouts of clients, hooks, probes and faults",
           "dev.assay.virtual.time.Fibers", "how long a fiber may keep the driver waiting",
           "dev.assay.server.runtime.SystemClock", "the clock of a server's node",
+          "raft.SteadyClock", "the timeouts of the server in the Java template",
           "dev.assay.engine.Stopwatch", "what runs and commands say of their own duration");
 
   /** Who may let time pass, and why waiting for a signal would not do. */
