@@ -18,7 +18,7 @@ class JvmFlagsTest {
   /** Flags that name a file or a size computed by the caller cannot be shared. */
   private static final Pattern FLAG =
       Pattern.compile(
-          "(-XX:(?!AOTCache|Shared\\w+File|ErrorFile|MaxRAMPercentage)"
+          "(-XX:(?!AOTCache|DumpLoadedClassList|Shared\\w+File|ErrorFile|MaxRAMPercentage)"
               + "|--sun-misc|--enable-native)[^\\s\"]*");
 
   private final SourceTree tree = SourceTree.ofProject();
