@@ -15,14 +15,11 @@ import static dev.assay.core.plan.Role.F2;
 import static dev.assay.core.plan.Role.LEADER;
 import static dev.assay.core.plan.Role.PEER;
 
-import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
 import dev.assay.nemesis.StretchBuilder.Way;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The moves of stretches that have maintenance actions in them. The run must allow an action. */
 final class ActionMoves extends Moves {
@@ -30,12 +27,13 @@ final class ActionMoves extends Moves {
     super(steps, random);
   }
 
-  /** Begins an action on any node, and watches for one of the events that follow. */
-  void beginWatched(int event) {
+  /** Begins an action on any node, and returns that node. */
+  Role begin() {
     steps.await(A_LEADER, writes(any(1, 2, 4, 8)));
     clients();
-    steps.act(any(LEADER, F1, F2));
-    steps.await(watch(event), ACTED, percentOfElection(10), EVENT);
+    Role role = any(LEADER, F1, F2);
+    steps.act(role);
+    return role;
   }
 
   /**
@@ -59,35 +57,6 @@ final class ActionMoves extends Moves {
     }
     steps.await(any(List.of(), List.of(percentOfElection(30)), List.of(writes(2), ALL_READ)));
     return crash(role);
-  }
-
-  /** Actions in successive rounds, each with a crash or a pause at one of its events. */
-  void interrupted(int nodes) {
-    for (int round = any(3, 4, 6); round > 0; round--) {
-      beginWatched(1 + random.nextInt(any(Walk.EVENTS / 2, Walk.EVENTS, 2 * Walk.EVENTS)));
-      List<Integer> faults =
-          switch (random.nextInt(6)) {
-            case 0 -> steps.takeOut(any(Way.PAUSE, Way.CUT), List.of(ACTOR));
-            case 1 -> atEvent();
-            case 3 -> steps.can(FaultKind.HOLD_THREAD) ? hold() : crash(ACTOR);
-            // No node that has seen the action through can repair the others.
-            case 2 ->
-                steps.remove(
-                    way(),
-                    Stream.concat(
-                            Stream.of(LEADER), IntStream.range(1, nodes).mapToObj(Role::follower))
-                        .toList());
-            default -> crash(ACTOR);
-          };
-      steps.await(
-          any(
-              List.of(),
-              List.of(),
-              List.of(percentOfElection(20)),
-              List.of(percentOfElection(120))));
-      steps.heal(faults);
-      steps.await(A_LEADER, ALL_READ, writes(1), ALL_READ);
-    }
   }
 
   /** A chain that needs no events: actions meet a node that is out, returns, or goes down. */
@@ -122,11 +91,6 @@ final class ActionMoves extends Moves {
             List.of(IDLE_CLIENTS, percentOfElection(5)),
             List.of(USUAL_MIX),
             List.of(Cue.WRITE_BURST, writes(2))));
-  }
-
-  private List<Integer> hold() {
-    HeldThread held = new HeldThread(steps, random);
-    return random.nextBoolean() ? held.hold() : held.holdAndCrash(way());
   }
 
   private List<Integer> crash(Role role) {

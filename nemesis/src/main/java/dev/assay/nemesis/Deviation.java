@@ -76,6 +76,11 @@ public enum Deviation {
     return span == Span.LONG;
   }
 
+  /** Those that only delay or lose messages. */
+  static List<Deviation> ofMessages() {
+    return List.of(LATE_MESSAGE, LATE_ANSWER, OVERTAKEN, LOST_MESSAGE, LOST_ANSWER);
+  }
+
   /** Those for which the run allows the faults; all if it allows none of them. */
   static List<Deviation> possible(StretchBuilder steps) {
     List<Deviation> some = Stream.of(values()).filter(each -> each.isPossible(steps)).toList();

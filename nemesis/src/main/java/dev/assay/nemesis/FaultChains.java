@@ -151,7 +151,7 @@ final class FaultChains extends Moves {
   /** See {@link MemberMoves}. */
   private void changeMembers() {
     steps.heal(spare);
-    new MemberMoves(steps, all.size(), true, false, false, random).write();
+    new MemberMoves(steps, new Walks.Server(all.size(), false, true), false, random).write();
   }
 
   /** Late replies keep a leader that checks its quorum from stepping down before it is replaced. */

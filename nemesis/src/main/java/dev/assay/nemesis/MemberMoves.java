@@ -3,7 +3,6 @@ package dev.assay.nemesis;
 import static dev.assay.core.plan.Cue.ALL_READ;
 import static dev.assay.core.plan.Cue.A_LEADER;
 import static dev.assay.core.plan.Cue.CHANGED;
-import static dev.assay.core.plan.Cue.EVENT;
 import static dev.assay.core.plan.Cue.IDLE_CLIENTS;
 import static dev.assay.core.plan.Cue.LEADER_READ;
 import static dev.assay.core.plan.Cue.SETTLED;
@@ -11,7 +10,6 @@ import static dev.assay.core.plan.Cue.SLOW_LINKS;
 import static dev.assay.core.plan.Cue.USUAL_MIX;
 import static dev.assay.core.plan.Cue.WRITE_BURST;
 import static dev.assay.core.plan.Cue.keysPerLeader;
-import static dev.assay.core.plan.Cue.messages;
 import static dev.assay.core.plan.Cue.percentOfElection;
 import static dev.assay.core.plan.Cue.unansweredWrites;
 import static dev.assay.core.plan.Cue.watch;
@@ -29,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 
 /**
  * Writes one change of members: a removal, a time in the smaller cluster, a join, and a test of the
@@ -39,44 +36,33 @@ import java.util.stream.IntStream;
  * could otherwise remove the new member.
  */
 final class MemberMoves extends Moves {
-  /** A join has up to this many events, with its catch-up. */
-  private static final int MOST_EVENTS = 48;
+  /** A removal and a join, with its start and its catch-up, have about this many events. */
+  private static final int LEAVE_EVENTS = 12;
 
-  private final int nodes;
-  private final boolean compacts;
-  private final boolean datagrams;
+  private static final int JOIN_EVENTS = 22;
+
+  private final Walks.Server server;
   private final boolean exact;
+  private final Disturbance disturbance;
   private final Cue load;
 
   /** What else happens during a removal or a join. */
   private enum Trouble {
     NONE,
-    /** The member itself is killed, paused or cut off. */
+    /** The member is out from before its removal. */
     MEMBER_OUT,
     /** Another follower is out from before the request. */
     FOLLOWER_OUT,
-    LEADER_OUT,
-    /** A {@link Deviation} strikes at an event. */
-    DEVIATION
+    DISTURBANCE
   }
 
-  /**
-   * @param compacts whether some hundred writes may lead to a snapshot
-   * @param exact whether the moves wait for events, which needs virtual time
-   */
-  MemberMoves(
-      StretchBuilder steps,
-      int nodes,
-      boolean compacts,
-      boolean datagrams,
-      boolean exact,
-      RandomGenerator random) {
+  /** Only if it is {@code exact} do the moves wait for events, which needs virtual time. */
+  MemberMoves(StretchBuilder steps, Walks.Server server, boolean exact, RandomGenerator random) {
     super(steps, random);
-    this.nodes = nodes;
-    this.compacts = compacts;
-    this.datagrams = datagrams;
+    this.server = server;
     this.exact = exact;
-    this.load = any(IDLE_CLIENTS, IDLE_CLIENTS, USUAL_MIX);
+    this.disturbance = new Disturbance(steps, server, exact, random);
+    this.load = any(IDLE_CLIENTS, IDLE_CLIENTS, IDLE_CLIENTS, USUAL_MIX);
   }
 
   /** Measures an election, which later cues refer to. */
@@ -97,26 +83,21 @@ final class MemberMoves extends Moves {
   }
 
   void write() {
-    Trouble leaving = trouble(Trouble.NONE, Trouble.NONE, Trouble.NONE);
-    Trouble joining = trouble(Trouble.MEMBER_OUT, Trouble.MEMBER_OUT, Trouble.DEVIATION);
+    Trouble leaving = any(Trouble.NONE, Trouble.DISTURBANCE, Trouble.values());
+    Trouble joining = random.nextInt(6) == 0 ? Trouble.FOLLOWER_OUT : Trouble.DISTURBANCE;
     steps.await(keysPerLeader(2), A_LEADER, writes(any(1, 2, 5)), SLOW_LINKS, load);
-    List<Integer> change = leave(leaving, joining != Trouble.NONE);
+    List<Integer> change = leave(leaving);
     without();
     join(change, joining);
-    afterwards();
+    if (random.nextBoolean()) {
+      afterwards();
+    }
   }
 
-  /** Any trouble that is possible, and these more often. */
-  private Trouble trouble(Trouble... likely) {
-    int at = random.nextInt(Trouble.values().length + likely.length);
-    Trouble drawn = at < likely.length ? likely[at] : Trouble.values()[at - likely.length];
-    return drawn == Trouble.DEVIATION && !exact ? Trouble.LEADER_OUT : drawn;
-  }
-
-  private List<Integer> leave(Trouble trouble, boolean troubledJoin) {
+  private List<Integer> leave(Trouble trouble) {
     Map<String, Object> parameters = new TreeMap<>();
     parameters.put(FaultAction.LINGER, exact && random.nextInt(3) == 0);
-    parameters.put(FaultAction.DURING_JOIN, troubledJoin);
+    parameters.put(FaultAction.DURING_JOIN, true);
     parameters.put(
         FaultAction.DURING_LEAVE, trouble != Trouble.NONE && trouble != Trouble.MEMBER_OUT);
     parameters.values().removeIf(Boolean.FALSE::equals);
@@ -133,8 +114,7 @@ final class MemberMoves extends Moves {
       case NONE -> {}
       case MEMBER_OUT -> steps.await(writes(2));
       case FOLLOWER_OUT -> steps.await(percentOfElection(any(30, 150)), unansweredWrites(2));
-      case LEADER_OUT -> interrupt(LEADER);
-      case DEVIATION -> deviate();
+      case DISTURBANCE -> disturb(LEAVE_EVENTS);
     }
     steps.heal(out);
     steps.await(CHANGED);
@@ -144,7 +124,7 @@ final class MemberMoves extends Moves {
   /** The smaller cluster works. A member that lingers learns of its removal, or campaigns. */
   private void without() {
     steps.await(A_LEADER, writes(any(1, 3)), percentOfElection(any(5, 5, 150)), ALL_READ);
-    if (compacts && random.nextInt(4) == 0) {
+    if (server.compacts() && random.nextInt(8) == 0) {
       // The new member then needs a snapshot.
       steps.await(keysPerLeader(6));
       steps.await(
@@ -156,7 +136,7 @@ final class MemberMoves extends Moves {
     if (random.nextInt(4) == 0) {
       // The others must remember the change, and elect a leader among themselves.
       List<Integer> down =
-          steps.remove(steps.crash(random.nextBoolean()), any(List.of(LEADER), all()));
+          steps.remove(steps.crash(random.nextBoolean()), any(List.of(LEADER), server.all()));
       steps.heal(down);
       steps.await(A_LEADER, LEADER_READ, writes(1));
     }
@@ -167,41 +147,18 @@ final class MemberMoves extends Moves {
     List<Integer> out =
         trouble == Trouble.FOLLOWER_OUT ? steps.takeOut(Way.CUT, List.of(Role.VOTER)) : List.of();
     steps.heal(change);
-    switch (trouble) {
-      case NONE -> {}
-      case FOLLOWER_OUT -> steps.await(percentOfElection(any(50, 200)), unansweredWrites(2));
-      case MEMBER_OUT -> interrupt(MEMBER);
-      case LEADER_OUT -> interrupt(LEADER);
-      case DEVIATION -> deviate();
+    if (trouble == Trouble.FOLLOWER_OUT) {
+      steps.await(percentOfElection(any(50, 200)), unansweredWrites(2));
+      steps.heal(out);
     }
-    steps.heal(out);
     // An interrupted join is taken up again, and may be interrupted again.
-    if (trouble != Trouble.NONE && random.nextInt(3) == 0) {
-      interrupt(any(MEMBER, LEADER));
+    for (int times = any(1, 2, 2); times > 0; times--) {
+      disturb(JOIN_EVENTS);
     }
   }
 
-  /** Takes a node out at some moment of the change, briefly or until the others time out. */
-  private void interrupt(Role role) {
-    awaitMoment();
-    List<Integer> out = takeOut(role);
-    steps.await(unansweredWrites(any(1, 2)), percentOfElection(any(5, 50, 150, 300)));
-    steps.heal(out);
-  }
-
-  private void deviate() {
-    awaitMoment();
-    Deviation deviation = any(Deviation.possible(steps));
-    List<Integer> faults = deviation.begin(steps, datagrams, random);
-    steps.await(deviation.end(random));
-    steps.heal(faults);
-  }
-
-  /** Early events are the likelier ones. */
-  private void awaitMoment() {
-    int number = 1 + random.nextInt(any(MOST_EVENTS / 8, MOST_EVENTS / 3, MOST_EVENTS));
-    steps.await(
-        exact ? List.of(watch(number), CHANGED, writes(1), EVENT) : List.of(messages(number)));
+  private void disturb(int events) {
+    disturbance.at(events, List.of(CHANGED, writes(1)), MEMBER, List.of());
   }
 
   /** All nodes restart, or the next quorum needs the new member. */
@@ -210,7 +167,7 @@ final class MemberMoves extends Moves {
     steps.await(SETTLED, IDLE_CLIENTS, percentOfElection(150), writes(1));
     List<Integer> out =
         switch (random.nextInt(4)) {
-          case 0 -> steps.remove(steps.crash(random.nextBoolean()), all());
+          case 0 -> steps.remove(steps.crash(random.nextBoolean()), server.all());
           case 1 -> steps.remove(steps.crash(random.nextBoolean()), MEMBER);
           default -> List.of();
         };
@@ -235,9 +192,4 @@ final class MemberMoves extends Moves {
         any(Way.CUT, Way.CUT, Way.PAUSE, Way.KILL, Way.KILL, Way.POWER), List.of(role));
   }
 
-  private List<Role> all() {
-    return IntStream.range(0, nodes)
-        .mapToObj(rank -> rank == 0 ? LEADER : Role.follower(rank))
-        .toList();
-  }
 }

@@ -2,7 +2,6 @@ package dev.assay.nemesis;
 
 import static dev.assay.core.plan.Cue.ALL_READ;
 import static dev.assay.core.plan.Cue.A_LEADER;
-import static dev.assay.core.plan.Cue.EVENT;
 import static dev.assay.core.plan.Cue.IDLE_CLIENTS;
 import static dev.assay.core.plan.Cue.SLOW_LINKS;
 import static dev.assay.core.plan.Cue.WRITE_BURST;
@@ -136,20 +135,10 @@ final class SnapshotMoves extends Moves {
     }
   }
 
-  /** Up to two deviations during the catch-up; on real time, a crash. */
   private void disturb(Role behind) {
-    if (!exact) {
-      steps.await(Cue.messages(1 + random.nextInt(EVENTS / 4)));
-      steps.heal(steps.remove(steps.crash(random.nextBoolean()), any(behind, behind, LEADER)));
-      return;
-    }
-    List<Deviation> possible = Deviation.possible(steps);
-    for (int times = any(0, 1, 1, 2); times > 0; times--) {
-      Deviation deviation = any(possible);
-      steps.await(someEvent(), A_LEADER, percentOfElection(100), EVENT);
-      List<Integer> faults = deviation.begin(steps, server.datagrams(), random);
-      steps.await(deviation.end(random));
-      steps.heal(faults);
+    Disturbance disturbance = new Disturbance(steps, server, exact, random);
+    for (int times = any(1, 1, 2); times > 0; times--) {
+      disturbance.at(someEvent(), List.of(A_LEADER, percentOfElection(100)), behind, List.of());
     }
   }
 

@@ -124,14 +124,23 @@ final class StretchBuilder {
    * Begins one of the allowed maintenance actions, if there is any. The next step does not wait.
    */
   void act(Role role) {
-    List<String> actions = ActionNames.among(kinds);
-    if (!actions.isEmpty()) {
-      var _ =
-          add(
-              actions.get(random.nextInt(actions.size())),
-              new FaultTarget.Current(List.of(role), List.of()),
-              Map.of(ActionNames.CHOICE, (long) random.nextInt(ActionNames.CHOICES)));
+    if (canAct()) {
+      act(someAction(), role);
     }
+  }
+
+  void act(String kind, Role role) {
+    var _ =
+        add(
+            kind,
+            new FaultTarget.Current(List.of(role), List.of()),
+            Map.of(ActionNames.CHOICE, (long) random.nextInt(ActionNames.CHOICES)));
+  }
+
+  /** The run must allow an action. */
+  String someAction() {
+    List<String> actions = ActionNames.among(kinds);
+    return actions.get(random.nextInt(actions.size()));
   }
 
   List<Integer> remove(Way way, Role role) {

@@ -42,6 +42,7 @@ final class Walk extends Moves {
   static final int EVENTS = 12;
 
   private static final int DENSE_MOVES = 8;
+  private static final int DISTURBED_OPERATIONS = 4;
 
   private final Walks.Server server;
   private final Odds odds;
@@ -69,11 +70,30 @@ final class Walk extends Moves {
 
   /** A period in which the nodes exchange more than heartbeats. */
   private enum Occasion {
-    WRITE,
-    ELECTION,
-    RESTART,
-    ACTION,
-    CATCH_UP
+    WRITE(8),
+    /** An election without the former leader. */
+    ELECTION(8),
+    /** An election among all nodes, whose timeouts have expired together. */
+    OPEN_ELECTION(EVENTS),
+    RESTART(EVENTS),
+    CATCH_UP(EVENTS),
+    ACTION(EVENTS);
+
+    /** About how many events it has. */
+    final int events;
+
+    Occasion(int events) {
+      this.events = events;
+    }
+
+    /** The cues that wait for its end. */
+    List<Cue> end() {
+      return switch (this) {
+        case WRITE -> List.of(A_LEADER, writes(2));
+        case ACTION -> List.of(Cue.ACTED, percentOfElection(10));
+        default -> List.of(A_LEADER, percentOfElection(20), writes(2));
+      };
+    }
   }
 
   /** When a move is made. */
@@ -110,10 +130,6 @@ final class Walk extends Moves {
   }
 
   void random() {
-    if (steps.canAct() && happens(odds.maintenance())) {
-      maintained();
-      return;
-    }
     steps.actBeforeWaits(odds.action());
     List<Moment> moments = subset(List.of(Moment.values()));
     boolean onlyLeaders = random.nextBoolean();
@@ -163,18 +179,18 @@ final class Walk extends Moves {
     return any(holding ? holds : deviations);
   }
 
-  /** Deviations inside maintenance actions, or actions at the events of other occasions. */
-  private void maintained() {
-    if (random.nextBoolean()) {
-      new ActionMoves(steps, random).interrupted(server.nodes());
-    } else {
-      for (int round = any(2, 3); round > 0; round--) {
-        begin(any(List.of(Occasion.values())), someEvent());
-        deviate(Deviation.ACTION, false);
-        steps.heal(out);
-        out = List.of();
-        cues(A_LEADER, writes(1), ALL_READ);
-      }
+  /** Sets off a few operations of the cluster, and disturbs each. */
+  void disturbed() {
+    Disturbance disturbance = new Disturbance(steps, server, true, random);
+    for (int round = DISTURBED_OPERATIONS; round > 0; round--) {
+      Occasion occasion =
+          steps.canAct() && happens(odds.maintenance())
+              ? Occasion.ACTION
+              : any(Occasion.WRITE, Occasion.ELECTION, Occasion.values());
+      Role subject = begin(occasion);
+      disturbance.at(occasion.events, occasion.end(), subject, out);
+      out = List.of();
+      cues(percentOfElection(10), A_LEADER, writes(1), ALL_READ, IDLE_CLIENTS);
     }
     turn(LEADER);
     cues(A_LEADER, LEADER_READ, writes(1));
@@ -185,8 +201,11 @@ final class Walk extends Moves {
    * leaves, so that the quorum needs the two ends.
    */
   private void deadConnection() {
-    begin(
-        any(Occasion.WRITE, Occasion.WRITE, Occasion.ELECTION, Occasion.CATCH_UP), any(1, 2, 3, 5));
+    Occasion occasion = any(Occasion.WRITE, Occasion.WRITE, Occasion.ELECTION, Occasion.CATCH_UP);
+    var _ = begin(occasion);
+    cues(watch(any(1, 2, 3, 5)));
+    cues(occasion.end());
+    cues(EVENT);
     List<Integer> dead = steps.sever(ACTOR, PEER);
     steps.heal(out);
     out = List.of();
@@ -242,28 +261,30 @@ final class Walk extends Moves {
     cues(A_LEADER, LEADER_READ, writes(1));
   }
 
-  /** Sets an occasion off, and waits for one of its events. */
-  private void begin(Occasion occasion, int event) {
-    if (occasion == Occasion.ACTION && steps.canAct()) {
-      new ActionMoves(steps, random).beginWatched(event);
-      return;
-    }
+  /** Sets an occasion off, and returns the node that it is about. */
+  private Role begin(Occasion occasion) {
+    Role node = any(LEADER, F1, F2);
     switch (occasion) {
-      case WRITE, ACTION -> out = random.nextBoolean() ? remove(any(F1, F2)) : out;
+      case WRITE -> out = random.nextBoolean() ? remove(any(F1, F2)) : out;
       case ELECTION -> out = remove(LEADER);
-      case RESTART -> steps.heal(steps.takeOut(steps.crash(true), List.of(any(LEADER, F1))));
+      case OPEN_ELECTION -> {
+        List<Integer> cut = steps.takeOut(Way.CUT, List.of(LEADER));
+        List<Integer> apart = steps.takeOut(Way.CUT, List.of(F1));
+        cues(unansweredWrites(any(0, 0, 2)), percentOfElection(any(90, 120, 200)));
+        steps.heal(apart);
+        steps.heal(cut);
+      }
+      case RESTART -> steps.heal(steps.takeOut(steps.crash(true), List.of(node)));
       case CATCH_UP -> {
-        List<Integer> absent = remove(any(LEADER, F1, F2));
-        cues(unansweredWrites(any(0, 2)), A_LEADER, writes(3));
+        List<Integer> absent = remove(node);
+        cues(unansweredWrites(any(0, 2, 9)), A_LEADER, writes(any(1, 3)));
         steps.heal(absent);
       }
+      case ACTION -> {
+        return steps.canAct() ? new ActionMoves(steps, random).begin() : begin(Occasion.WRITE);
+      }
     }
-    cues(
-        watch(event),
-        A_LEADER,
-        percentOfElection(occasion == Occasion.WRITE ? 0 : 20),
-        writes(2),
-        EVENT);
+    return any(ACTOR, PEER);
   }
 
   /** Returns whether the moment is an event. */

@@ -1,11 +1,13 @@
 package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.plan.Role;
 import dev.assay.core.plan.Stretch;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * Draws stretches that know nothing of the protocol. They wait for exact events, and so need
@@ -36,6 +38,13 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
 
     public Server(int nodes, boolean datagrams, boolean compacts) {
       this(nodes, datagrams, compacts, Snapshots.UNKNOWN);
+    }
+
+    /** The roles of all voters. */
+    List<Role> all() {
+      return IntStream.range(0, nodes)
+          .mapToObj(rank -> rank == 0 ? Role.LEADER : Role.follower(rank))
+          .toList();
     }
   }
 
@@ -107,6 +116,11 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
     }
     NonVoterMoves.write(steps, server.nonVoters, random);
     return Optional.of(steps.build());
+  }
+
+  /** Several operations of the cluster, each with a {@link Disturbance}. */
+  public Stretch disturbed(long number, RandomGenerator random) {
+    return write(number, random, Walk::disturbed);
   }
 
   /** Many brief deviations, each in another write. */
@@ -185,6 +199,6 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
   }
 
   private MemberMoves moves(StretchBuilder steps, boolean exact, RandomGenerator random) {
-    return new MemberMoves(steps, server.nodes, server.compacts, server.datagrams, exact, random);
+    return new MemberMoves(steps, server, exact, random);
   }
 }

@@ -32,7 +32,7 @@ final class MemberChange {
   private final String name;
   private final MemberLists lists;
   private final Supplier<Duration> calm;
-  private final boolean asksMember;
+  private final boolean asInFirstRelease;
 
   /** The node that accepted the latest request; empty if none has. */
   private String acceptedBy = "";
@@ -46,20 +46,24 @@ final class MemberChange {
   /** The node's process before the join; its crash is no reason not to start another. */
   private Optional<? extends FaultyNode.Life> former = Optional.empty();
 
-  /** {@code action} has one node, which {@code asksMember} lets remove itself if no other does. */
+  /**
+   * @param action has one node
+   * @param asInFirstRelease whether to send the requests of release 1.0, for a replay. That never
+   *     asked a member to remove itself unless a step said so, and polled during other faults.
+   */
   MemberChange(
       NodeFaults processes,
       FaultAction action,
       MemberLists lists,
       Supplier<Duration> calm,
-      boolean asksMember) {
+      boolean asInFirstRelease) {
     this.processes = processes;
     this.action = action;
     this.name = action.nodes().getFirst();
     this.node = processes.node(name);
     this.lists = lists;
     this.calm = calm;
-    this.asksMember = asksMember;
+    this.asInFirstRelease = asInFirstRelease;
   }
 
   int fault() {
@@ -112,8 +116,11 @@ final class MemberChange {
   /** Returns the remaining members. A request that fails may take effect all the same. */
   private Optional<List<String>> leave(Retries retries) throws IOException, InterruptedException {
     do {
+      if (restsDuring(FaultAction.DURING_LEAVE)) {
+        continue;
+      }
       if (repeat.passed()) {
-        lists.leave(asksMember && calm.get().isPositive()).ifPresent(this::accepted);
+        lists.leave(!asInFirstRelease && calm.get().isPositive()).ifPresent(this::accepted);
       }
       Optional<List<String>> left = agreed(false);
       if (left.isPresent()) {
@@ -122,6 +129,14 @@ final class MemberChange {
       }
     } while (retries.next());
     return Optional.empty();
+  }
+
+  /**
+   * Whether the change was accepted, and one of the faults that its step expects is in effect. The
+   * lists prove nothing then, and each poll starts several hooks.
+   */
+  private boolean restsDuring(String parameter) {
+    return !asInFirstRelease && has(parameter) && !acceptedBy.isEmpty() && calm.get().isZero();
   }
 
   private Optional<List<String>> agreed(boolean listed) throws IOException, InterruptedException {
@@ -198,7 +213,8 @@ final class MemberChange {
         started = start();
       }
       boolean mayAsk = !startsFirst || node.runs() || fallback.passed();
-      if (removed && mayAsk && members.isEmpty() && repeat.passed()) {
+      boolean rests = restsDuring(FaultAction.DURING_JOIN);
+      if (removed && mayAsk && !rests && members.isEmpty() && repeat.passed()) {
         lists.join().ifPresent(this::accepted);
       }
       boolean due = startsFirst || !removed || !acceptedBy.isEmpty() || fallback.passed();
@@ -207,7 +223,7 @@ final class MemberChange {
       }
       // Such a fault may yet undo an addition that is not committed.
       boolean early = has(FaultAction.DURING_JOIN) && calm.get().isZero();
-      members = due && !(early && members.isPresent()) ? agreed(true) : members;
+      members = due && !rests && !(early && members.isPresent()) ? agreed(true) : members;
       answers = !early && members.isPresent() && node.runs() && NodeHealth.status(node).reachable();
     } while (!answers && !hasCrashed() && retries.next());
     return joined(started, members, answers, retries.hadTheirTime());

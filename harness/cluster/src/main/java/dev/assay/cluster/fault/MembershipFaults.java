@@ -23,18 +23,18 @@ public final class MembershipFaults implements FaultFamily {
 
   private final NodeFaults processes;
   private final Supplier<Duration> calm;
-  private final BooleanSupplier asksMember;
+  private final BooleanSupplier asInFirstRelease;
 
   /** By node, the change that is not known to be undone. */
   private final Map<String, MemberChange> changes = new ConcurrentHashMap<>();
 
   /**
    * @param calm as {@link FaultDispatcher#calm}
-   * @param asksMember whether a member is asked to remove itself when the others have refused
+   * @param asInFirstRelease see {@link MemberChange}
    */
   public MembershipFaults(
-      NodeFaults processes, Supplier<Duration> calm, BooleanSupplier asksMember) {
-    this.asksMember = asksMember;
+      NodeFaults processes, Supplier<Duration> calm, BooleanSupplier asInFirstRelease) {
+    this.asInFirstRelease = asInFirstRelease;
     this.processes = processes;
     this.calm = calm;
   }
@@ -57,7 +57,7 @@ public final class MembershipFaults implements FaultFamily {
       var lists = new MemberLists(processes, name, action, changes::containsKey);
       var change =
           new MemberChange(
-              processes, action.on(List.of(name)), lists, calm, asksMember.getAsBoolean());
+              processes, action.on(List.of(name)), lists, calm, asInFirstRelease.getAsBoolean());
       Evidence removed =
           changes.putIfAbsent(name, change) == null
               ? change.remove()

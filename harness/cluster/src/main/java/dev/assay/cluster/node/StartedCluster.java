@@ -65,7 +65,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   private volatile @Nullable FirstStart firstStart;
 
   private volatile Predicate<String> leaving = _ -> false;
-  private volatile boolean asksMember = true;
+  private volatile boolean asInFirstRelease;
 
   @SuppressWarnings("this-escape") // Actions look their nodes up only after the start.
   protected StartedCluster(Topology topology, @Nullable LinkProxy proxy) {
@@ -81,9 +81,9 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     return new MaintenanceAction.Member(name, "127.0.0.1", plan.clientPort(), Optional.of(plan));
   }
 
-  /** For replays of release 1.0, which asked a member to remove itself only if a step said so. */
-  public final void askOnlyOthersToRemove() {
-    asksMember = false;
+  /** Makes membership changes send the requests of release 1.0, for a replay of its runs. */
+  public final void changeMembersAsInFirstRelease() {
+    asInFirstRelease = true;
   }
 
   /** The faults that processes and containers have in common. */
@@ -103,7 +103,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     }
     if (nodes.values().stream()
         .anyMatch(node -> node.server().ability(Membership.class).isPresent())) {
-      var changes = new MembershipFaults(processes, dispatcher::calm, () -> asksMember);
+      var changes = new MembershipFaults(processes, dispatcher::calm, () -> asInFirstRelease);
       families.add(changes);
       leaving = changes::isLeaving;
     }

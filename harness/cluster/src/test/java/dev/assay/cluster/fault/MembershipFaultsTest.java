@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Changes of members on nodes without processes, and on a clock that only sleeps advance. */
@@ -38,7 +39,8 @@ class MembershipFaultsTest {
 
   private BooleanSupplier mayJoin = () -> true;
   private List<String> removers = ALL;
-  private boolean asksMember = true;
+  private boolean asInFirstRelease;
+  private Supplier<Duration> calm = () -> Duration.ofDays(1);
   private boolean afterStart;
   private long nanos;
 
@@ -50,7 +52,7 @@ class MembershipFaultsTest {
       var _ = node.start();
     }
     processes = new NodeFaults(nodes, new NodeFaultsTest.Killing());
-    faults = new MembershipFaults(processes, () -> Duration.ofDays(1), () -> asksMember);
+    faults = new MembershipFaults(processes, () -> calm.get(), () -> asInFirstRelease);
   }
 
   private PretendedNode node(String name) {
@@ -111,7 +113,7 @@ class MembershipFaultsTest {
   @Test
   void aReplayOfAnEarlierReleaseAsksOnlyTheOthers() {
     removers = List.of("n3");
-    asksMember = false;
+    asInFirstRelease = true;
     assertThat(take(faults::inject, Map.of()).proven()).isFalse();
     assertThat(calls).doesNotContain("n3 leave");
   }

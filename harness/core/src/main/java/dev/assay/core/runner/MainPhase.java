@@ -265,6 +265,7 @@ final class MainPhase {
     cues.endWhen(() -> producer.isPastFirst() && timeIsUp.getAsBoolean());
     if (backsOff) {
       cues.backOff();
+      watch.spareStoppedNodes();
     }
     stretches = producer;
     steering = cues;

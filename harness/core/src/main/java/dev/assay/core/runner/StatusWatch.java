@@ -44,6 +44,7 @@ final class StatusWatch implements ClusterView.Listener {
   private boolean stopped;
   private boolean sparing;
   private boolean sharing;
+  private boolean sparesStopped;
   private long due;
   private @Nullable Watching keen;
 
@@ -101,9 +102,15 @@ final class StatusWatch implements ClusterView.Listener {
     sharing = othersAsk;
   }
 
+  /** While answers are shared, does not ask a node that a fault has paused or killed. */
+  void spareStoppedNodes() {
+    sparesStopped = true;
+  }
+
   private boolean isSpared(String node, long ageNanos) {
     if (sharing && keen == null) {
-      return view.answer(node, driver.now() - SPARING_NANOS).isPresent();
+      return view.answer(node, driver.now() - SPARING_NANOS).isPresent()
+          || (sparesStopped && !view.reach().runs(node));
     }
     if (!sparing || ageNanos >= SPARING_NANOS) {
       return false;

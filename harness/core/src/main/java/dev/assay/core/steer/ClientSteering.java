@@ -250,8 +250,7 @@ public final class ClientSteering implements Generator {
    * before this time.
    */
   boolean ready(long sinceNanos) {
-    if (redirects || (following && !keyed)) {
-      // No answer shows that a follower is back, so the caller waits for its whole time.
+    if (hidesFollowers()) {
       return false;
     }
     return !keyed
@@ -261,6 +260,11 @@ public final class ClientSteering implements Generator {
                 slot.started
                     && !silent.contains(slot.node)
                     && (slot.open == null || slot.open.time() >= sinceNanos));
+  }
+
+  /** Whether no answer shows that a follower is back, so that a wait for it takes its whole time. */
+  boolean hidesFollowers() {
+    return redirects || (following && !keyed);
   }
 
   /** Whether every node has answered since the last {@link #check}. */

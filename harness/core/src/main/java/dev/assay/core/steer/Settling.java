@@ -9,6 +9,9 @@ import java.util.function.BooleanSupplier;
 final class Settling {
   private static final long SECOND = 1_000_000_000;
 
+  /** Further operations would not end a wait that only runs towards its deadline. */
+  private static final int ENOUGH_WRITES = 3;
+
   private Settling() {}
 
   /**
@@ -102,12 +105,19 @@ final class Settling {
     run.clients.keys(1);
     run.view.reach().settled();
     BooleanSupplier written = written(run, run.limits.recoveryNanos());
-    return () ->
-        written.getAsBoolean()
-            && (!run.obstacle().isEmpty()
-                || run.clients.ready(since)
-                || run.driver.now() - since > run.patienceNanos()
-                || !run.hasTime(0));
+    long enough = run.clients.writes() + ENOUGH_WRITES;
+    return () -> {
+      boolean over =
+          written.getAsBoolean()
+              && (!run.obstacle().isEmpty()
+                  || run.clients.ready(since)
+                  || run.driver.now() - since > run.patienceNanos()
+                  || !run.hasTime(0));
+      if (run.clients.backoff.isEnabled() && run.clients.hidesFollowers()) {
+        run.clients.mix(over || run.clients.writes() < enough ? Mix.USUAL : Mix.IDLE);
+      }
+      return over;
+    };
   }
 
   /**

@@ -226,7 +226,7 @@ final class VirtualStage implements Stage {
     if (rules.backsOff) {
       runner.backOff();
     } else {
-      cluster.askOnlyOthersToRemove();
+      cluster.changeMembersAsInFirstRelease();
     }
     if (choice != null) {
       runner.choose(choice);

@@ -1,6 +1,7 @@
 package dev.assay.lab.explore.protocol;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.Seed;
 import dev.assay.lab.Shard;
@@ -23,6 +24,12 @@ public final class ChainTrials extends StretchTrials {
 
   /** A chain exposes its bug only sometimes, so it is new until it was tried this often. */
   private static final int FIRST_ROUNDS = 4;
+
+  /**
+   * A chain with hundreds of writes costs as much as ten others, and the snapshot trials do similar
+   * work. After the first round, it runs in only one of this many.
+   */
+  private static final int LONG_ROUNDS = 4;
 
   /** A deviation strikes at one of this many events of a step. */
   private static final int EVENTS = 8;
@@ -68,6 +75,10 @@ public final class ChainTrials extends StretchTrials {
       return chains.draw(2 + index, false);
     }
     Stretch chain = chains.draw(1 + index, startsSlowly());
+    if (isLong(chain) && index > ROUND && index % LONG_ROUNDS > 0) {
+      // No round has this chain, which opens the trials on real time.
+      chain = chains(draw, seed.fork(index)).draw(1, startsSlowly());
+    }
     RandomGenerator random = draw.random();
     if (draw.walks().server().datagrams() && index % 4 == 3) {
       chain = withDatagrams(chains, index, chain);
@@ -78,6 +89,12 @@ public final class ChainTrials extends StretchTrials {
             random.nextInt(chain.steps().size()),
             1 + random.nextInt(EVENTS),
             draw.walks().deviation(number, random));
+  }
+
+  private static boolean isLong(Stretch chain) {
+    return chain.steps().stream()
+        .flatMap(step -> step.conditions().stream())
+        .anyMatch(it -> it instanceof Cue cue && cue.kind() == Cue.Kind.WRITES && cue.number() > 100);
   }
 
   private static Stretches chains(Draw draw, Seed from) {

@@ -23,11 +23,13 @@ import dev.assay.nemesis.Odds;
 import dev.assay.nemesis.Walks;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +66,9 @@ abstract class StretchTrials implements Generator {
   /** A node that is to need a snapshot misses about this many. */
   private static final int AWAITED_SNAPSHOTS = 3;
 
+  /** While a kind of fault is untried, each stretch is chosen from this many. */
+  private static final int DRAWS = 6;
+
   final Target target;
   final Seed seed;
   private final Purpose purpose;
@@ -73,6 +78,10 @@ abstract class StretchTrials implements Generator {
   private final WorkloadTurns workloads;
 
   private final Set<Integer> failedSizes = new HashSet<>();
+
+  /** The kinds of fault in the stretches of all generators. */
+  private final Set<String> triedKinds = new HashSet<>();
+
   private boolean hasRun;
   private boolean datagrams;
   private boolean compacts;
@@ -211,7 +220,7 @@ abstract class StretchTrials implements Generator {
     Job job = null;
     for (int more = 0; more < count(); more++) {
       long number = 2L + more;
-      Stretch next = new Stretch(number, stretch(drawn + more, number, draw).steps());
+      Stretch next = new Stretch(number, broadest(drawn + more, number, draw, trial).steps());
       trial = trial.plus(next);
       bytes += bytes(next);
       Trial whole = trial.plus(new Stretch(number + 1, tour.steps()));
@@ -222,6 +231,19 @@ abstract class StretchTrials implements Generator {
       job = longer;
     }
     return Objects.requireNonNull(job);
+  }
+
+  /** Of a few draws, the stretch with the most kinds of fault that the search has not tried yet. */
+  private Stretch broadest(long index, long number, Draw draw, Trial earlier) {
+    Set<String> untried = new HashSet<>(draw.walks.kinds());
+    untried.removeAll(triedKinds);
+    untried.removeAll(earlier.kinds());
+    return Stream.generate(() -> stretch(index, number, draw))
+        .limit(untried.isEmpty() ? 1 : DRAWS)
+        .max(
+            Comparator.comparingLong(
+                each -> Trial.of("").plus(each).kinds().stream().filter(untried::contains).count()))
+        .orElseThrow();
   }
 
   private static int bytes(Stretch stretch) {
@@ -238,6 +260,7 @@ abstract class StretchTrials implements Generator {
   public final void started(Job job) {
     if (!job.trial().stretches().isEmpty()) {
       workloads.started(job.trial());
+      triedKinds.addAll(job.trial().kinds());
     }
     if (job.purpose() == purpose) {
       started++;

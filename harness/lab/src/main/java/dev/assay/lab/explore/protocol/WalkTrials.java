@@ -6,6 +6,8 @@ import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.nemesis.Walks;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /**
  * Proposes trials of walks, which know nothing of the protocol and deviate at exact events. They
@@ -22,30 +24,26 @@ public final class WalkTrials extends StretchTrials {
   }
 
   /**
-   * Of five stretches, one is dense, and one cuts the leader off with the non-voters, if there are
-   * any. Of ten, one skips minutes, and one has a late request. One in five loses a disk, if the
-   * system claims that. The others are random walks.
+   * Of ten stretches, three disturb operations, and one is dense. One cuts the leader off with the
+   * non-voters, and two lose a disk, where that is possible. One skips minutes or has a late
+   * request, which cost several times as much as the others. The rest are random walks.
    */
   @Override
   Stretch stretch(long index, long number, Draw draw) {
     Walks walks = draw.walks();
-    Stretch skip = index % 10 == 9 ? walks.timeSkip(number, draw.random()) : null;
-    if (skip != null && !skip.steps().isEmpty()) {
-      return skip;
-    }
-    if (index % 10 == 2) {
-      return walks
-          .lateRequest(number, draw.random())
-          .orElseGet(() -> walks.random(number, draw.random()));
-    }
-    return switch ((int) (index % 5)) {
-      case 0 -> walks.lostDisk(number, draw.random());
-      case 1 -> walks.dense(number, draw.random());
-      case 3 ->
-          walks
-              .withNonVoters(number, draw.random())
-              .orElseGet(() -> walks.random(number, draw.random()));
-      default -> walks.random(number, draw.random());
-    };
+    RandomGenerator random = draw.random();
+    Optional<Stretch> special =
+        switch ((int) (index % 10)) {
+          case 0, 5 -> Optional.of(walks.lostDisk(number, random));
+          case 1, 4, 8 -> Optional.of(walks.disturbed(number, random));
+          case 2 -> Optional.of(walks.dense(number, random));
+          case 3 -> walks.withNonVoters(number, random);
+          case 6 ->
+              index % 20 < 10
+                  ? walks.lateRequest(number, random)
+                  : Optional.of(walks.timeSkip(number, random));
+          default -> Optional.empty();
+        };
+    return special.filter(it -> !it.steps().isEmpty()).orElseGet(() -> walks.random(number, random));
   }
 }

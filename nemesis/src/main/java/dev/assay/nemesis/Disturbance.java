@@ -1,0 +1,187 @@
+package dev.assay.nemesis;
+
+import static dev.assay.core.plan.Cue.ACTED;
+import static dev.assay.core.plan.Cue.A_LEADER;
+import static dev.assay.core.plan.Cue.EVENT;
+import static dev.assay.core.plan.Cue.IDLE_CLIENTS;
+import static dev.assay.core.plan.Cue.USUAL_MIX;
+import static dev.assay.core.plan.Cue.percentOfElection;
+import static dev.assay.core.plan.Cue.unansweredWrites;
+import static dev.assay.core.plan.Cue.watch;
+import static dev.assay.core.plan.Cue.writes;
+import static dev.assay.core.plan.Role.ACTOR;
+import static dev.assay.core.plan.Role.LEADER;
+import static dev.assay.core.plan.Role.PEER;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.plan.Cue;
+import dev.assay.core.plan.Role;
+import dev.assay.nemesis.StretchBuilder.Way;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Disturbs an operation of several steps, such as an election, a join or the installation of a
+ * snapshot. A first fault stops the operation at one of its events. The cluster then changes in an
+ * <em>interlude</em>, so that the operation resumes with messages and state that are out of date.
+ */
+final class Disturbance extends Moves {
+  private final Walks.Server server;
+  private final boolean exact;
+
+  /** What stops the operation. */
+  private enum Stop {
+    /** Its next message is late, while the nodes run. */
+    MESSAGE,
+    /** One of its nodes is cut off, paused or down. */
+    NODE,
+    DEVIATION,
+    /** Nothing, so the interlude overlaps with it. */
+    NONE
+  }
+
+  /** What happens before it resumes. */
+  private enum Interlude {
+    BRIEF,
+    /** The nodes' timeouts expire, and they repeat their requests. */
+    TIMEOUT,
+    /** The others acknowledge writes. */
+    WRITES,
+    /** The leader is removed, and the operation resumes in the election or after it. */
+    FAILOVER,
+    /** The leader leaves until it is deposed, and returns. It may then lead again. */
+    ROUND_TRIP,
+    CRASH,
+    ACTIONS
+  }
+
+  /** Unless it is {@code exact}, it waits for no event, and so suits real time. */
+  Disturbance(StretchBuilder steps, Walks.Server server, boolean exact, RandomGenerator random) {
+    super(steps, random);
+    this.server = server;
+    this.exact = exact;
+  }
+
+  /**
+   * Disturbs the operation that has just begun, and heals all its own faults.
+   *
+   * @param events about how many events the operation has
+   * @param end the cues that wait for the operation's end
+   * @param subject the node that the operation is about
+   * @param earlier the faults that have set it off, which are healed too
+   */
+  void at(int events, List<Cue> end, Role subject, List<Integer> earlier) {
+    at(watch(1 + random.nextInt(events)), end, subject, earlier);
+  }
+
+  /** The same at the event of this watch. */
+  void at(Cue watch, List<Cue> end, Role subject, List<Integer> earlier) {
+    if (exact) {
+      steps.await(watch);
+      steps.await(end);
+      steps.await(EVENT);
+    } else {
+      steps.await(Cue.messages(Math.ceilDiv(watch.number(), 2)));
+    }
+    steps.await(IDLE_CLIENTS);
+    Stop stop = exact ? any(Stop.MESSAGE, Stop.NODE, Stop.values()) : any(Stop.NODE, Stop.NONE);
+    List<Integer> stopping = stop(stop, subject);
+    // A node that was out then stands in for the one that is stopped.
+    steps.heal(random.nextInt(4) > 0 ? earlier : List.of());
+    List<Integer> left = interlude(someInterlude(stop));
+    steps.heal(stopping);
+    if (!left.isEmpty()) {
+      steps.await(percentOfElection(10), A_LEADER, writes(1));
+    }
+    steps.heal(left);
+    steps.heal(earlier);
+  }
+
+  private List<Integer> stop(Stop stop, Role subject) {
+    return switch (stop) {
+      case NONE -> List.of();
+      case NODE ->
+          steps.takeOut(
+              any(Way.CUT, Way.CUT, Way.CUT, Way.PAUSE, Way.KILL, Way.POWER),
+              List.of(exact ? any(subject, subject, ACTOR, PEER) : subject));
+      case MESSAGE ->
+          steps.can(FaultKind.PARTITION_ONEWAY)
+              ? begin(Deviation.ofMessages())
+              : stop(Stop.NODE, subject);
+      case DEVIATION -> begin(Deviation.possible(steps));
+    };
+  }
+
+  private List<Integer> begin(List<Deviation> deviations) {
+    return any(deviations).begin(steps, server.datagrams(), random);
+  }
+
+  private Interlude someInterlude(Stop stop) {
+    Interlude first = stop == Stop.NONE ? Interlude.FAILOVER : Interlude.BRIEF;
+    Interlude last = steps.canAct() ? Interlude.ACTIONS : Interlude.CRASH;
+    return Interlude.values()[random.nextInt(first.ordinal(), last.ordinal() + 1)];
+  }
+
+  /** Returns the faults that last until the operation has resumed. */
+  private List<Integer> interlude(Interlude interlude) {
+    switch (interlude) {
+      case BRIEF ->
+          steps.await(
+              any(IDLE_CLIENTS, USUAL_MIX, unansweredWrites(2)),
+              percentOfElection(any(2, 20)),
+              IDLE_CLIENTS);
+      case TIMEOUT -> steps.await(Cue.RESENT_WRITE, percentOfElection(any(120, 300)));
+      case WRITES -> steps.await(Cue.RESENT_WRITE, A_LEADER, writes(any(1, 2, 4)));
+      case FAILOVER -> {
+        return failover();
+      }
+      case ROUND_TRIP -> roundTrip();
+      case CRASH -> crash();
+      case ACTIONS -> actions();
+    }
+    return List.of();
+  }
+
+  private List<Integer> failover() {
+    steps.await(any(List.of(), List.of(unansweredWrites(2)), List.of(A_LEADER, writes(2))));
+    List<Integer> out = takeOutLeader();
+    if (exact && random.nextBoolean()) {
+      steps.await(watch(1 + random.nextInt(Walk.EVENTS / 2)), percentOfElection(150), EVENT);
+    } else {
+      steps.await(percentOfElection(any(5, 120)), A_LEADER);
+    }
+    return out;
+  }
+
+  private void roundTrip() {
+    for (int trips = any(1, 2); trips > 0; trips--) {
+      List<Integer> out = steps.takeOut(Way.CUT, List.of(LEADER));
+      steps.await(percentOfElection(any(150, 250)));
+      steps.heal(out);
+      steps.await(percentOfElection(any(10, 120)), A_LEADER);
+    }
+  }
+
+  /** The second crash comes while the node catches up after the first. */
+  private void crash() {
+    List<Role> victims = any(List.of(LEADER), List.of(exact ? ACTOR : Role.F1), server.all());
+    for (int crashes = any(1, 1, 2); crashes > 0; crashes--) {
+      steps.heal(steps.remove(steps.crash(random.nextBoolean()), victims));
+      steps.await(Cue.messages(1 + random.nextInt(Walk.EVENTS / 2)));
+    }
+  }
+
+  /** One action is repeated, because most must finish before they can matter again. */
+  private void actions() {
+    String action = steps.someAction();
+    Role role = exact ? any(LEADER, LEADER, ACTOR, PEER) : LEADER;
+    for (int times = any(1, 2, 3); times > 0; times--) {
+      steps.act(action, role);
+      steps.await(ACTED, percentOfElection(5), A_LEADER);
+    }
+  }
+
+  private List<Integer> takeOutLeader() {
+    return steps.takeOut(any(Way.CUT, Way.CUT, Way.PAUSE, Way.KILL), List.of(LEADER));
+  }
+}
