@@ -10,7 +10,7 @@ import dev.assay.checker.fault.FaultKind.Trait;
 import dev.assay.checker.fault.FaultNames;
 import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.ActionKind;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.system.Claims.PowerLoss;

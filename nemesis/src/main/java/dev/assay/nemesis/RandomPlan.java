@@ -6,7 +6,7 @@ import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.FaultKind.Trait;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.fault.QualifiedName;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Condition;
 import dev.assay.core.plan.Fault;

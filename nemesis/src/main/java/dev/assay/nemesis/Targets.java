@@ -9,7 +9,7 @@ import dev.assay.core.fault.Aim;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.fault.Injection;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.view.ClusterView;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -400,9 +400,10 @@ final class Walk extends Moves {
     cues(List.of(more));
   }
 
-  /** A cue with the number 0 stands for none. */
+  /** Leaves out the waits for no time and for no unanswered write. */
   private void cues(List<Cue> more) {
-    steps.await(more.stream().filter(cue -> !cue.text().endsWith(":0")).toList());
+    List<Cue> none = List.of(percentOfElection(0), unansweredWrites(0));
+    steps.await(more.stream().filter(cue -> !none.contains(cue)).toList());
   }
 
   /** Early events are the likelier ones. */

@@ -7,7 +7,7 @@ import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Plan;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.assay.core.fault.Aim;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.fault.Injection;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.nemesis.FaultKinds.Group;
 import dev.assay.nemesis.FaultKinds.Means;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.core.fault.Aim;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.fault.Injection;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.core.fault.Aim;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.Injection;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.FaultTarget;

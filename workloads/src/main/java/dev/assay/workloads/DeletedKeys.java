@@ -34,10 +34,10 @@ record DeletedKeys(
   private static final int SHARE = 3;
 
   /** On average, half as many keys are present. */
-  private static final int MOST_PRESENT = 6;
+  private static final int MAX_PRESENT = 6;
 
   /** A deleted key stays absent while about this many others are written. */
-  private static final int MOST_ABSENT = 16;
+  private static final int MAX_ABSENT = 16;
 
   /**
    * With N keys so far, a deleted key is left for good with a chance of this many in N. The keys
@@ -75,11 +75,11 @@ record DeletedKeys(
 
   private Next change(Next.Emit usual, RandomGenerator random) {
     // The first keys go sooner, so that even a run of a dozen writes has a delete.
-    int deleted = random.nextInt(Math.clamp(keys, 1, MOST_PRESENT));
+    int deleted = random.nextInt(Math.clamp(keys, 1, MAX_PRESENT));
     if (deleted < present.size()) {
       return instead(usual, new Operation("delete", present.get(deleted), null), keys);
     }
-    int written = random.nextInt(MOST_ABSENT);
+    int written = random.nextInt(MAX_ABSENT);
     Operation fresh = new Operation("write", PREFIX + keys, dice.rolls());
     if (written >= absent.size()) {
       return instead(usual, fresh, keys + 1);

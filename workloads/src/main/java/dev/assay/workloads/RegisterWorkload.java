@@ -64,7 +64,7 @@ public class RegisterWorkload extends BuiltInWorkload {
     super(name, operations);
     this.linearizable = linearizable;
     needs = List.of(operations);
-    valueBytes = Padding.MOST_BYTES;
+    valueBytes = Padding.MAX_BYTES;
     calls = Calls.DATA;
     independentKeys = true;
     abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);

@@ -21,7 +21,7 @@ import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Outcome;
 import dev.assay.engine.Run;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.backend.Stage;
+import dev.assay.engine.Stage;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;

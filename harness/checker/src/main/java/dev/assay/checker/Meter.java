@@ -1,5 +1,6 @@
 package dev.assay.checker;
 
+import dev.assay.checker.verdict.LimitReached;
 import java.util.function.LongSupplier;
 
 /**

@@ -13,7 +13,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
 import dev.assay.engine.backend.Backends;
-import dev.assay.engine.backend.RecorderMain;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -163,6 +162,15 @@ final class ArchitectureTest {
     assertThat(graph.circles()).isEmpty();
   }
 
+  /** The reference server's packages have their own rules, below. */
+  @Test
+  void noPackagesOfTheHarnessImportEachOtherInACircle() {
+    Map<String, Set<String>> packages = ImportGraph.ofMainFiles(tree).ofPackages().imports();
+    packages.keySet().removeIf(name -> name.matches("dev\\.assay\\.(server|testbed)\\b.*"));
+    assertThat(packages.get("dev.assay.engine.define")).contains("dev.assay.engine.backend");
+    assertThat(new ImportGraph(packages).circles()).isEmpty();
+  }
+
   @Test
   void aCircleOfThreeImportsIsFound() {
     Map<String, Set<String>> imports =
@@ -230,13 +238,13 @@ final class ArchitectureTest {
         .check(server());
   }
 
-  /** {@code RecorderMain} is the entry point of a process of its own. */
+  /** {@code RecorderProcess} is a process of its own. */
   @ParameterizedTest
   @ValueSource(strings = {"harness/engine", "harness/lab", "reference-server/testbed"})
   void runsDoNotDependOnTheCommandLine(String folder) {
     noClasses()
         .that()
-        .doNotHaveFullyQualifiedName("dev.assay.engine.backend.RecorderMain")
+        .doNotHaveFullyQualifiedName("dev.assay.engine.backend.RecorderProcess")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("picocli..", "ch.qos.logback..")
@@ -249,7 +257,6 @@ final class ArchitectureTest {
         .check(imported(folder));
   }
 
-  /** {@code RecorderMain} defines its test anew, in a process of its own. */
   @Test
   void theCodeThatExecutesARunLooksUpNothingByName() {
     DescribedPredicate<JavaClass> edge =
@@ -257,11 +264,11 @@ final class ArchitectureTest {
                 "dev.assay.engine.define..",
                 "dev.assay.engine.system..",
                 "dev.assay.engine.workload..")
-            .or(JavaClass.Predicates.belongToAnyOf(Backends.class, RecorderMain.class));
+            .or(JavaClass.Predicates.belongToAnyOf(Backends.class));
     noClasses()
         .that(not(edge))
         .should()
-        .dependOnClassesThat(edge.and(not(JavaClass.Predicates.type(RecorderMain.class))))
+        .dependOnClassesThat(edge)
         .check(imported("harness/engine"));
   }
 

@@ -32,6 +32,21 @@ record ImportGraph(Map<String, Set<String>> imports) {
     return new ImportGraph(imports);
   }
 
+  /** The same graph, with each package in place of its classes. */
+  ImportGraph ofPackages() {
+    Map<String, Set<String>> packages = new TreeMap<>();
+    imports.forEach((name, imported) -> {
+      Set<String> used = packages.computeIfAbsent(packageOf(name), _ -> new TreeSet<>());
+      imported.forEach(each -> used.add(packageOf(each)));
+      used.remove(packageOf(name));
+    });
+    return new ImportGraph(packages);
+  }
+
+  private static String packageOf(String name) {
+    return name.substring(0, name.lastIndexOf('.'));
+  }
+
   /** At least one circle of each group of classes that import each other, directly or not. */
   List<List<String>> circles() {
     List<List<String>> circles = new ArrayList<>();

@@ -6,7 +6,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.ActionKind;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
@@ -17,7 +17,6 @@ import dev.assay.core.system.Claims;
 import dev.assay.core.system.NodeGroup;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.SystemProvider;
-import dev.assay.engine.backend.Recording;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.OfferedActions;
@@ -115,8 +114,8 @@ public interface Backend {
     return this;
   }
 
-  default Variation variation() {
-    return Variation.NONE;
+  default ReplayOverrides variation() {
+    return ReplayOverrides.NONE;
   }
 
   /** Decides what the JVMs of a run's nodes do about a class-data archive. It may block. */
@@ -131,7 +130,7 @@ public interface Backend {
   }
 
   /** This backend with another variation. Throws {@code UsageException} if it has none. */
-  default Backend with(Variation other) {
+  default Backend with(ReplayOverrides other) {
     throw new UsageException(
         "only a run with --cluster virtual can be stopped, not one with " + name());
   }

@@ -8,7 +8,7 @@ import dev.assay.checker.fault.FaultKind.Trait;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.fault.Traffic;
 import dev.assay.core.plan.Condition;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class FaultSchedule {
   public static final int MOST_BYTES = 1 << 16;
 
-  private static final int MOST_BYTES_WITH_COMMENTS = 1 << 20;
+  private static final int MAX_BYTES_WITH_COMMENTS = 1 << 20;
   private static final long TAIL_MILLIS = 500;
   private static final String OF_STRETCH = "|voter|member|actor|peer|other";
   private static final String ROLE = PlanCodec.ROLE_FORM + OF_STRETCH;
@@ -82,7 +82,7 @@ public final class FaultSchedule {
           "leader|[fn][1-9]" + OF_STRETCH);
 
   /** More would bury the run's own output. */
-  private static final int MOST_NOTICES = 20;
+  private static final int MAX_NOTICES = 20;
 
   private record Line(int number, String text) {}
 
@@ -112,7 +112,7 @@ public final class FaultSchedule {
     String limit = file + ": a schedule must not exceed 64 KiB, or 1 MiB with its comments";
     TextFile text;
     try {
-      text = TextFile.read(file, MOST_BYTES_WITH_COMMENTS);
+      text = TextFile.read(file, MAX_BYTES_WITH_COMMENTS);
     } catch (IOException unreadable) {
       throw NoInputException.of(file, unreadable);
     } catch (IllegalArgumentException large) {
@@ -393,11 +393,11 @@ public final class FaultSchedule {
     }
     List<String> all = new ArrayList<>();
     found.forEach((line, texts) -> texts.stream().distinct().forEach(it -> all.add(at(line, it))));
-    if (all.size() <= MOST_NOTICES) {
+    if (all.size() <= MAX_NOTICES) {
       return all;
     }
-    String rest = "%s has %d more such mistakes".formatted(name, all.size() - MOST_NOTICES);
-    return Stream.concat(all.stream().limit(MOST_NOTICES), Stream.of(rest)).toList();
+    String rest = "%s has %d more such mistakes".formatted(name, all.size() - MAX_NOTICES);
+    return Stream.concat(all.stream().limit(MAX_NOTICES), Stream.of(rest)).toList();
   }
 
   private List<String> ofKey(

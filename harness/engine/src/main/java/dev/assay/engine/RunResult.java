@@ -19,7 +19,7 @@ import dev.assay.core.run.StillBroken;
 import dev.assay.core.run.TimeRange;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.report.JUnitXml;
-import dev.assay.report.ReportInput;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.ReportWriter;
 import dev.assay.report.RunMarkdown;
 import dev.assay.report.TraceWriter;

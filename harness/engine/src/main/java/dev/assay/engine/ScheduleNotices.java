@@ -6,7 +6,7 @@ import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.fault.QualifiedName;
 import dev.assay.cluster.fault.MembershipFaults;
 import dev.assay.core.fault.FaultAction;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.NodeSignal;
 import dev.assay.core.plan.PlanCodec;

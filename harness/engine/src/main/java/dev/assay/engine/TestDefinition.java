@@ -1,7 +1,7 @@
 package dev.assay.engine;
 
 import dev.assay.cluster.fault.NodeVersions;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Secrets;
@@ -122,7 +122,7 @@ public record TestDefinition(
   }
 
   /** The same test, if its hosting is virtual time, with this variation. */
-  public TestDefinition with(Variation variation) {
+  public TestDefinition with(ReplayOverrides variation) {
     return variation.equals(hosting.variation())
         ? this
         : new TestDefinition(spec, system, hosting.with(variation), workload, faults, rerun, state);

@@ -22,16 +22,16 @@ public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, S
   }
 
   public static String classOf(Guarantee guarantee) {
-    return guarantee.name() + ": " + guarantee.anomaly();
+    return ViolationClass.of(guarantee).text();
   }
 
   private static String worstClassOf(Guarantee guarantee) {
-    return guarantee.name() + ": " + Earliest.worstAnomaly(guarantee);
+    return new ViolationClass(guarantee.name(), Earliest.worstAnomaly(guarantee)).text();
   }
 
   /** The classes of all of a guarantee's anomalies, each of which needs a waiver. */
   public static List<String> classesOf(Guarantee guarantee) {
-    return AnomalyNames.of(guarantee).stream().map(each -> guarantee.name() + ": " + each).toList();
+    return AnomalyNames.of(guarantee).stream().map(each -> new ViolationClass(guarantee.name(), each).text()).toList();
   }
 
   public boolean invalid() {
@@ -45,11 +45,12 @@ public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, S
 
   /** Whether a node lacks a missed write until the end may depend on the run's later faults. */
   private static boolean isAmong(String seen, Set<String> declared) {
-    String[] parts = seen.split(": ", 2);
+    ViolationClass own = ViolationClass.parse(seen);
     return declared.contains(seen)
-        || (seen.endsWith(": " + AnomalyNames.MISSING_AT_END)
+        || (own.anomaly().equals(AnomalyNames.MISSING_AT_END)
             && declared.stream()
-                .map(each -> each.split(": ", 2))
-                .anyMatch(it -> it[0].equals(parts[0]) && AnomalyNames.isMissedWrite(it[1])));
+                .map(ViolationClass::parse)
+                .filter(it -> it.guarantee().equals(own.guarantee()))
+                .anyMatch(it -> AnomalyNames.isMissedWrite(it.anomaly())));
   }
 }

@@ -2,6 +2,7 @@ package dev.assay.report;
 
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.text.JUnitFile;
 import dev.assay.report.text.JUnitFile.Kind;
 import dev.assay.report.text.JUnitFile.Problem;

@@ -4,6 +4,7 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.report.cause.Cause;
 import dev.assay.report.history.NodeStory;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.page.MessageDiagram;
 import dev.assay.report.page.OperationPack;
 import dev.assay.report.page.Page;

@@ -9,6 +9,7 @@ import dev.assay.checker.verdict.KnownThen;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StillBroken;
 import dev.assay.report.history.FaultEpisode;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.RunHistory;
 import dev.assay.report.text.Markdown;
 import dev.assay.report.text.Wording;

@@ -8,6 +8,7 @@ import dev.assay.report.history.Interval;
 import dev.assay.report.history.NodeMessage;
 import dev.assay.report.history.NodeStory;
 import dev.assay.report.history.Operation;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.page.PageModel;
 import dev.assay.report.text.Wording;
 import java.io.BufferedOutputStream;
@@ -142,7 +143,7 @@ public final class TraceWriter {
       }
       json.writeObjectPropertyStart("args");
       json.writeStringProperty("outcome", operation.outcome().word());
-      text("answer", Wording.answered(operation));
+      text("answer", operation.answer());
       json.writeNumberProperty("client", client);
       text("node", Objects.toString(operation.node(), ""));
       json.writeNumberProperty("line", asked.index() + 1);

@@ -10,6 +10,8 @@ import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.txn.Consistency;
+import dev.assay.report.history.RecordedInput;
+import dev.assay.report.history.ReportInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

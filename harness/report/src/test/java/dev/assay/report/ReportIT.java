@@ -7,6 +7,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.results.ResultsPage;
 import dev.assay.report.results.ResultsScan;
 import java.io.IOException;

@@ -10,6 +10,7 @@ import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.history.LogExcerpt;
 import dev.assay.report.history.LogExcerpt.Timing;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.RunHistory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
+import dev.assay.report.history.ReportInput;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

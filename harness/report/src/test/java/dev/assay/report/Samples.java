@@ -10,6 +10,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
 import dev.assay.report.history.LogExcerpt;
 import dev.assay.report.history.NodeMessage;
+import dev.assay.report.history.ReportInput;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -10,6 +10,7 @@ import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.report.history.NodeMessage;
 import dev.assay.report.history.Operation;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.page.PageModel;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package dev.assay.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.report.history.NodeMessage;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.page.PageModel;
 import java.io.IOException;
 import java.nio.file.Path;

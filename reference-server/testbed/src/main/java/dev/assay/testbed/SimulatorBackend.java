@@ -2,7 +2,7 @@ package dev.assay.testbed;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.cluster.Capabilities;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
@@ -13,7 +13,7 @@ import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.Versions;
-import dev.assay.engine.backend.Recording;
+import dev.assay.engine.Recording;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.lab.Trials;
 import dev.assay.lab.shrink.Shrinking;

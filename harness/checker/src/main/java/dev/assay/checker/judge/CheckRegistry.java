@@ -42,7 +42,7 @@ import dev.assay.checker.model.ZnodeModel;
 import dev.assay.checker.persistent.PersistentWatchChecker;
 import dev.assay.checker.queue.DrainOrderChecker;
 import dev.assay.checker.queue.QueueChecker;
-import dev.assay.checker.recorded.UnknownInitialValue.FirstValue;
+import dev.assay.checker.judge.UnknownInitialValue.FirstValue;
 import dev.assay.checker.replica.ReplicaChecker;
 import dev.assay.checker.revision.RevisionChecker;
 import dev.assay.checker.sequence.SequenceChecker;

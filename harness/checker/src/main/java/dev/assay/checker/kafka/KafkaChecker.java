@@ -1,7 +1,7 @@
 package dev.assay.checker.kafka;
 
 import dev.assay.checker.Checker;
-import dev.assay.checker.LimitReached;
+import dev.assay.checker.verdict.LimitReached;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;

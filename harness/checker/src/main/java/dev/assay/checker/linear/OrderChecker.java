@@ -49,7 +49,7 @@ public final class OrderChecker<S, C> implements Checker {
   public static final String OTHER_KEYS = "otherKeys";
 
   /** Naming a key's anomaly costs a counterexample, so further keys stay unnamed. */
-  private static final int MOST_OTHER_KEYS = 100;
+  private static final int MAX_OTHER_KEYS = 100;
 
   /** Each turn restarts the search, so a large factor keeps repeated work small. */
   private static final long GROWTH = 8;
@@ -153,7 +153,7 @@ public final class OrderChecker<S, C> implements Checker {
             tally.first = Violation.of(key, none, Long.MAX_VALUE);
         case Decision.NoOrder none -> {
           tally.alsoInvalid.add(turn);
-          if (limits.explains() && tally.further.size() < MOST_OTHER_KEYS) {
+          if (limits.explains() && tally.further.size() < MAX_OTHER_KEYS) {
             tally.further.add(Violation.of(key, none, Long.MAX_VALUE));
           }
         }

@@ -1,6 +1,6 @@
 package dev.assay.checker.txn;
 
-import dev.assay.checker.LimitReached;
+import dev.assay.checker.verdict.LimitReached;
 import dev.assay.checker.Meter;
 import dev.assay.checker.arrays.IntStack;
 import dev.assay.checker.txn.VersionSearch.VersionTrial;

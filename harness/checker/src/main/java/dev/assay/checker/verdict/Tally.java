@@ -1,6 +1,5 @@
 package dev.assay.checker.verdict;
 
-import dev.assay.checker.LimitReached;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;

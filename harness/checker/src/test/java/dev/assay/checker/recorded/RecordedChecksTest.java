@@ -11,6 +11,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
 import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.ModelSettings;
+import dev.assay.checker.judge.Remarks;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.txn.Consistency;

@@ -6,7 +6,7 @@ import static dev.assay.checker.txn.Txns.see;
 import static dev.assay.checker.txn.Txns.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.LimitReached;
+import dev.assay.checker.verdict.LimitReached;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Nil;

@@ -9,7 +9,7 @@ import dev.assay.engine.Interruption;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
-import dev.assay.lab.PartFile;
+import dev.assay.lab.merge.PartFile;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;

@@ -19,7 +19,7 @@ import dev.assay.engine.define.RunRequest.Resolved;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.lab.shrink.ArchivedFinding;
-import dev.assay.lab.suite.Waivers;
+import dev.assay.lab.Waivers;
 import dev.assay.report.text.TerminalText;
 import dev.assay.testbed.RingRuns;
 import java.io.IOException;

@@ -28,7 +28,7 @@ import java.util.TreeMap;
  */
 final class SnapshotProbe {
   /** More writes would take longer than a few seconds. */
-  private static final int MOST_WRITES = 1_000;
+  private static final int MAX_WRITES = 1_000;
 
   private static final int LEAST_NODES = 3;
   private static final int CLIENTS = 10;
@@ -73,8 +73,8 @@ final class SnapshotProbe {
 
   private static Optional<String> obstacle(
       TestDefinition first, List<RunResult> results, int writes) {
-    if (writes == 0 || writes > MOST_WRITES) {
-      return Optional.of("the description has no snapshot-after of at most " + MOST_WRITES);
+    if (writes == 0 || writes > MAX_WRITES) {
+      return Optional.of("the description has no snapshot-after of at most " + MAX_WRITES);
     }
     if (results.stream().anyMatch(each -> each.judgement().verdict() != Verdict.VALID)) {
       return Optional.of("a run was not valid");

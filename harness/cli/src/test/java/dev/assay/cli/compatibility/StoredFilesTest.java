@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 import dev.assay.checker.formats.HistoryFiles;
 import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.history.Entry;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.FaultSchedule;

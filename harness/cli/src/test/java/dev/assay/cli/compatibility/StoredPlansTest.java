@@ -2,7 +2,7 @@ package dev.assay.cli.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.FaultTarget;

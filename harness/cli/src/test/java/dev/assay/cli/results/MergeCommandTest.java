@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.cli.Main;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.core.run.PastedCommand;
-import dev.assay.lab.PartFile;
+import dev.assay.lab.merge.PartFile;
 import dev.assay.lab.Shard;
 import dev.assay.report.suite.Part;
 import dev.assay.report.suite.SuiteTable.Status;

@@ -35,7 +35,7 @@ final class SdkLine {
   /** Where reading resumes after a torn record, up to this many times in a line. */
   private static final Pattern RECORD = Pattern.compile("\\{\\s*\"antithesis_assert\"");
 
-  private static final int MOST_TORN = 16;
+  private static final int MAX_TORN = 16;
 
   /** What a line of a file of waivers cannot hold, or would not show. */
   private static final Pattern BLANKS = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Z}]+");
@@ -53,7 +53,7 @@ final class SdkLine {
    */
   static void parse(String line, Consumer<Assertion> found, Consumer<String> problems) {
     int from = 0;
-    for (int tries = 0; from >= 0 && tries < MOST_TORN; tries++) {
+    for (int tries = 0; from >= 0 && tries < MAX_TORN; tries++) {
       int torn = parseFrom(line, from, found, problems);
       Matcher next = RECORD.matcher(line);
       from = torn >= 0 && next.find(torn + 1) ? next.start() : -1;

@@ -41,7 +41,7 @@ public final class DataFaults implements FaultFamily {
       Set.of(ActionKind.DISK_WIPE, ActionKind.DISK_ROLLBACK);
 
   /** A larger folder is not copied. */
-  private static final long MOST_BYTES = 1L << 30;
+  private static final long MAX_BYTES = 1L << 30;
 
   private final Map<String, NodeDisk> disks;
   private final NodeFaults processes;
@@ -108,7 +108,7 @@ public final class DataFaults implements FaultFamily {
         return "the data of %s cannot be copied: %s".formatted(node.name(), paused.proof());
       }
       List<Path> entries = entries(data(node));
-      if (bytes(data(node), entries) > MOST_BYTES) {
+      if (bytes(data(node), entries) > MAX_BYTES) {
         return "%s has more than 1 GiB of data".formatted(node.name());
       }
       DataFolder.copy(data(node), entries, copy);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains the exit of one process. Every title of a crash comes from here. */
 public final class ExitReader {
-  private static final int MOST_FRAMES = 24;
+  private static final int MAX_FRAMES = 24;
 
   /** A script may print a little more after its shell has reported the signal. */
   private static final int SHELL_LINES = 3;
@@ -148,7 +148,7 @@ public final class ExitReader {
                 || at + 1 == shown.size()
                 || shown.get(at).own()
                 || shown.get(at + 1).own())
-        .limit(MOST_FRAMES)
+        .limit(MAX_FRAMES)
         .mapToObj(at -> shown.get(at).text())
         .toList();
   }

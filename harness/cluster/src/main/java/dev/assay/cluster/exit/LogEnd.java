@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** The last lines that a process has written, without the blank ones. */
 record LogEnd(List<String> lines) {
   /** No report is followed by this many messages, so earlier lines need no search. */
-  private static final int MOST_MESSAGES = 100;
+  private static final int MAX_MESSAGES = 100;
 
   private static final int LONGEST_LINE = 600;
   private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]*m");
@@ -21,7 +21,7 @@ record LogEnd(List<String> lines) {
 
   static LogEnd of(String text) {
     List<String> all = text.lines().toList();
-    for (int count = 2 * MOST_MESSAGES; ; count *= 2) {
+    for (int count = 2 * MAX_MESSAGES; ; count *= 2) {
       LogEnd end =
           new LogEnd(
               all.stream()
@@ -30,7 +30,7 @@ record LogEnd(List<String> lines) {
                   .map(line -> COLOUR.matcher(line).replaceAll(""))
                   .filter(line -> !line.isBlank())
                   .toList());
-      if (count >= all.size() || end.messagesAfter(0) > MOST_MESSAGES) {
+      if (count >= all.size() || end.messagesAfter(0) > MAX_MESSAGES) {
         return end;
       }
     }

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * When the bytes of one node's {@code server.log} arrived, as {@link LogTimesRecorder} noted it.
+ * When the bytes of one node's {@code server.log} arrived, as {@code LogTimesRecorder} noted it.
  * Each row of {@link RunFiles#logTimes} has a node, a size of its log, and the two times between
  * which the log grew to that size from the size in the node's previous row.
  */
 public final class LogTimes {
-  static final String HEADER = "node\tbytes\tafter\tby\n";
+  public static final String HEADER = "node\tbytes\tafter\tby\n";
   private static final int COLUMNS = 4;
 
   private final NavigableMap<Long, Arrival> bySize = new TreeMap<>();
@@ -59,7 +59,7 @@ public final class LogTimes {
     }
   }
 
-  static String row(String node, long size, Arrival arrival) {
+  public static String row(String node, long size, Arrival arrival) {
     return node + "\t" + size + "\t" + arrival.after() + "\t" + arrival.by() + "\n";
   }
 

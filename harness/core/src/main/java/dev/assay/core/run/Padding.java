@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class Padding {
   /** The largest value. The built-in servers accept eight times as much by default. */
-  public static final int MOST_BYTES = 128 << 10;
+  public static final int MAX_BYTES = 128 << 10;
 
   /** A run's further values stay small once it has padded this much. */
   public static final int RUN_BYTES = 48 << 20;
@@ -41,11 +41,11 @@ public final class Padding {
   }
 
   /**
-   * The largest value for a built-in server: {@link #MOST_BYTES}, or 0 if the user's settings
+   * The largest value for a built-in server: {@link #MAX_BYTES}, or 0 if the user's settings
    * mention one of its {@code limits}.
    */
   public static int unlessLimited(Map<String, String> settings, String... limits) {
-    return Stream.of(limits).anyMatch(settings.toString()::contains) ? 0 : MOST_BYTES;
+    return Stream.of(limits).anyMatch(settings.toString()::contains) ? 0 : MAX_BYTES;
   }
 
   /**

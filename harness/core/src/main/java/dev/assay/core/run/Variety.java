@@ -112,8 +112,8 @@ public record Variety(
         "must be a number from 1 to " + MOST_PREEMPTION);
     require(keys >= 0 && keys <= MOST_KEYS, "must be a number from 0 to " + MOST_KEYS);
     require(
-        valueBytes >= 0 && valueBytes <= Padding.MOST_BYTES,
-        "must be a number from 0 to " + Padding.MOST_BYTES);
+        valueBytes >= 0 && valueBytes <= Padding.MAX_BYTES,
+        "must be a number from 0 to " + Padding.MAX_BYTES);
     // Older journals lack these.
     extras = List.copyOf(Objects.requireNonNullElse(extras, List.of()));
     without = List.copyOf(Objects.requireNonNullElse(without, List.of()));

@@ -23,7 +23,7 @@ import java.util.function.BiPredicate;
  * event or its last exit, because the order of the two is not certain.
  */
 final class StateRecorder implements ClusterView.Listener {
-  private static final int MOST_REFUSALS = 5;
+  private static final int MAX_REFUSALS = 5;
 
   private final ClusterView view;
   private final Journal journal;
@@ -93,7 +93,7 @@ final class StateRecorder implements ClusterView.Listener {
   private void recordRefusal(String node, String answer, boolean unclear) {
     Set<String> earlier =
         refusals.computeIfAbsent(List.of(node, unclear), _ -> new LinkedHashSet<>());
-    if (!answer.isEmpty() && earlier.size() < MOST_REFUSALS && earlier.add(answer)) {
+    if (!answer.isEmpty() && earlier.size() < MAX_REFUSALS && earlier.add(answer)) {
       journal.event(new Actor.Node(node), NodeState.REFUSED, Map.of("detail", answer));
     }
   }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** Finds the replaced leaders that may have answered a stale read from its own data. */
 final class OldLeader {
   /** In a larger cluster, a minority can consist of the old leader and its followers. */
-  private static final int MOST_WITHOUT_FOLLOWERS = 3;
+  private static final int MAX_WITHOUT_FOLLOWERS = 3;
 
   private OldLeader() {}
 
@@ -31,7 +31,7 @@ final class OldLeader {
     return leaders.stream()
         .filter(each -> each.index() < missed)
         .filter(each ->
-            nodes > MOST_WITHOUT_FOLLOWERS || read.node() == null || isOn(each, read.node()))
+            nodes > MAX_WITHOUT_FOLLOWERS || read.node() == null || isOn(each, read.node()))
         .filter(each -> wasReplaced(each, leaders) && !rejoined(each, missed, read, history))
         .toList();
   }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Picks the <em>events</em> from what the nodes do: the messages and disk calls that are not
- * routine. A {@linkplain Shapes shape} is routine once a node has repeated it without a cause, as
+ * routine. A {@linkplain ActivityShapes shape} is routine once a node has repeated it without a cause, as
  * it does with heartbeats. Confined to the driver.
  */
 public final class NodeEvents {
@@ -34,7 +34,7 @@ public final class NodeEvents {
 
   private final ClusterView view;
   private final Elections elections;
-  private final Shapes shapes = new Shapes();
+  private final ActivityShapes shapes = new ActivityShapes();
   private final Map<Source, Last> recent = new LinkedHashMap<>();
   private final Set<Integer> routine = new TreeSet<>();
   private final LongSupplier operations;

@@ -1,6 +1,6 @@
 package dev.assay.core.system;
 
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package dev.assay.core.view;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultReport;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Driver;

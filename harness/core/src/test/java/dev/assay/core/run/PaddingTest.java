@@ -51,7 +51,7 @@ class PaddingTest {
 
   @Test
   void onceTheRunsBytesAreSpentNewValuesStaySmallAndOldOnesKeepTheirForm() {
-    Padding most = new Padding(Padding.MOST_BYTES);
+    Padding most = new Padding(Padding.MAX_BYTES);
     String first = most.add("k", "0");
     long bytes = IntStream.range(0, 2_000).mapToLong(at -> most.add("k", "" + at).length()).sum();
     assertThat(bytes).isBetween(47L << 20, 49L << 20);

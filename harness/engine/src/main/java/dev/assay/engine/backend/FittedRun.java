@@ -5,7 +5,8 @@ import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.Backend;
-import dev.assay.engine.backend.StretchDecision.Origin;
+import dev.assay.engine.StretchDecision;
+import dev.assay.engine.StretchDecision.Origin;
 import dev.assay.nemesis.FaultFit;
 import java.util.List;
 

@@ -10,6 +10,7 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.InterruptedRunException;
+import dev.assay.engine.Recording;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;

@@ -19,6 +19,7 @@ import dev.assay.core.system.SystemDefinition;
 import dev.assay.core.system.Topology;
 import dev.assay.engine.Backend;
 import dev.assay.engine.Interruption;
+import dev.assay.engine.Recording;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;

@@ -14,6 +14,7 @@ import dev.assay.core.run.Secrets;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
+import dev.assay.engine.Recording;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.StalledRunException;
 import dev.assay.engine.UsageException;
@@ -98,22 +99,22 @@ final class SandboxedRecorder {
       implements RunListener {
     @Override
     public void notice(String line) {
-      RecorderMain.report("notice", line);
+      RecorderProcess.report("notice", line);
     }
 
     @Override
     public void status(String line) {
-      RecorderMain.report("status", line);
+      RecorderProcess.report("status", line);
     }
 
     @Override
     public void reached(long elections, long faults) {
-      RecorderMain.report("reached", elections + " " + faults);
+      RecorderProcess.report("reached", elections + " " + faults);
     }
 
     @Override
     public void offerEarlyEnd(Runnable end) {
-      RecorderMain.onEarlyEnd(end);
+      RecorderProcess.onEarlyEnd(end);
     }
   }
 
@@ -246,7 +247,7 @@ final class SandboxedRecorder {
         .filter(name -> name.startsWith("assay."))
         .forEach(name -> words.add("-D" + name + "=" + System.getProperty(name)));
     words.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    words.add(RecorderMain.class.getName());
+    words.add("dev.assay.engine.define.RecorderMain");
     return words;
   }
 

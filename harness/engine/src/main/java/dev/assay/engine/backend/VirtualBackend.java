@@ -28,10 +28,11 @@ import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.ProgramChecksums;
+import dev.assay.engine.Recording;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.report.cause.Payload;
 import dev.assay.virtual.cluster.Layout;
@@ -65,17 +66,17 @@ final class VirtualBackend extends RealBackend {
   private final @Nullable Map<String, String> environment;
 
   private final @Nullable ReplayedRun earlier;
-  private final Variation variation;
+  private final ReplayOverrides variation;
   private final Archives archives;
 
   VirtualBackend() {
-    this(null, null, Variation.NONE, (_, _) -> NodeJvms.USUAL);
+    this(null, null, ReplayOverrides.NONE, (_, _) -> NodeJvms.USUAL);
   }
 
   private VirtualBackend(
       @Nullable Map<String, String> environment,
       @Nullable ReplayedRun earlier,
-      Variation variation,
+      ReplayOverrides variation,
       Archives archives) {
     super(StartDate.CLUSTER, "");
     this.environment = environment;
@@ -156,12 +157,12 @@ final class VirtualBackend extends RealBackend {
   }
 
   @Override
-  public Variation variation() {
+  public ReplayOverrides variation() {
     return variation;
   }
 
   @Override
-  public Backend with(Variation other) {
+  public Backend with(ReplayOverrides other) {
     return new VirtualBackend(environment, earlier, other, archives);
   }
 
@@ -278,7 +279,7 @@ final class VirtualBackend extends RealBackend {
   private static void store(
       Recording recording,
       VirtualCluster.Setting setting,
-      Variation executed,
+      ReplayOverrides executed,
       VirtualStage.Rules rules)
       throws IOException {
     Fingerprint fingerprint = setting.fingerprint();
@@ -345,7 +346,7 @@ final class VirtualBackend extends RealBackend {
   }
 
   private boolean stops() {
-    return variation.stopNanos() != Variation.NEVER;
+    return variation.stopNanos() != ReplayOverrides.NEVER;
   }
 
   private static void writeTrace(EventTrace trace, TestDefinition test, RunFiles files) {

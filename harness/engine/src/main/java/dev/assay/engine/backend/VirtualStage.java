@@ -4,11 +4,11 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.HistoryWriter;
-import dev.assay.core.run.LogTimesRecorder;
+import dev.assay.core.runner.LogTimesRecorder;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.Seed;
 import dev.assay.core.run.TracedEvent;
@@ -23,12 +23,14 @@ import dev.assay.engine.CrashState;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
+import dev.assay.engine.Recording;
 import dev.assay.engine.Sharding;
+import dev.assay.engine.Stage;
 import dev.assay.engine.StalledRunException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.virtual.cluster.VirtualCluster;
 import dev.assay.virtual.cluster.VirtualMachine;
 import dev.assay.virtual.kernel.EventTrace;
@@ -63,7 +65,7 @@ final class VirtualStage implements Stage {
   private final ProgressLines progress;
   private final BooleanSupplier cancelled;
   private final Rules rules;
-  private Variation variation;
+  private ReplayOverrides variation;
   private final @Nullable OperationChoice choice;
   private @Nullable String notStarted;
   private Runnable enough = () -> {};
@@ -76,7 +78,7 @@ final class VirtualStage implements Stage {
       Recording recording,
       VirtualMachine machine,
       VirtualCluster.Setting setting,
-      Variation variation,
+      ReplayOverrides variation,
       Rules rules,
       BooleanSupplier cancelled)
       throws IOException {
@@ -96,7 +98,7 @@ final class VirtualStage implements Stage {
 
   /** Records the history, and returns the closed stage. */
   static VirtualStage record(
-      Recording recording, VirtualCluster.Setting setting, Variation variation, Rules rules)
+      Recording recording, VirtualCluster.Setting setting, ReplayOverrides variation, Rules rules)
       throws IOException, InterruptedException {
     AtomicBoolean abandoned = new AtomicBoolean();
     CompletableFuture<VirtualStage> done = new CompletableFuture<>();
@@ -131,7 +133,7 @@ final class VirtualStage implements Stage {
   private static void drive(
       Recording recording,
       VirtualCluster.Setting setting,
-      Variation variation,
+      ReplayOverrides variation,
       Rules rules,
       BooleanSupplier cancelled,
       CompletableFuture<VirtualStage> done) {
@@ -209,7 +211,7 @@ final class VirtualStage implements Stage {
 
   /** A replay needs no checker for that, since the variation has the time. */
   private void stopEarly(Guarantee violated) {
-    if (variation.enoughNanos() == Variation.NEVER) {
+    if (variation.enoughNanos() == ReplayOverrides.NEVER) {
       progress.notice(
           "stopping the clients, because a guarantee is violated: " + violated.reason());
       variation = variation.enoughAt(machine.timeline.now());
@@ -220,7 +222,7 @@ final class VirtualStage implements Stage {
   @Override
   public void execute(Runner runner) throws IOException {
     enough = runner::enough;
-    if (variation.enoughNanos() != Variation.NEVER) {
+    if (variation.enoughNanos() != ReplayOverrides.NEVER) {
       machine.timeline.at(variation.enoughNanos() + 1, enough);
     }
     if (rules.backsOff) {
@@ -231,7 +233,7 @@ final class VirtualStage implements Stage {
     if (choice != null) {
       runner.choose(choice);
     }
-    Variation.Branch branch = variation.branch();
+    ReplayOverrides.Branch branch = variation.branch();
     if (branch != null) {
       machine.timeline.at(branch.nanos() + 1, () -> branchOff(runner, new Seed(branch.seed())));
     }
@@ -245,7 +247,7 @@ final class VirtualStage implements Stage {
 
   /** A request comes at any moment of real time, so a replay needs the virtual time of it. */
   private boolean isTimeUp(boolean asked) {
-    if (asked && variation.timeUpNanos() == Variation.NEVER) {
+    if (asked && variation.timeUpNanos() == ReplayOverrides.NEVER) {
       variation = variation.timeUpAt(machine.timeline.now());
     }
     return machine.timeline.now() >= variation.timeUpNanos();
@@ -260,7 +262,7 @@ final class VirtualStage implements Stage {
   }
 
   /** The variation, with the names of the operations that were sent, and any early end. */
-  Variation executed() {
+  ReplayOverrides executed() {
     return choice == null ? variation : variation.sending(choice.sent());
   }
 
@@ -274,7 +276,7 @@ final class VirtualStage implements Stage {
   }
 
   private void run(Execution runner) throws IOException {
-    if (variation.stopNanos() != Variation.NEVER) {
+    if (variation.stopNanos() != ReplayOverrides.NEVER) {
       cluster.stopAt(
           variation.stopNanos(), recording.files().stopped(), recording.listener()::notice);
     }

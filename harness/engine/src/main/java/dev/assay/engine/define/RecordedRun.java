@@ -7,7 +7,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.judge.Judgement;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunDescription;
@@ -23,7 +23,7 @@ import dev.assay.engine.NoInputException;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.Stopwatch;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Systems;
 import dev.assay.engine.workload.WorkloadCatalog;
@@ -99,7 +99,7 @@ public record RecordedRun(
     boolean seeded =
         CrashState.in(folder).isEmpty()
             && run.spec().variety().usual()
-            && Variation.of(run.hosted()).equals(Variation.NONE)
+            && ReplayOverrides.of(run.hosted()).equals(ReplayOverrides.NONE)
             && run.plan().equals(recorded.hosting.plan(run.spec(), groups));
     RunResult checked =
         new RunResult(

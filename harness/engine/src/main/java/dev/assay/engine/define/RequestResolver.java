@@ -19,7 +19,7 @@ import dev.assay.engine.Sharding;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.BorrowedBackend;
 import dev.assay.engine.backend.ComposeBackend;
@@ -153,8 +153,8 @@ final class RequestResolver {
     TestDefinition test =
         new TestSetup(setup.system(), hosting, setup.workloads(), setup.rerun())
             .test(spec, earlier.faultWords(), draws ? null : earlier.plan());
-    Variation variation =
-        spec.cluster().equals(StartDate.CLUSTER) ? Variation.of(earlier.hosted()) : Variation.NONE;
+    ReplayOverrides variation =
+        spec.cluster().equals(StartDate.CLUSTER) ? ReplayOverrides.of(earlier.hosted()) : ReplayOverrides.NONE;
     // Under another load, the names of the chosen operations stand for other ones.
     boolean sameLoad =
         spec.concurrency() == earlier.spec().concurrency() && spec.rate() == earlier.spec().rate();

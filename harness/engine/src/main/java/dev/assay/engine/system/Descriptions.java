@@ -1,6 +1,6 @@
 package dev.assay.engine.system;
 
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.NoInputException;

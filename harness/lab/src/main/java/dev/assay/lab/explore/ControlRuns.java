@@ -16,7 +16,7 @@ import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.lab.ResultFiles;
-import dev.assay.lab.explore.trial.Shape;
+import dev.assay.lab.explore.trial.TrialSetup;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.TrialSchedule;
@@ -159,7 +159,7 @@ record ControlRuns(Target target, Duration budget) {
   private Trial trial() {
     Trial start =
         Trial.of(target.basicWorkload())
-            .with(new Shape(null, null, RATE, null, null))
+            .with(new TrialSetup(null, null, RATE, null, null))
             .work(PHASE_MILLIS);
     return Stream.of(FaultKind.KILL, FaultKind.PARTITION_ONE, FaultKind.PAUSE)
         .filter(target::can)

@@ -9,7 +9,7 @@ import dev.assay.engine.CrashState;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.RepeatCommand;
 import dev.assay.engine.ScheduleComments;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.explore.crash.RecordedDisks;
 import dev.assay.lab.explore.trial.Outcome;
@@ -87,13 +87,13 @@ public final class ExploreFiles {
   }
 
   /** What repeats a run on virtual time besides its trial and its seed. */
-  Variation variation(Outcome outcome) {
+  ReplayOverrides variation(Outcome outcome) {
     Path file = new RunFiles(resolve(outcome.folder())).run();
     if (!outcome.isExact() || !Files.exists(file)) {
-      return Variation.NONE;
+      return ReplayOverrides.NONE;
     }
     RunDescription run = NoInputException.unlessRead(file, () -> RunSpecJson.read(file));
-    return Variation.NONE.timeUpAt(Variation.of(run.hosted()).timeUpNanos());
+    return ReplayOverrides.NONE.timeUpAt(ReplayOverrides.of(run.hosted()).timeUpNanos());
   }
 
   /** The seed with which a trial on virtual time repeats; empty on real time. */

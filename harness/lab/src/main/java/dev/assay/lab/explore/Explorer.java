@@ -6,7 +6,7 @@ import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
 import dev.assay.engine.Run;
 import dev.assay.engine.Stopwatch;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.explore.TrialRunner.Task;
@@ -20,7 +20,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.UnprovenFaults;
-import dev.assay.lab.suite.Waivers;
+import dev.assay.lab.Waivers;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
@@ -281,7 +281,7 @@ public final class Explorer {
       long drawn = seed.fork(started++).fork("run").random().nextInt(Integer.MAX_VALUE);
       Predicate<String> passedOver = findings.passedOver(job);
       if (job.finding() == 0) {
-        return new Task(job, drawn, Variation.NONE, between, passedOver, null);
+        return new Task(job, drawn, ReplayOverrides.NONE, between, passedOver, null);
       }
       Finding finding = findings.numbered(job.finding());
       Outcome smallest = finding.smallest();
@@ -294,7 +294,7 @@ public final class Explorer {
       Trials own = loop.nested(threads, Duration.ofMillis(millis));
       var shrinking =
           new ShrinkTrial(smallest, finding::sameSignature, passedOver, own, findsMoment);
-      return new Task(job, drawn, Variation.NONE, between, passedOver, shrinking);
+      return new Task(job, drawn, ReplayOverrides.NONE, between, passedOver, shrinking);
     }
 
     private void tick() {

@@ -14,7 +14,7 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.Backend;
 import dev.assay.engine.Stopwatch;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.lab.explore.finding.Finding;
@@ -106,7 +106,7 @@ final class RealTimeCheck {
     Job job = new Job(Purpose.REPLAY, trial, finding.number(), true, null, null);
     Predicate<String> others = it -> !it.equals(finding.first().anomaly());
     return new TrialRunner.Task(
-        job, real.place().seed(), Variation.NONE, new Stopwatch(), others, null);
+        job, real.place().seed(), ReplayOverrides.NONE, new Stopwatch(), others, null);
   }
 
   /** What real time lacks for a trial; else empty. */

@@ -10,7 +10,7 @@ import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
-import dev.assay.lab.suite.Waivers;
+import dev.assay.lab.Waivers;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuiteTable.Status;

@@ -14,7 +14,7 @@ import dev.assay.engine.RunResult;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.lab.explore.crash.CrashPointReader;
 import dev.assay.lab.explore.crash.RecordedDisks;
@@ -76,7 +76,7 @@ public record TrialRunner(
   record Task(
       Job job,
       long seed,
-      Variation variation,
+      ReplayOverrides variation,
       Stopwatch wall,
       Predicate<String> passedOver,
       @Nullable ShrinkTrial shrinking) {}

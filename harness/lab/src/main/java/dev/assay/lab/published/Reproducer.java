@@ -26,7 +26,7 @@ import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.published.Reproduction.Outcome;
 import dev.assay.lab.published.Reproduction.Run;
-import dev.assay.lab.suite.Waivers;
+import dev.assay.lab.Waivers;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -13,7 +13,7 @@ import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.TestSetup;
 import java.io.IOException;
@@ -77,15 +77,15 @@ final class ExactRuns implements AutoCloseable {
    * Empty if the cluster did not start. The result's description names the operations that were
    * sent. Only a run that is invalid or branches keeps its files.
    */
-  Optional<Run.Checked> run(Variant variant) throws IOException, InterruptedException {
+  Optional<Run.Checked> run(ShrinkAttempt variant) throws IOException, InterruptedException {
     return run(variant, false);
   }
 
   /** The same, with an {@link EarlyStop} if asked. */
-  Optional<Run.Checked> run(Variant variant, boolean stopEarly)
+  Optional<Run.Checked> run(ShrinkAttempt variant, boolean stopEarly)
       throws IOException, InterruptedException {
     boolean varies = hosting.supports(Backend.Feature.NODE_EVENTS);
-    Variation named =
+    ReplayOverrides named =
         variant.omits() || !varies
             ? variant.variation()
             : variant.variation().sending(List.of(OperationChoice.ALL));

@@ -8,7 +8,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.core.runner.OperationChoice;
 import dev.assay.engine.RunResult;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  * @param run null unless the oracle has its files
  */
 public record Failure(
-    Variant variant,
+    ShrinkAttempt variant,
     List<Entry> history,
     List<Entry> evidence,
     List<String> operations,
     @Nullable RunResult run) {
   /** A run without files. */
-  public Failure(Variant variant, List<Entry> history, List<Entry> evidence) {
+  public Failure(ShrinkAttempt variant, List<Entry> history, List<Entry> evidence) {
     this(variant, history, evidence, List.of(), null);
   }
 
@@ -48,12 +48,12 @@ public record Failure(
   /** A recorded run on virtual time, as if its plan had lacked the {@link UnusedFaults}. */
   Failure withoutUnusedFaults() {
     ShrinkCandidate reached = UnusedFaults.dropped(candidate(), history);
-    return new Failure(new Variant(reached, variant.variation()), history, evidence);
+    return new Failure(new ShrinkAttempt(reached, variant.variation()), history, evidence);
   }
 
   /** Whether its clients were stopped on virtual time, once the violation was certain. */
   boolean wasStopped() {
-    return run != null && Variation.of(run.description().hosted()).enoughNanos() != Variation.NEVER;
+    return run != null && ReplayOverrides.of(run.description().hosted()).enoughNanos() != ReplayOverrides.NEVER;
   }
 
   /** The invocations of the clients' operations. */
@@ -122,10 +122,10 @@ public record Failure(
   }
 
   /** A smaller candidate that sends the same operations. */
-  Variant with(ShrinkCandidate smaller) {
+  ShrinkAttempt with(ShrinkCandidate smaller) {
     List<String> chosen = variant.variation().operations();
     if (chosen == null) {
-      return new Variant(smaller);
+      return new ShrinkAttempt(smaller);
     }
     // A run numbers its faults anew, in the order of the plan.
     List<String> steps =
@@ -142,7 +142,7 @@ public record Failure(
         removed.add(at);
       }
     }
-    return new Variant(smaller)
+    return new ShrinkAttempt(smaller)
         .sending(chosen.stream().map(it -> OperationChoice.withoutSteps(it, removed)).toList());
   }
 }

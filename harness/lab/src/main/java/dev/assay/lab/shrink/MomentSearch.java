@@ -7,7 +7,7 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.TracedEvent;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunResult;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.Trials;
 import dev.assay.report.cause.DecidingMoment;
@@ -71,7 +71,7 @@ final class MomentSearch {
             .flatMap(it -> Stream.concat(Stream.of(it.time()), it.delivered().stream()))
             .mapToLong(Long::longValue));
     shares.sort(Comparator.comparingLong(Share::nanos));
-    Variant whole = new Variant(run.candidate());
+    ShrinkAttempt whole = new ShrinkAttempt(run.candidate());
     List<Run.Checked> others = all(OTHER_SEEDS, at -> whole.reseeded(1 + at));
     Map.Entry<Long, RunResult> valid = harmless.lowerEntry(later);
     ResultFiles.writeJson(
@@ -105,7 +105,7 @@ final class MomentSearch {
   /** Two branches that agree suffice. */
   private Share branch(long nanos) throws IOException, InterruptedException {
     List<Run.Checked> done = new ArrayList<>();
-    Variation own = run.variant().variation();
+    ReplayOverrides own = run.variant().variation();
     for (int seed = 0;
         seed < BRANCHES && done.stream().map(this::fails).distinct().count() != 1;
         seed += 2) {
@@ -114,8 +114,8 @@ final class MomentSearch {
           all(
               2,
               at ->
-                  new Variant(
-                      run.candidate(), own.branching(new Variation.Branch(nanos, first + at)))));
+                  new ShrinkAttempt(
+                      run.candidate(), own.branching(new ReplayOverrides.Branch(nanos, first + at)))));
     }
     done.stream()
         .map(Run.Checked::result)
@@ -124,7 +124,7 @@ final class MomentSearch {
     return share(nanos, done);
   }
 
-  private List<Run.Checked> all(int count, IntFunction<Variant> variants)
+  private List<Run.Checked> all(int count, IntFunction<ShrinkAttempt> variants)
       throws IOException, InterruptedException {
     List<Run.Checked> done = new ArrayList<>();
     var _ =

@@ -11,7 +11,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
-import dev.assay.engine.Variation;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.Trials;
 import dev.assay.report.cause.DecidingMoment;
@@ -45,18 +45,18 @@ public final class NearbySearch {
       int runs, int valid, long faults, long operations, String doubt, @Nullable RunResult found) {}
 
   /** The finding with its Nth seed. */
-  private static Variant variant(Variant finding, int number) {
+  private static ShrinkAttempt variant(ShrinkAttempt finding, int number) {
     ShrinkCandidate own = finding.reseeded(number).candidate();
-    Variation all = Variation.NONE.timeUpAt(finding.variation().timeUpNanos());
+    ReplayOverrides all = ReplayOverrides.NONE.timeUpAt(finding.variation().timeUpNanos());
     if (number < SAME_PLANS || number % 2 == 1) {
-      return new Variant(own, all);
+      return new ShrinkAttempt(own, all);
     }
     RandomGenerator random = new Seed(own.spec().seed()).fork("nearby").random();
     List<Step> steps = new ArrayList<>();
     for (Step step : Plan.of(own.plan()).steps()) {
       steps.add(step.when(step.conditions().stream().map(it -> moved(it, random)).toList()));
     }
-    return new Variant(
+    return new ShrinkAttempt(
         new ShrinkCandidate(own.spec(), new Plan(steps, Plan.of(own.plan()).schedule()).stored()),
         all);
   }
@@ -81,7 +81,7 @@ public final class NearbySearch {
   /** A run with a violation is moved to {@code out}, with its report. */
   public static Result around(RunDescription run, Trials trials, Path out, RunListener listener)
       throws IOException, InterruptedException {
-    Variant finding = Variant.of(run);
+    ShrinkAttempt finding = ShrinkAttempt.of(run);
     List<RunResult> done = new ArrayList<>();
     try (ExactRuns runs = new ExactRuns(run, out, listener)) {
       Optional<Run.Checked> hit =

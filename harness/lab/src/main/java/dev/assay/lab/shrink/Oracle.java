@@ -9,16 +9,16 @@ import java.util.Optional;
  */
 public interface Oracle {
   /** Empty unless the run has the violation. */
-  Optional<Failure> run(Variant variant) throws IOException, InterruptedException;
+  Optional<Failure> run(ShrinkAttempt variant) throws IOException, InterruptedException;
 
   /**
    * Removing anything shifts all later events, which can hide a violation that needs a narrow
    * window. So a variant of the {@code best} run may be worth several attempts.
    */
-  int attempts(Variant variant, Failure best);
+  int attempts(ShrinkAttempt variant, Failure best);
 
   /** The form of a variant for one of its attempts, counted from 0. */
-  default Variant attempt(Variant variant, int number) {
+  default ShrinkAttempt attempt(ShrinkAttempt variant, int number) {
     return variant;
   }
 

@@ -126,11 +126,11 @@ public final class Passes {
       throws IOException, InterruptedException {
     ShrinkCandidate whole = reducer.candidate();
     long millis = reducer.isVirtual() ? ONCE_MILLIS : Stretch.REPEAT_MILLIS;
-    List<Variant> variants =
+    List<ShrinkAttempt> variants =
         guesses.stream()
             .map(each -> whole.keeping(each, millis))
             .filter(each -> !each.plan().isEmpty() && each.plan().size() < whole.plan().size())
-            .map(Variant::new)
+            .map(ShrinkAttempt::new)
             .toList();
     return reducer.adoptFirst(variants) >= 0;
   }
@@ -191,7 +191,7 @@ public final class Passes {
           best -> best.candidate().plan().size() > FEW_FAULTS ? removable(best) : List.of(),
           (List<Integer> some) -> {
             ShrinkCandidate rest = without(reducer, some);
-            return rest.equals(reducer.candidate()) ? reducer.best().variant() : new Variant(rest);
+            return rest.equals(reducer.candidate()) ? reducer.best().variant() : new ShrinkAttempt(rest);
           },
           seeds);
     }
@@ -295,7 +295,7 @@ public final class Passes {
   }
 
   /** The counterexample's operations are probably needed, so they are omitted only one by one. */
-  private static Variant omitting(Failure run, List<String> some) {
+  private static ShrinkAttempt omitting(Failure run, List<String> some) {
     Set<String> omitted = new HashSet<>(some);
     if (some.size() > 1) {
       names(run, run::shows).forEach(omitted::remove);
@@ -303,7 +303,7 @@ public final class Passes {
     return sending(run, run.operations().stream().filter(it -> !omitted.contains(it)).toList());
   }
 
-  private static Variant sending(Failure run, List<String> names) {
+  private static ShrinkAttempt sending(Failure run, List<String> names) {
     return names.equals(run.operations()) ? run.variant() : run.variant().sending(names);
   }
 

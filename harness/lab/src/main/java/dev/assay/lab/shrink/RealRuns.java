@@ -43,12 +43,12 @@ final class RealRuns implements Oracle {
   }
 
   @Override
-  public int attempts(Variant variant, Failure best) {
+  public int attempts(ShrinkAttempt variant, Failure best) {
     return attempts;
   }
 
   @Override
-  public Optional<Failure> run(Variant variant) throws IOException, InterruptedException {
+  public Optional<Failure> run(ShrinkAttempt variant) throws IOException, InterruptedException {
     ShrinkCandidate candidate = variant.candidate();
     report("run " + started.incrementAndGet() + ": " + candidate.text());
     Run.Checked run;
@@ -70,7 +70,7 @@ final class RealRuns implements Oracle {
     return ended(variant, run);
   }
 
-  private synchronized Optional<Failure> ended(Variant variant, Run.Checked run)
+  private synchronized Optional<Failure> ended(ShrinkAttempt variant, Run.Checked run)
       throws IOException {
     Judgement judgement = run.result().judgement();
     Path folder = run.result().files().folder();

@@ -24,7 +24,7 @@ public final class Reducer {
   private final Trials trials;
 
   /** The number of attempts that each variant has had. */
-  private final Map<Variant, Integer> tried = new HashMap<>();
+  private final Map<ShrinkAttempt, Integer> tried = new HashMap<>();
 
   private final Failure original;
   private Trials ofPass;
@@ -40,7 +40,7 @@ public final class Reducer {
     void apply(Reducer reducer) throws IOException, InterruptedException;
   }
 
-  private record Attempt(Variant variant, int number) {}
+  private record Attempt(ShrinkAttempt variant, int number) {}
 
   /** Starts from a run that is known to fail. It is {@code reproduced} if the oracle ran it. */
   public Reducer(Failure original, boolean reproduced, Oracle oracle, Trials trials) {
@@ -99,7 +99,7 @@ public final class Reducer {
       return;
     }
     while (!complete && !isOver(trials)) {
-      Variant before = best.variant();
+      ShrinkAttempt before = best.variant();
       boolean ended = true;
       for (Pass pass : passes) {
         ended &= apply(pass);
@@ -134,7 +134,7 @@ public final class Reducer {
 
   /** The original gets one attempt even after the budget, so that there is a run to report. */
   private boolean reproduces() throws IOException, InterruptedException {
-    Variant variant = original.variant();
+    ShrinkAttempt variant = original.variant();
     ofPass = trials;
     if (trials.over() && !trials.cancelled()) {
       runs++;
@@ -152,14 +152,14 @@ public final class Reducer {
    * Gives each variant its first attempt, then each its second, and so on, until one fails. Returns
    * the index of that variant, or -1.
    */
-  int adoptFirst(List<Variant> variants) throws IOException, InterruptedException {
+  int adoptFirst(List<ShrinkAttempt> variants) throws IOException, InterruptedException {
     return adoptFirst(variants, 1);
   }
 
-  private int adoptFirst(List<Variant> variants, int effort)
+  private int adoptFirst(List<ShrinkAttempt> variants, int effort)
       throws IOException, InterruptedException {
     List<Attempt> due = new ArrayList<>();
-    for (Variant each : new LinkedHashSet<>(variants)) {
+    for (ShrinkAttempt each : new LinkedHashSet<>(variants)) {
       int most = reproduced && each.equals(best.variant()) ? 0 : oracle.attempts(each, best);
       for (int number = tried.getOrDefault(each, 0); number < most * effort; number++) {
         due.add(new Attempt(each, number));
@@ -199,20 +199,20 @@ public final class Reducer {
    * Delta debugging: removes halves of the best run's items, then quarters, and so on down to
    * single ones. It goes from last to first, because a removal leaves the earlier events unchanged.
    */
-  <T> void minimize(Function<Failure, List<T>> items, Function<List<T>, Variant> without)
+  <T> void minimize(Function<Failure, List<T>> items, Function<List<T>, ShrinkAttempt> without)
       throws IOException, InterruptedException {
     minimize(items, without, 1);
   }
 
   /** The same with {@code effort} times the usual attempts. */
   <T> void minimize(
-      Function<Failure, List<T>> items, Function<List<T>, Variant> without, int effort)
+      Function<Failure, List<T>> items, Function<List<T>, ShrinkAttempt> without, int effort)
       throws IOException, InterruptedException {
     for (int size = Math.ceilDiv(items.apply(best).size(), 2); size > 0 && !isOver(ofPass); ) {
       for (int end = items.apply(best).size(); end > 0; ) {
         List<T> all = items.apply(best);
         end = Math.min(end, all.size());
-        List<Variant> variants = new ArrayList<>();
+        List<ShrinkAttempt> variants = new ArrayList<>();
         for (int to = end; to > 0; to -= size) {
           variants.add(without.apply(all.subList(Math.max(0, to - size), to)));
         }

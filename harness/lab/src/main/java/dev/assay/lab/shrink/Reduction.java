@@ -18,6 +18,7 @@ import dev.assay.engine.define.RecordedRun;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.Trials;
+import dev.assay.lab.ViolationClass;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -87,7 +88,7 @@ public record Reduction(
   public Optional<Result> shrink(
       RecordedRun run, int attempts, Predicate<Run.Checked> same, Path folder)
       throws IOException, InterruptedException {
-    Wanted wanted = new Wanted(RunFindings.classOf(violation(run)), same);
+    Wanted wanted = new Wanted(ViolationClass.of(violation(run)), same);
     if (!isVirtual(run)) {
       RealRuns oracle = new RealRuns(wanted, attempts, out, listener, progress);
       Optional<Result> result =
@@ -125,7 +126,7 @@ public record Reduction(
     try (ExactRuns runs = new ExactRuns(run.description(), out, listener)) {
       findMoment(
           new Run.Checked(result, history),
-          new Wanted(RunFindings.classOf(violation(run)), _ -> true),
+          new Wanted(ViolationClass.of(violation(run)), _ -> true),
           runs);
     }
   }
@@ -201,8 +202,8 @@ public record Reduction(
   private Failure original(RecordedRun run) throws IOException {
     List<Entry> history = run.history().entries();
     RunDescription stored = run.description();
-    Variant variant =
-        Variant.of(
+    ShrinkAttempt variant =
+        ShrinkAttempt.of(
             isVirtual(run)
                 ? stored
                 : stored.withPlan(RecordedRun.replayed(stored, history, run.judgement())));
@@ -262,7 +263,7 @@ public record Reduction(
     ShrinkCandidate plan = reducer.withAllOperations().orElse(null);
     if (plan == null) {
       plan =
-          Variant.of(Files.exists(earlier) ? RunSpecJson.read(earlier) : original.description())
+          ShrinkAttempt.of(Files.exists(earlier) ? RunSpecJson.read(earlier) : original.description())
               .candidate();
     }
     if (!plan.equals(reducer.candidate())) {
@@ -283,7 +284,7 @@ public record Reduction(
 
   private void findMoment(Run.Checked run, Wanted wanted, ExactRuns runs)
       throws IOException, InterruptedException {
-    Failure failure = wanted.failure(Variant.of(run.result().description()), run).orElseThrow();
+    Failure failure = wanted.failure(ShrinkAttempt.of(run.result().description()), run).orElseThrow();
     try {
       new MomentSearch(failure, wanted, runs, trials).writeTo(run.result().files());
     } catch (InterruptedRunException _) {
@@ -314,10 +315,10 @@ public record Reduction(
 
   private boolean repeats(RunResult run, Map<String, String> settings, ExactRuns runs)
       throws IOException, InterruptedException {
-    Variant same = Variant.of(run.description());
+    ShrinkAttempt same = ShrinkAttempt.of(run.description());
     ShrinkCandidate other = same.candidate().with(same.candidate().spec().withSettings(settings));
     try {
-      return runs.run(new Variant(other, same.variation()))
+      return runs.run(new ShrinkAttempt(other, same.variation()))
           .filter(again -> hash(again.result()).equals(hash(run)))
           .isPresent();
     } catch (InterruptedRunException _) {

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * @param stopsEarly whether a variant's clients may stop once a violation is certain
  */
 record VirtualOracle(
-    ExactRuns runs, Wanted wanted, Predicate<Variant> stopsEarly, Consumer<String> progress)
+    ExactRuns runs, Wanted wanted, Predicate<ShrinkAttempt> stopsEarly, Consumer<String> progress)
     implements Oracle {
   /** A fresh cluster changes all timing, so a guess is worth up to this many seeds. */
   private static final int SEEDS = 4;
@@ -37,12 +37,12 @@ record VirtualOracle(
   }
 
   @Override
-  public Optional<Failure> run(Variant variant) throws IOException, InterruptedException {
+  public Optional<Failure> run(ShrinkAttempt variant) throws IOException, InterruptedException {
     return runs.run(variant, stopsEarly.test(variant)).flatMap(run -> wanted.failure(variant, run));
   }
 
   @Override
-  public int attempts(Variant variant, Failure best) {
+  public int attempts(ShrinkAttempt variant, Failure best) {
     if (variant.omits() || best.run() != null) {
       return 1;
     }
@@ -52,7 +52,7 @@ record VirtualOracle(
   }
 
   @Override
-  public Variant attempt(Variant variant, int number) {
+  public ShrinkAttempt attempt(ShrinkAttempt variant, int number) {
     return variant.reseeded(number);
   }
 

@@ -8,7 +8,7 @@
  * <p>On virtual time, the result also gets a {@code FindingArchive}, and {@code MomentSearch} finds
  * its deciding moment.
  *
- * <p>There, each candidate also has a {@code Variation}: the operations that it sends, a branch, or
+ * <p>There, each candidate also has a {@code ReplayOverrides}: the operations that it sends, a branch, or
  * a stop.
  */
 @NullMarked

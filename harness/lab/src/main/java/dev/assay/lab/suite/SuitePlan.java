@@ -5,7 +5,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.backend.FittedRun;
-import dev.assay.engine.backend.StretchDecision;
+import dev.assay.engine.StretchDecision;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.engine.system.SystemExtension;

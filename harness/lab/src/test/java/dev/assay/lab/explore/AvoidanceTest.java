@@ -9,6 +9,7 @@ import dev.assay.lab.explore.crash.StateTrials;
 import dev.assay.lab.explore.finding.Avoidance;
 import dev.assay.lab.explore.finding.Findings;
 import dev.assay.lab.explore.finding.WaiverCheck;
+import dev.assay.lab.explore.trial.Goal;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Omission;
 import dev.assay.lab.explore.trial.Outcome;
@@ -31,7 +32,7 @@ class AvoidanceTest {
   private static StateCut state(DiskLoss loss, String call) {
     List<String> point = List.of("phase|leader|" + call + "|");
     List<String> features = List.of("a", "b", "c", "d");
-    return new StateCut("r", 0, loss, "n1", List.of("n1"), point, point, features, 1, false);
+    return new StateCut("r", 0, loss, "n1", List.of("n1"), point, point.stream().map(Goal::read).toList(), features, 1, false);
   }
 
   private void ended(Outcome outcome) {

@@ -6,6 +6,7 @@ import dev.assay.lab.Trials;
 import dev.assay.lab.explore.budget.Parallelism;
 import dev.assay.lab.explore.budget.TimeBudget;
 import dev.assay.lab.explore.trial.Feedback;
+import dev.assay.lab.explore.trial.Goal;
 import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
@@ -101,7 +102,7 @@ final class FakeMachine {
       List<String> nodes = List.of("n1", "n3");
       List<String> features = List.of("a", "b", "c", "d");
       cuts.add(
-          new StateCut(phase, at, DiskLoss.KILL, "n1", nodes, point, point, features, 1, false));
+          new StateCut(phase, at, DiskLoss.KILL, "n1", nodes, point, point.stream().map(Goal::read).toList(), features, 1, false));
     }
     return cuts;
   }

@@ -2,7 +2,7 @@ package dev.assay.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.Plan;
 import dev.assay.engine.FaultSchedule;

@@ -8,7 +8,7 @@ import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
-import dev.assay.lab.suite.Waivers;
+import dev.assay.lab.Waivers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

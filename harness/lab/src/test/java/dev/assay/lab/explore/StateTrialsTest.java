@@ -7,6 +7,7 @@ import dev.assay.lab.Shard;
 import dev.assay.lab.explore.budget.Parallelism;
 import dev.assay.lab.explore.crash.StateTrials;
 import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Goal;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Omission;
 import dev.assay.lab.explore.trial.Outcome;
@@ -56,7 +57,7 @@ final class StateTrialsTest {
                 "n1",
                 List.of("n1", "n3"),
                 point,
-                loss == DiskLoss.KILL ? point : List.of(),
+                loss == DiskLoss.KILL ? point.stream().map(Goal::read).toList() : List.of(),
                 List.of("shape", "a" + at, "b" + loss, "c"),
                 1,
                 false));
@@ -167,7 +168,7 @@ final class StateTrialsTest {
               "n1",
               ALL,
               points,
-              points.size() == 1 ? points : List.of(),
+              points.size() == 1 ? points.stream().map(Goal::read).toList() : List.of(),
               List.of("w", "x", "y", "z"),
               text.equals("a") ? 1 : 4,
               false));

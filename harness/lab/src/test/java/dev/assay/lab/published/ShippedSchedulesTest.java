@@ -2,7 +2,7 @@ package dev.assay.lab.published;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.define.RunRequest;
 import java.io.IOException;

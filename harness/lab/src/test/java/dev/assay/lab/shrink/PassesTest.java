@@ -6,7 +6,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.Stretch;
@@ -56,14 +56,14 @@ class PassesTest {
     Oracle oracle =
         new Oracle() {
           @Override
-          public Optional<Failure> run(Variant variant) {
+          public Optional<Failure> run(ShrinkAttempt variant) {
             tried.add(variant.candidate());
             return Optional.of(new Failure(variant, history, evidence))
                 .filter(it -> fails.test(it.candidate()));
           }
 
           @Override
-          public int attempts(Variant variant, Failure best) {
+          public int attempts(ShrinkAttempt variant, Failure best) {
             return 1;
           }
 
@@ -75,7 +75,7 @@ class PassesTest {
           @Override
           public void adopted(Failure best) {}
         };
-    var original = new Failure(new Variant(whole), history, evidence);
+    var original = new Failure(new ShrinkAttempt(whole), history, evidence);
     Reducer reducer = new Reducer(original, false, oracle, new Trials(1, Trials.UNLIMITED));
     reducer.reduce(Passes.GUESSES, Passes.USUAL);
     assertThat(reducer.isComplete()).isTrue();

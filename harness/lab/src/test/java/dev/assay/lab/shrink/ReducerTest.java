@@ -57,7 +57,7 @@ class ReducerTest {
     Oracle oracle =
         new Oracle() {
           @Override
-          public Optional<Failure> run(Variant variant) {
+          public Optional<Failure> run(ShrinkAttempt variant) {
             ShrinkCandidate form = variant.candidate();
             tried.add(form);
             double rate = form.spec().rate() == 0 ? 100 : Math.min(100, form.spec().rate());
@@ -68,7 +68,7 @@ class ReducerTest {
           }
 
           @Override
-          public int attempts(Variant variant, Failure best) {
+          public int attempts(ShrinkAttempt variant, Failure best) {
             return 2;
           }
 
@@ -79,7 +79,7 @@ class ReducerTest {
         };
     // Each run takes one nanosecond of the budget.
     Trials trials = new Trials(1, Duration.ofNanos(budget), tried::size);
-    Failure first = new Failure(new Variant(original), List.of(), List.of());
+    Failure first = new Failure(new ShrinkAttempt(original), List.of(), List.of());
     Reducer reducer = new Reducer(first, false, oracle, trials);
     repeated = false;
     reducer.reduce(Passes.GUESSES, Passes.USUAL);

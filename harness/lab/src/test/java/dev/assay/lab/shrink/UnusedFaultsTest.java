@@ -6,7 +6,7 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunSpec;
 import dev.assay.engine.FaultSchedule;

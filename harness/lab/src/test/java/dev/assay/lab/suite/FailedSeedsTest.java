@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.lab.PlannedRun;
+import dev.assay.lab.Waivers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.assay.lab.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.lab.PlannedRun;
+import dev.assay.lab.Waivers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

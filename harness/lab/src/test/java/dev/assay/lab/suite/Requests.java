@@ -12,6 +12,7 @@ import dev.assay.engine.RunResult;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.lab.PlannedRun;
+import dev.assay.lab.Waivers;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.engine.backend.Backends;
 import dev.assay.lab.PlannedRun;
 import dev.assay.lab.Trials;
+import dev.assay.lab.Waivers;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import dev.assay.checker.fault.FaultNames;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.fault.ActionKind;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Claims.PowerLoss;

@@ -7,7 +7,7 @@ import dev.assay.checker.history.History;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.TracedEvent;
-import dev.assay.report.ReportInput;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.RunHistory;
 import dev.assay.report.text.Wording;

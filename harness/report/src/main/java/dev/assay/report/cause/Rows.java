@@ -59,7 +59,7 @@ final class Rows {
     Entry end = operation.completion();
     if (end != null) {
       String outcome = end.type() == EntryType.INFO ? "unknown" : end.type().word();
-      String answer = (text + ": " + outcome + " " + Wording.answered(operation)).strip();
+      String answer = (text + ": " + outcome + " " + operation.answer()).strip();
       rows.add(
           new Row(
               end.time(),

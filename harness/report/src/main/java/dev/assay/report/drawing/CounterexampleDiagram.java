@@ -5,7 +5,6 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.verdict.KnownThen;
 import dev.assay.report.history.Operation;
-import dev.assay.report.page.OutcomeMark;
 import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
@@ -170,7 +169,7 @@ public final class CounterexampleDiagram {
     List<Note> below = notes.getOrDefault(operation, List.of());
     String broken = below.stream().anyMatch(Note::broken) ? " broken" : "";
     html.open("g", "class", "bar " + OutcomeMark.of(operation).style() + broken);
-    html.leaf("title", Wording.asked(operation.invocation()) + " · " + Wording.answered(operation));
+    html.leaf("title", Wording.asked(operation.invocation()) + " · " + operation.answer());
     html.leaf(
         "path", "", "d", event(operation) ? diamond(from, top) : outline(operation, from, to, top));
     String caption = caption(operation);
@@ -226,7 +225,7 @@ public final class CounterexampleDiagram {
    * acknowledged operations that it lacks.
    */
   private String answer(Operation operation) {
-    String answer = Wording.answered(operation);
+    String answer = operation.answer();
     Entry completion = operation.completion();
     if (answer.length() <= captionLength
         || completion == null

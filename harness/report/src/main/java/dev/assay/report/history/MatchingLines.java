@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 /** Counts the lines with a user's regular expression, which may backtrack without end. */
 final class MatchingLines {
   /** The characters that the matcher may read in one log, which takes about a second. */
-  private static final long MOST_READS = 200_000_000;
+  private static final long MAX_READS = 200_000_000;
 
   /** One bad line must not use all of them. */
-  private static final long MOST_READS_PER_LINE = MOST_READS / 100;
+  private static final long MAX_READS_PER_LINE = MAX_READS / 100;
 
   private final Pattern pattern;
   private long reads;
@@ -32,7 +32,7 @@ final class MatchingLines {
 
   private boolean matches(String line) {
     try {
-      return reads < MOST_READS && pattern.matcher(new Metered(line)).find();
+      return reads < MAX_READS && pattern.matcher(new Metered(line)).find();
     } catch (TooSlowException | StackOverflowError _) {
       return false;
     }
@@ -44,7 +44,7 @@ final class MatchingLines {
 
   private final class Metered implements CharSequence {
     private final String line;
-    private final long limit = reads + MOST_READS_PER_LINE;
+    private final long limit = reads + MAX_READS_PER_LINE;
 
     Metered(String line) {
       this.line = line;

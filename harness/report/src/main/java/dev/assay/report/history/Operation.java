@@ -5,6 +5,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.verdict.KnownThen;
+import dev.assay.report.text.Wording;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -28,6 +29,11 @@ public record Operation(Entry invocation, @Nullable Entry completion) {
   /** Nanoseconds since the run began; {@code runEnd} when it was never completed. */
   public long end(long runEnd) {
     return Math.max(start(), completion == null ? runEnd : completion.time());
+  }
+
+  /** Its error or result, as {@link Wording#answered} words it. */
+  public String answer() {
+    return Wording.answered(invocation, completion);
   }
 
   /** The known-state notes attached to either of the operation's lines. */

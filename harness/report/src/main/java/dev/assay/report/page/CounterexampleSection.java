@@ -10,9 +10,11 @@ import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.KnownThen;
 import dev.assay.report.drawing.CounterexampleDiagram;
 import dev.assay.report.drawing.GraphDiagram;
+import dev.assay.report.drawing.OutcomeMark;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.RunHistory;
 import dev.assay.report.text.Html;
+import dev.assay.report.text.ShortenedList;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -186,7 +188,7 @@ record CounterexampleSection(PageModel model) {
       }
       html.close();
     }
-    html.open("td").value(Wording.answered(operation)).close();
+    html.open("td").value(operation.answer()).close();
     html.number(Wording.at(operation.start()));
     long end = operation.end(model.history().end());
     String took = event ? "" : Wording.lasting(end - operation.start());

@@ -74,7 +74,7 @@ public record OperationPack(
       differences(operation -> operation.invocation().index());
       column(operation -> text(operation.invocation().key()));
       column(operation -> text(operation.invocation().value()));
-      column(operation -> text(Wording.answered(operation)));
+      column(operation -> text(operation.answer()));
       column(operation -> text(operation.node()));
       byte[] texts = Page.json(List.copyOf(dictionary.keySet())).getBytes(StandardCharsets.UTF_8);
       return new OperationPack(

@@ -13,7 +13,7 @@ import dev.assay.checker.invariant.Positions;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
-import dev.assay.report.ReportInput;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.cause.Cause;
 import dev.assay.report.drawing.PositionChart;
 import dev.assay.report.history.FaultEpisode;

@@ -9,7 +9,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.core.run.RunFiles;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.RunHistory;
-import dev.assay.report.page.ShortenedList;
+import dev.assay.report.text.ShortenedList;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,7 +108,7 @@ public final class FindingSteps {
   private static Step step(Operation operation) {
     String asked = "“" + Wording.cut(Wording.asked(operation.invocation()), LONGEST_VALUE) + "”";
     String node = operation.node() == null ? "the cluster" : operation.node();
-    String answer = Wording.cut(Wording.answered(operation), LONGEST_VALUE);
+    String answer = Wording.cut(operation.answer(), LONGEST_VALUE);
     long end = operation.end(operation.start());
     if (operation.outcome() == EntryType.OK) {
       return answer.isEmpty()

@@ -2,7 +2,6 @@ package dev.assay.report.text;
 
 import dev.assay.checker.exercise.StretchSteps;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.report.page.ShortenedList;
 import java.util.List;
 import java.util.stream.Collectors;
 

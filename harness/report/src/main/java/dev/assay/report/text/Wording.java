@@ -4,7 +4,6 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
-import dev.assay.report.history.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -146,15 +145,14 @@ public final class Wording {
   }
 
   /** An operation's error or result, minus what merely echoes the request; may be empty. */
-  public static String answered(Operation operation) {
-    Entry completion = operation.completion();
+  public static String answered(Entry invocation, @Nullable Entry completion) {
     if (completion == null) {
       return "";
     }
     if (completion.error() != null) {
       return shortened(completion.error(), VALUE_LENGTH);
     }
-    Object asked = operation.invocation().value();
+    Object asked = invocation.value();
     Object result = completion.value();
     if (result instanceof Map<?, ?> fields && asked instanceof Map<?, ?> known) {
       Map<Object, Object> added = new LinkedHashMap<>(fields);

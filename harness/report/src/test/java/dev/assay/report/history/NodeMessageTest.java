@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.verdict.Guarantee;
-import dev.assay.report.ReportInput;
 import dev.assay.report.ReportWriter;
 import dev.assay.report.Samples;
 import java.io.ByteArrayInputStream;

@@ -7,7 +7,7 @@ import dev.assay.checker.history.EntryJson;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpecJson;
-import dev.assay.report.ReportInput;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.Samples;
 import java.io.IOException;
 import java.nio.file.Files;

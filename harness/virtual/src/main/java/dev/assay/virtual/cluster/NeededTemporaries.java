@@ -33,10 +33,10 @@ final class NeededTemporaries {
       Pattern.compile("/(usr(?!/local/s?bin)|proc|sys|dev(?!/shm/)|run|etc)(/.*)?");
 
   /** Every run looks for links anew, so this bounds its cost. */
-  private static final int MOST_FILES = 5_000;
+  private static final int MAX_FILES = 5_000;
 
   /** Linux's limit for one path. */
-  private static final int MOST_LINKS = 40;
+  private static final int MAX_LINKS = 40;
 
   private final Set<Path> needed = new TreeSet<>();
   private final Set<Path> seen = new HashSet<>();
@@ -106,7 +106,7 @@ final class NeededTemporaries {
       if (parent.equals(RootFolder.TMP) || parent.equals(RootFolder.MEMORY)) {
         needed.add(real);
       }
-      if (links < MOST_LINKS && Files.isSymbolicLink(real)) {
+      if (links < MAX_LINKS && Files.isSymbolicLink(real)) {
         real = follow(parent.resolve(Files.readSymbolicLink(real)), links + 1);
       }
     }
@@ -115,7 +115,7 @@ final class NeededTemporaries {
 
   /** Breadth first, because programs are seldom deep in a folder. */
   private void search(Path nodes) {
-    int left = MOST_FILES;
+    int left = MAX_FILES;
     while (left > 0 && !folders.isEmpty()) {
       for (Path entry : entries(folders.remove(), left)) {
         left--;

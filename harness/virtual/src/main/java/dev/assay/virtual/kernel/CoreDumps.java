@@ -26,7 +26,7 @@ public final class CoreDumps {
   private static final long FEWEST_BYTES = 8 << 20;
 
   /** A server may restart a crashing worker for ever. */
-  private static final int MOST_OF_WORKERS = 20;
+  private static final int MAX_OF_WORKERS = 20;
 
   /** A script or a supervisor that exits later than this has survived the crash. */
   private static final long FOLLOWS_NANOS = Call.SECOND;
@@ -59,7 +59,7 @@ public final class CoreDumps {
     }
     Dumped earlier = latest.get(process.guest);
     int count = earlier != null && earlier.job.equals(process.job) ? earlier.count + 1 : 1;
-    if (count <= MOST_OF_WORKERS || process.innerPid == process.job.pid()) {
+    if (count <= MAX_OF_WORKERS || process.innerPid == process.job.pid()) {
       try {
         CoreStack.Dump dump = write(thread, signal);
         latest.put(process.guest, new Dumped(process.job, kernel.timeline.now(), count, dump));

@@ -4,7 +4,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.OutputException;
 import dev.assay.engine.Backend;
 import dev.assay.engine.Versions;
-import dev.assay.lab.PartFile;
+import dev.assay.lab.merge.PartFile;
 import dev.assay.lab.ResultFiles;
 import dev.assay.report.suite.HuntPage;
 import dev.assay.report.suite.HuntTable;

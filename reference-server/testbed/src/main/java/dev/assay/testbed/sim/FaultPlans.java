@@ -1,7 +1,7 @@
 package dev.assay.testbed.sim;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.core.fault.NodeGroups;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;

@@ -10,7 +10,7 @@ import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.backend.FittedRun;
 import dev.assay.engine.define.TestSetup;
-import dev.assay.lab.PartFile;
+import dev.assay.lab.merge.PartFile;
 import dev.assay.lab.Shard;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;

@@ -16,7 +16,7 @@ import dev.assay.lab.shrink.Passes;
 import dev.assay.lab.shrink.Reducer;
 import dev.assay.lab.shrink.ShrinkCandidate;
 import dev.assay.lab.shrink.Shrunk;
-import dev.assay.lab.shrink.Variant;
+import dev.assay.lab.shrink.ShrinkAttempt;
 import dev.assay.simulator.WorldSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -75,7 +75,7 @@ public record SimulatedShrinker(String anomaly, Simulation.Inside inside, Consum
     Arguments.refuse(anomaly.isEmpty(), "cannot shrink a simulated run that did not fail");
     ShrinkCandidate original = new ShrinkCandidate(failed.spec(), failed.plan());
     var oracle = new SimulatedShrinker(anomaly, inside, progress);
-    var reducer = new Reducer(failure(new Variant(original), failed), true, oracle, trials);
+    var reducer = new Reducer(failure(new ShrinkAttempt(original), failed), true, oracle, trials);
     reducer.reduce(Passes.GUESSES, PASSES);
     return new Shrunk(
         anomaly,
@@ -88,12 +88,12 @@ public record SimulatedShrinker(String anomaly, Simulation.Inside inside, Consum
   }
 
   /** A broken invariant has no counterexample. */
-  private static Failure failure(Variant variant, Simulation.Result run) {
+  private static Failure failure(ShrinkAttempt variant, Simulation.Result run) {
     return new Failure(variant, run.history(), RunResult.evidence(run.judgement()));
   }
 
   @Override
-  public Optional<Failure> run(Variant variant) {
+  public Optional<Failure> run(ShrinkAttempt variant) {
     ShrinkCandidate candidate = variant.candidate();
     return Optional.of(Simulation.run(candidate.spec(), candidate.plan(), inside))
         .filter(run -> SimulationBatch.seeded(run).anomaly().equals(anomaly))
@@ -101,19 +101,19 @@ public record SimulatedShrinker(String anomaly, Simulation.Inside inside, Consum
   }
 
   @Override
-  public int attempts(Variant variant, Failure best) {
+  public int attempts(ShrinkAttempt variant, Failure best) {
     return variant.candidate().stretches().isEmpty() ? SALTS : SALTS_OF_STRETCHES;
   }
 
   /** Another salt gives the same run other latencies. */
   @Override
-  public Variant attempt(Variant variant, int number) {
+  public ShrinkAttempt attempt(ShrinkAttempt variant, int number) {
     RunSpec spec = variant.candidate().spec();
     Map<String, String> settings = new TreeMap<>(spec.settings());
     settings.put(RandomSimulation.SALT, Long.toString(RandomSimulation.salt(spec) + number));
     return number == 0
         ? variant
-        : new Variant(variant.candidate().with(spec.withSettings(settings)));
+        : new ShrinkAttempt(variant.candidate().with(spec.withSettings(settings)));
   }
 
   @Override

@@ -17,7 +17,7 @@ import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Coordination;
 import dev.assay.engine.Run;
 import dev.assay.engine.TestDefinition;
-import dev.assay.engine.backend.Stage;
+import dev.assay.engine.Stage;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.RingCluster;
 import dev.assay.report.history.NodeMessage;

@@ -5,6 +5,7 @@ import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.cluster.disk.DiskPlayback;
 import dev.assay.cluster.disk.DiskPlayback.Outline;
 import dev.assay.lab.explore.trial.CrashPoint;
+import dev.assay.lab.explore.trial.Goal;
 import dev.assay.lab.explore.trial.Phases;
 import dev.assay.lab.explore.trial.StateCut;
 import dev.assay.lab.explore.trial.Target;
@@ -34,21 +35,18 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
   private static final Set<DiskLoss> SPECIAL =
       Set.of(DiskLoss.KILL, DiskLoss.ZEROS, DiskLoss.TORN, DiskLoss.FOLDERS);
 
-  /** Starts the goal of a kill before a sync in normal operation. The file's name follows. */
-  private static final String UNSYNCED_DATA = StateTrials.SPECIAL + "unsynced data in ";
-
   /** The file in which this state's kill leaves data of normal operation unsynced, if any. */
   static Optional<String> unsyncedData(StateCut cut) {
     return cut.goals().stream()
-        .filter(goal -> goal.startsWith(UNSYNCED_DATA))
-        .map(goal -> goal.substring(UNSYNCED_DATA.length()))
+        .filter(goal -> goal.kind() == Goal.Kind.UNSYNCED_DATA)
+        .map(Goal::subject)
         .findFirst();
   }
 
   /** The goals for which a state comes before all others. */
-  static List<String> special(CrashPoint point, DiskLoss loss, DiskLoss simplest) {
+  static List<Goal> special(CrashPoint point, DiskLoss loss, DiskLoss simplest) {
     if (point.event().startsWith("rename:") && weight(point) <= 1 && loss == DiskLoss.KILL) {
-      return List.of(StateTrials.SPECIAL + loss + " " + point.event());
+      return List.of(Goal.Kind.SPECIAL.of(loss + " " + point.event()));
     }
     if (!point.event().startsWith("sync:") || weight(point) > 1) {
       return List.of();
@@ -56,16 +54,16 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
     if (point.phase().startsWith(Phases.AFTER_UNSYNCED)) {
       // The node that was killed may have either role, and may sync new data only late.
       return loss == DiskLoss.UNSYNCED
-          ? List.of(StateTrials.SPECIAL + point.phase() + " " + point.role() + " " + point.file())
+          ? List.of(Goal.Kind.SPECIAL.of(point.phase() + " " + point.role() + " " + point.file()))
           : List.of();
     }
     if (loss != simplest || !SPECIAL.contains(loss)) {
       return List.of();
     }
-    String goal = StateTrials.SPECIAL + loss + " " + point.file();
+    Goal goal = Goal.Kind.SPECIAL.of(loss + " " + point.file());
     // In another phase, the sync may be that of a vote, which the next election makes obsolete.
     return loss == DiskLoss.KILL && point.phase().equals(Phases.NORMAL)
-        ? List.of(goal, UNSYNCED_DATA + point.file())
+        ? List.of(goal, Goal.Kind.UNSYNCED_DATA.of(point.file()))
         : List.of(goal);
   }
 
@@ -115,8 +113,8 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
           List<Long> digests = images.values().stream().map(DiskImage::digest).toList();
           int shape = Objects.requireNonNull(images.get(place.node())).shape();
           DiskLoss name = simplest.computeIfAbsent(digests, _ -> loss);
-          List<String> goals = new ArrayList<>(goals(place.point(), loss, losses));
-          List<String> special = special(place.point(), loss, name);
+          List<Goal> goals = new ArrayList<>(goals(place.point(), loss, losses));
+          List<Goal> special = special(place.point(), loss, name);
           goals.addAll(special);
           StateCut cut = cut(place, name, goals, shape);
           // At the end of a phase, each node that took part must be relied on in turn.
@@ -137,19 +135,19 @@ record StateCuts(Target target, Map<String, Outline> disks, String link) {
    * A power loss matters most before a sync, and a kill before the other calls. The end of a phase
    * gets both, since it shows whatever the phase has left behind.
    */
-  private static List<String> goals(CrashPoint point, DiskLoss loss, List<DiskLoss> possible) {
+  private static List<Goal> goals(CrashPoint point, DiskLoss loss, List<DiskLoss> possible) {
     if (point.event().isEmpty()) {
       return loss == DiskLoss.KILL || loss == DiskLoss.UNSYNCED
-          ? List.of(StateTrials.END + point.key() + loss)
+          ? List.of(Goal.Kind.END_OF_PHASE.of(point.key() + loss))
           : List.of();
     }
     boolean power = point.event().startsWith("sync:") && possible.contains(DiskLoss.UNSYNCED);
     return loss == (power ? DiskLoss.UNSYNCED : possible.getFirst())
-        ? List.of(point.key())
+        ? List.of(Goal.Kind.POINT.of(point.key()))
         : List.of();
   }
 
-  private StateCut cut(Place place, DiskLoss loss, List<String> goals, int shape) {
+  private StateCut cut(Place place, DiskLoss loss, List<Goal> goals, int shape) {
     CrashPoint point = place.point();
     List<String> features =
         List.of(

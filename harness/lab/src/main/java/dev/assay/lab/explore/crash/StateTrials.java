@@ -3,6 +3,7 @@ package dev.assay.lab.explore.crash;
 import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.trial.Generator;
+import dev.assay.lab.explore.trial.Goal;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.StateCut;
@@ -33,12 +34,6 @@ import org.jspecify.annotations.Nullable;
  * The other states follow, and then the other start orders.
  */
 public final class StateTrials implements Generator {
-  /** Starts the goals that belong to the end of a phase. */
-  public static final String END = "end of ";
-
-  /** Starts the goals of the crashes that no live trial is likely to cause. */
-  static final String SPECIAL = "special ";
-
   private static final int MOST_CONTROLS = 2;
   private static final int MOST_ORDERS = 10;
 
@@ -55,7 +50,7 @@ public final class StateTrials implements Generator {
   private final Map<StateCut, Untried> untried = new LinkedHashMap<>();
 
   private final Set<String> known = ConcurrentHashMap.newKeySet();
-  private final Set<String> met = new HashSet<>();
+  private final Set<Goal> met = new HashSet<>();
   private final Set<String> begunPoints = new HashSet<>();
   private final Map<String, Integer> uses = new HashMap<>();
   private final Map<String, Map<String, Status>> results = new HashMap<>();
@@ -177,7 +172,7 @@ public final class StateTrials implements Generator {
     if (left.tries > 0) {
       return Rank.OTHER;
     }
-    if (cut.goals().stream().anyMatch(goal -> goal.startsWith(SPECIAL) && !met.contains(goal))) {
+    if (cut.goals().stream().anyMatch(goal -> goal.isSpecial() && !met.contains(goal))) {
       return Rank.SPECIAL_KIND;
     }
     boolean preferred = !met.containsAll(cut.goals());
@@ -197,7 +192,7 @@ public final class StateTrials implements Generator {
   }
 
   private static boolean endsPhase(StateCut cut) {
-    return cut.goals().stream().anyMatch(goal -> goal.startsWith(END));
+    return cut.goals().stream().anyMatch(goal -> goal.kind() == Goal.Kind.END_OF_PHASE);
   }
 
   /** Null if no state is left, or the control has not passed yet. */

@@ -2,6 +2,7 @@ package dev.assay.lab.explore.finding;
 
 import dev.assay.checker.history.ExitReport;
 import dev.assay.checker.verdict.AnomalyNames;
+import dev.assay.lab.ViolationClass;
 import dev.assay.lab.explore.trial.CrashSite;
 import dev.assay.lab.explore.trial.FaultFamilies;
 import dev.assay.lab.explore.trial.Job;
@@ -11,7 +12,7 @@ import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.StateCut;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.Violations;
-import dev.assay.lab.suite.Waivers.Waiver;
+import dev.assay.lab.Waivers.Waiver;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.suite.Symptom;
 import dev.assay.report.text.Wording;
@@ -181,8 +182,8 @@ public final class Finding {
   }
 
   private boolean isLasting(String violation) {
-    String own = smallest.guarantee() + ": ";
-    return violation.startsWith(own) && AnomalyNames.isLasting(violation.substring(own.length()));
+    ViolationClass seen = ViolationClass.parse(violation);
+    return seen.guarantee().equals(smallest.guarantee()) && AnomalyNames.isLasting(seen.anomaly());
   }
 
   /** How far it was replayed and shrunk, for the user. */

@@ -1,6 +1,7 @@
 package dev.assay.lab.explore.finding;
 
 import dev.assay.checker.judge.Judge;
+import dev.assay.lab.ViolationClass;
 import dev.assay.lab.explore.trial.Generator;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
@@ -103,7 +104,7 @@ public final class Findings implements Generator {
       return anomaly ->
           own.hasSpecificAnomaly()
               ? !anomaly.equals(own.anomaly())
-              : Judge.isSpecific(anomaly.replaceFirst(":.*", ""));
+              : Judge.isSpecific(ViolationClass.parse(anomaly).guarantee());
     }
     return all.stream()
             .map(Finding::first)

@@ -1,9 +1,10 @@
 package dev.assay.lab.explore.finding;
 
 import dev.assay.checker.judge.Judge;
+import dev.assay.lab.ViolationClass;
 import dev.assay.lab.explore.trial.Violations;
-import dev.assay.lab.suite.Waivers;
-import dev.assay.lab.suite.Waivers.Waiver;
+import dev.assay.lab.Waivers;
+import dev.assay.lab.Waivers.Waiver;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -14,11 +15,11 @@ public record WaiverCheck(Waivers waivers, String system) {
 
   /** A waiver may also name a finding's title, which stands for all consequences of an exit. */
   public Optional<Waiver> find(String workload, String violation, boolean exited) {
-    String[] parts = violation.split(": ", 2);
+    ViolationClass seen = ViolationClass.parse(violation);
     return waivers
-        .find(workload, system, parts[0], parts.length > 1 ? parts[1] : "")
+        .find(workload, system, seen.guarantee(), seen.anomaly())
         .or(() ->
-            exited && Judge.LIVENESS.contains(parts[0])
+            exited && Judge.LIVENESS.contains(seen.guarantee())
                 ? find(workload, Headline.NODE_EXITS, false)
                 : Optional.empty());
   }

@@ -12,7 +12,7 @@ import dev.assay.lab.explore.trial.Load;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Scope;
-import dev.assay.lab.explore.trial.Shape;
+import dev.assay.lab.explore.trial.TrialSetup;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trace;
 import dev.assay.lab.explore.trial.Trial;
@@ -188,9 +188,9 @@ abstract class StretchTrials implements Generator {
   }
 
   /** The first trial has the cluster that the user has asked for. */
-  private Shape shape(RandomGenerator random) {
+  private TrialSetup shape(RandomGenerator random) {
     if (started == 0) {
-      return Shape.USUAL;
+      return TrialSetup.USUAL;
     }
     int size = MORE_NODES.get(random.nextInt(MORE_NODES.size()));
     boolean larger =
@@ -201,13 +201,13 @@ abstract class StretchTrials implements Generator {
     Integer nodes = larger ? size : null;
     Variety variety = random.nextBoolean() ? Variety.draw(random) : Variety.USUAL;
     if (!target.isDeterministic()) {
-      return new Shape(nodes, null, null, variety.onRealTime(), null);
+      return new TrialSetup(nodes, null, null, variety.onRealTime(), null);
     }
     int perNode = Math.ceilDiv(target.place().concurrency(), target.place().nodes());
     boolean busy = random.nextInt(UNUSUAL) == 0;
     int clients = busy ? random.nextInt(Math.min(2, perNode), perNode + 1) : Math.min(2, perNode);
     Long rate = busy ? BUSY_RATE : null;
-    return new Shape(
+    return new TrialSetup(
         nodes, clients * (larger ? size : target.place().nodes()), rate, variety, null);
   }
 

@@ -58,10 +58,10 @@ public record Load(int valueBytes, int ballast, int quietSeconds) {
     if (bytes == variety(trial).valueBytes()) {
       return trial;
     }
-    Shape shape = trial.shape();
+    TrialSetup shape = trial.shape();
     Variety padded = variety(trial).withValueBytes(bytes);
     return trial.with(
-        new Shape(shape.nodes(), shape.clients(), shape.rate(), padded, shape.seed()));
+        new TrialSetup(shape.nodes(), shape.clients(), shape.rate(), padded, shape.seed()));
   }
 
   /** For reports: {@code 200 writes of up to 4,096 bytes and 150 s of idle time}. */

@@ -3,6 +3,7 @@ package dev.assay.lab.explore.trial;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.assay.checker.judge.Judge;
+import dev.assay.lab.ViolationClass;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -194,12 +195,12 @@ public record Outcome(
 
   /** Whether its violation is a missed deadline, which a slow machine can cause on real time. */
   public boolean missedDeadline() {
-    return anomaly.matches("(recovers|progress):.*");
+    return ViolationClass.parse(anomaly).isMissedDeadline();
   }
 
   /** One bug can appear as several anomalies of the same guarantee. */
   public String guarantee() {
-    return anomaly.replaceFirst(":.*", "");
+    return ViolationClass.parse(anomaly).guarantee();
   }
 
   /** Whether its anomaly alone identifies a bug. */

@@ -31,7 +31,7 @@ record Script(
     boolean duringStart,
     List<Line> steps,
     @JsonSetter(nulls = Nulls.AS_EMPTY) boolean realTime,
-    @Nullable Shape shape,
+    @Nullable TrialSetup shape,
     @Nullable Integer nodes,
     @Nullable Long seed) {
   /**
@@ -65,7 +65,7 @@ record Script(
   }
 
   Trial trial() {
-    Shape own = shape == null ? new Shape(nodes, null, null, null, seed) : shape;
+    TrialSetup own = shape == null ? new TrialSetup(nodes, null, null, null, seed) : shape;
     Trial trial = new Trial(workload, busy, realTime, own, new Plan(List.of()), Map.of());
     var left =
         Plan.of(faults()).steps().stream()

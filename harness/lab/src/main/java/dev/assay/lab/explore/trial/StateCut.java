@@ -25,7 +25,7 @@ public record StateCut(
     String node,
     List<String> first,
     List<String> points,
-    List<String> goals,
+    List<Goal> goals,
     List<String> features,
     double weight,
     boolean mapped) {
@@ -54,7 +54,7 @@ public record StateCut(
         mapped);
   }
 
-  private static List<String> union(List<String> one, List<String> other) {
+  private static <T> List<T> union(List<T> one, List<T> other) {
     return Stream.concat(one.stream(), other.stream()).distinct().toList();
   }
 

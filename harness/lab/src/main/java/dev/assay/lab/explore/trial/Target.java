@@ -10,8 +10,8 @@ import dev.assay.core.system.SystemDefinition;
 import dev.assay.engine.Backend;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
-import dev.assay.engine.backend.StretchDecision;
-import dev.assay.engine.backend.StretchDecision.Origin;
+import dev.assay.engine.StretchDecision;
+import dev.assay.engine.StretchDecision.Origin;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
@@ -247,13 +247,13 @@ public record Target(
     if (settings.isEmpty() && features.isEmpty() && extras.isEmpty()) {
       return trial;
     }
-    Shape shape = trial.shape();
+    TrialSetup shape = trial.shape();
     Variety variety =
         Objects.requireNonNullElse(shape.variety(), Variety.USUAL)
             .drawing(features, settings, random)
             .drawingExtras(extras, random);
     return trial.with(
-        new Shape(shape.nodes(), shape.clients(), shape.rate(), variety, shape.seed()));
+        new TrialSetup(shape.nodes(), shape.clients(), shape.rate(), variety, shape.seed()));
   }
 
   /** The size to which a trial may pad this workload's values; 0 if it may not. */

@@ -45,13 +45,13 @@ public record Trial(
     String workload,
     boolean busy,
     boolean realTime,
-    Shape shape,
+    TrialSetup shape,
     Plan plan,
     Map<Integer, String> phases) {
   private static final long MILLI = 1_000_000;
 
   public static Trial of(String workload) {
-    return new Trial(workload, false, false, Shape.USUAL, new Plan(List.of()), Map.of());
+    return new Trial(workload, false, false, TrialSetup.USUAL, new Plan(List.of()), Map.of());
   }
 
   /** Journals store a trial as a {@link Script}. */
@@ -69,7 +69,7 @@ public record Trial(
     return new Trial(other, busy, realTime, shape, plan, phases);
   }
 
-  public Trial with(Shape other) {
+  public Trial with(TrialSetup other) {
     return new Trial(workload, busy, realTime, other, plan, phases);
   }
 
@@ -101,7 +101,7 @@ public record Trial(
 
   /** This trial with the cluster, the clients and the faults of a run that was shrunk from it. */
   public Trial shrunkTo(RunSpec run, List<PlannedFault> faults) {
-    Trial small = first(0).with(Shape.of(run));
+    Trial small = first(0).with(TrialSetup.of(run));
     for (Step step : Plan.of(faults).steps()) {
       for (Condition each : step.conditions()) {
         long spacing = small.steps().isEmpty() ? 0 : PlanCodec.STEP_NANOS;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.assay.checker.history.ExitReport;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.verdict.AnomalyNames;
+import dev.assay.lab.ViolationClass;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +34,8 @@ public record Violations(
   /** Whether the final reads prove that this guarantee has lost data. */
   public boolean isLasting(String guarantee) {
     return classes.stream()
-        .map(each -> each.split(": ", 2))
-        .anyMatch(it -> it.length > 1 && it[0].equals(guarantee) && AnomalyNames.isLasting(it[1]));
+        .map(ViolationClass::parse)
+        .anyMatch(it -> it.guarantee().equals(guarantee) && AnomalyNames.isLasting(it.anomaly()));
   }
 
   /**
@@ -44,12 +45,12 @@ public record Violations(
   public Map<String, String> bySymptom() {
     Map<String, String> symptoms = new LinkedHashMap<>();
     for (String each : classes) {
-      String[] parts = each.split(": ", 2);
-      boolean deadline = parts[0].matches("recovers|progress");
+      ViolationClass seen = ViolationClass.parse(each);
+      boolean deadline = seen.isMissedDeadline();
       boolean alike =
-          parts.length > 1 && !Judge.isSpecific(parts[0]) && AnomalyNames.isMissedWrite(parts[1]);
+          !Judge.isSpecific(seen.guarantee()) && AnomalyNames.isMissedWrite(seen.anomaly());
       if (!deadline || !exited) {
-        symptoms.putIfAbsent(alike || deadline ? parts[0] : each, each);
+        symptoms.putIfAbsent(alike || deadline ? seen.guarantee() : each, each);
       }
     }
     return symptoms;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.lab.explore.trial.CrashPoint;
+import dev.assay.lab.explore.trial.Goal;
 import dev.assay.lab.explore.trial.Phases;
 import dev.assay.lab.explore.trial.StateCut;
 import java.util.List;
@@ -18,7 +19,7 @@ final class UnsyncedDataTest {
     StateCut normal = beforeSync(Phases.NORMAL, DiskLoss.KILL);
     assertThat(normal.goals())
         .containsAll(election.goals())
-        .anyMatch(goal -> goal.startsWith(StateTrials.SPECIAL) && !election.goals().contains(goal));
+        .anyMatch(goal -> goal.isSpecial() && !election.goals().contains(goal));
     assertThat(StateCuts.unsyncedData(normal)).contains("log");
     assertThat(StateCuts.unsyncedData(election)).isEmpty();
   }
@@ -37,9 +38,17 @@ final class UnsyncedDataTest {
         .doesNotHaveDuplicates();
   }
 
+  @Test
+  void theGoalsInAJournalOfTheFirstReleaseKeepTheirKindsAndTexts() {
+    List<String> stored =
+        List.of("special unsynced data in log", "special KILL log", "end of a|b|KILL", "a|b|sync");
+    assertThat(stored).map(Goal::read).map(Goal::kind).containsExactly(Goal.Kind.values());
+    assertThat(stored).map(Goal::read).map(Goal::stored).isEqualTo(stored);
+  }
+
   private static StateCut beforeSync(String phase, DiskLoss loss) {
     var point = new CrashPoint(phase, "leader", "n1", "sync:log", "write:log", "", true, -1, 0);
-    List<String> goals = StateCuts.special(point, loss, loss);
+    List<Goal> goals = StateCuts.special(point, loss, loss);
     return new StateCut(
         "r", 0, loss, "n1", List.of("n1"), List.of(point.key()), goals, List.of(), 1, false);
   }

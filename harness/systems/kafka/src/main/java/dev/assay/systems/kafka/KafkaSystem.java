@@ -55,7 +55,7 @@ public final class KafkaSystem extends ProtocolSystem {
 
   @Override
   public int largestValue(Map<String, String> settings) {
-    return Padding.MOST_BYTES;
+    return Padding.MAX_BYTES;
   }
 
   @Override

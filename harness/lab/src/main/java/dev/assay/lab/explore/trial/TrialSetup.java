@@ -13,22 +13,22 @@ import org.jspecify.annotations.Nullable;
  * @param seed that of its run; null if any will do
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Shape(
+public record TrialSetup(
     @Nullable Integer nodes,
     @Nullable Integer clients,
     @Nullable Long rate,
     @Nullable Variety variety,
     @Nullable Long seed) {
-  public static final Shape USUAL = new Shape(null, null, null, null, null);
+  public static final TrialSetup USUAL = new TrialSetup(null, null, null, null, null);
 
   /** The shape that repeats a run exactly. */
-  public static Shape of(RunSpec run) {
-    return new Shape(
+  public static TrialSetup of(RunSpec run) {
+    return new TrialSetup(
         run.nodes(), run.concurrency(), (long) Math.ceil(run.rate()), run.variety(), run.seed());
   }
 
   /** Real time has no seed that repeats it, and needs its usual rate to meet a moment by chance. */
-  public Shape onRealTime() {
-    return new Shape(nodes, null, null, variety == null ? null : variety.onRealTime(), null);
+  public TrialSetup onRealTime() {
+    return new TrialSetup(nodes, null, null, variety == null ? null : variety.onRealTime(), null);
   }
 }

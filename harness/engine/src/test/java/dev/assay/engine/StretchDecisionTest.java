@@ -1,4 +1,4 @@
-package dev.assay.engine.backend;
+package dev.assay.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,9 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.spi.Workload.Ability;
-import dev.assay.engine.backend.StretchDecision.Origin;
+import dev.assay.engine.StretchDecision.Origin;
+import dev.assay.engine.backend.Backends;
+import dev.assay.engine.backend.FittedRun;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.workloads.Workloads;

@@ -1,4 +1,4 @@
-package dev.assay.report.page;
+package dev.assay.report.text;
 
 import java.util.List;
 

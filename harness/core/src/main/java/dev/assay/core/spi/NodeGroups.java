@@ -1,7 +1,6 @@
-package dev.assay.core.fault;
+package dev.assay.core.spi;
 
 import dev.assay.checker.KnownNames;
-import dev.assay.core.spi.Cluster;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,9 @@
-package dev.assay.core.run;
+package dev.assay.core.runner;
 
+import dev.assay.core.run.ErrorText;
+import dev.assay.core.run.LogTimes;
+import dev.assay.core.run.OutputException;
+import dev.assay.core.run.RunFiles;
 import dev.assay.core.spi.Driver;
 import java.io.File;
 import java.io.FileOutputStream;

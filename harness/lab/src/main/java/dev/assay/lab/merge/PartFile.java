@@ -1,4 +1,4 @@
-package dev.assay.lab;
+package dev.assay.lab.merge;
 
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
@@ -6,6 +6,8 @@ import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.Versions;
+import dev.assay.lab.ResultFiles;
+import dev.assay.lab.Shard;
 import dev.assay.report.suite.MergedParts;
 import dev.assay.report.suite.Part;
 import dev.assay.report.suite.Symptom;

@@ -1,4 +1,4 @@
-package dev.assay.core.run;
+package dev.assay.core.runner;
 
 import dev.assay.checker.assertion.Assertion;
 import dev.assay.checker.history.Actor;

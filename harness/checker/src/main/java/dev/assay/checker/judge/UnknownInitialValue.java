@@ -1,4 +1,4 @@
-package dev.assay.checker.recorded;
+package dev.assay.checker.judge;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;

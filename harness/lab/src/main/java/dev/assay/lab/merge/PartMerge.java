@@ -1,4 +1,4 @@
-package dev.assay.lab;
+package dev.assay.lab.merge;
 
 import dev.assay.lab.explore.finding.CauseGroup;
 import dev.assay.report.suite.GroupedCase;

@@ -1,4 +1,4 @@
-package dev.assay.checker.recorded;
+package dev.assay.checker.judge;
 
 import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.history.Actor;
@@ -9,7 +9,6 @@ import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.ReadHistory;
-import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;

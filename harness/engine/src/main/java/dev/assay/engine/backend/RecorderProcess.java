@@ -9,16 +9,18 @@ import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.HistoryWriter;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
+import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.NotStartedException;
+import dev.assay.engine.Recording;
 import dev.assay.engine.StalledRunException;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.SandboxedRecorder.Order;
-import dev.assay.engine.define.TestSetup;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -34,22 +36,28 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
 /** The process that {@link SandboxedRecorder} starts in the sandbox. */
-public final class RecorderMain {
+public final class RecorderProcess {
   private static final PrintStream HARNESS =
       new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
 
   /** Completes when the run of the latest order is asked to end early. */
   private static volatile CompletableFuture<Boolean> earlyEnd = new CompletableFuture<>();
 
-  private RecorderMain() {}
+  private RecorderProcess() {}
+
+  /** Defines the test of a run anew, since the process inherits only the run's files. */
+  public interface Definer {
+    TestDefinition define(RunSpec spec, Backend hosting, TestDefinition.Faults faults)
+        throws IOException, InterruptedException;
+  }
 
   /** Each line of the standard input is an {@code Order}, as JSON, or asks for its early end. */
-  public static void main(String[] arguments) {
+  public static void run(Definer definer) {
     System.setOut(System.err);
     BlockingQueue<String> orders = new ArrayBlockingQueue<>(1);
     Thread.ofPlatform().daemon().start(() -> readUntilExit(orders));
     try {
-      serve(orders);
+      serve(orders, definer);
     } catch (IOException | InterruptedException | RuntimeException failure) {
       String keyword =
           switch (failure) {
@@ -61,7 +69,7 @@ public final class RecorderMain {
             default -> "failed";
           };
       if (keyword.equals("failed")) {
-        LoggerFactory.getLogger(RecorderMain.class).error("the run failed", failure);
+        LoggerFactory.getLogger(RecorderProcess.class).error("the run failed", failure);
       }
       report(keyword, ErrorText.message(failure));
     }
@@ -69,14 +77,14 @@ public final class RecorderMain {
   }
 
   /** The wait for an order ends with the harness at the latest. */
-  private static void serve(BlockingQueue<String> orders) throws IOException, InterruptedException {
+  private static void serve(BlockingQueue<String> orders, Definer definer) throws IOException, InterruptedException {
     SandboxReset sandbox = new SandboxReset();
     for (boolean first = true; ; first = false) {
       Order order = SandboxedRecorder.JSON.readValue(orders.take(), Order.class);
       if (!first) {
         StandardError.redirect(new RunFiles(Path.of(order.folder())).log());
       }
-      recordInside(order);
+      recordInside(order, definer);
       // No process may write to the run's folder while the harness reads it.
       boolean reusable = !order.last() && sandbox.killProcesses();
       report("recorded", "");
@@ -85,7 +93,7 @@ public final class RecorderMain {
       }
       String left = sandbox.restore();
       if (!left.isEmpty()) {
-        LoggerFactory.getLogger(RecorderMain.class)
+        LoggerFactory.getLogger(RecorderProcess.class)
             .info("the next run needs a new sandbox, because this one left {}", left);
         return;
       }
@@ -110,14 +118,12 @@ public final class RecorderMain {
     System.exit(0);
   }
 
-  private static void recordInside(Order order) throws IOException, InterruptedException {
+  private static void recordInside(Order order, Definer definer) throws IOException, InterruptedException {
     RunFiles files = new RunFiles(Path.of(order.folder()));
     RunDescription run = RunSpecJson.read(files.run());
     NamespaceBackend hosting = new NamespaceBackend(order);
     TestDefinition test =
-        TestSetup.of(run.spec(), hosting)
-            .test(
-                run.spec(),
+        definer.define(run.spec(), hosting,
                 new TestDefinition.Faults(run.faultWords(), run.plan(), order.replay()));
     Stopwatch clock = new Stopwatch(Instant.parse(run.started()), order.beganNanos());
     Optional<CrashState> state = CrashState.in(files.folder());

@@ -1,4 +1,4 @@
-package dev.assay.engine.backend;
+package dev.assay.engine;
 
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.core.fault.PlannedFault;
@@ -37,7 +37,7 @@ public interface Stage extends AutoCloseable {
       RunnerSettings settings,
       boolean steers) {
     /** The run may do without the {@code optional} kinds of fault if they do not apply. */
-    Runner.RunParts of(
+    public Runner.RunParts of(
         RunSpec spec, List<PlannedFault> plan, Set<String> optional, HistorySink sink) {
       return new Runner.RunParts(
           spec,

@@ -1,10 +1,12 @@
-package dev.assay.core.run;
+package dev.assay.core.runner;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.core.run.LogTimes;
 import dev.assay.core.run.LogTimes.Arrival;
+import dev.assay.core.run.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

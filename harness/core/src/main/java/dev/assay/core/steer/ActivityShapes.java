@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * the first byte that takes few values, and goes both up and down on one link. That leaves out
  * addresses, which are constant on a link, and terms and indexes, which mostly rise.
  */
-final class Shapes {
+final class ActivityShapes {
   /** A message's type is expected within these first bytes. */
   private static final int TAG_BYTES = 40;
 

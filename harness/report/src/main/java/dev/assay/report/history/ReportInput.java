@@ -1,4 +1,4 @@
-package dev.assay.report;
+package dev.assay.report.history;
 
 import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.exercise.StretchPace;
@@ -10,8 +10,6 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StillBroken;
 import dev.assay.core.run.SystemLabel;
-import dev.assay.report.history.LogExcerpt;
-import dev.assay.report.history.NodeMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

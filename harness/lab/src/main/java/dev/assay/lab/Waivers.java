@@ -1,4 +1,4 @@
-package dev.assay.lab.suite;
+package dev.assay.lab;
 
 import dev.assay.checker.assertion.AssertionChecker;
 import dev.assay.checker.judge.Judgement;
@@ -9,7 +9,6 @@ import dev.assay.core.run.TextFile;
 import dev.assay.engine.JsonText;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.Stopwatch;
-import dev.assay.lab.RunFindings;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -116,11 +115,11 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
    * violations, whose anomalies are short words.
    */
   public static Optional<String> lineFor(String violation) {
-    String[] parts = violation.split(": ", 2);
-    return parts.length < 2 || !parts[0].equals(AssertionChecker.NAME)
-        ? Optional.empty()
-        : Optional.of(
-            "* | * | %s | %s | %s | REASON".formatted(parts[0], parts[1], today().plusMonths(3)));
+    return Optional.of(ViolationClass.parse(violation))
+        .filter(it -> it.guarantee().equals(AssertionChecker.NAME) && !it.anomaly().isEmpty())
+        .map(it ->
+            "* | * | %s | %s | %s | REASON"
+                .formatted(it.guarantee(), it.anomaly(), today().plusMonths(3)));
   }
 
   /** The lines that would waive a run's failed assertions, as far as no waiver covers them. */
@@ -196,7 +195,7 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
       return pattern.equals(ANY) || pattern.equals(value);
     }
 
-    Map<String, Object> json() {
+    public Map<String, Object> json() {
       Map<String, Object> json = JsonText.fields(this);
       json.putAll(Map.of("line", (long) line, "until", until.toString()));
       return json;

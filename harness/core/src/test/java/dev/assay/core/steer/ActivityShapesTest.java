@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-final class ShapesTest {
-  private final Shapes shapes = new Shapes();
+final class ActivityShapesTest {
+  private final ActivityShapes shapes = new ActivityShapes();
 
   /** A message of fixed size: sender, type, term and index. */
   private static Activity message(int from, int type, int term, long index) {

@@ -1,4 +1,4 @@
-package dev.assay.engine.backend;
+package dev.assay.engine;
 
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultKind;
@@ -6,7 +6,6 @@ import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.Workload;
-import dev.assay.engine.Backend;
 import dev.assay.nemesis.Stretches;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.assay.engine.backend;
+package dev.assay.engine;
 
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.ActionKind;
@@ -9,11 +9,6 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.SystemLabel;
-import dev.assay.engine.RepeatCommand;
-import dev.assay.engine.RunListener;
-import dev.assay.engine.Stopwatch;
-import dev.assay.engine.TestDefinition;
-import dev.assay.engine.UserSystem;
 import dev.assay.nemesis.FaultFit;
 import java.io.IOException;
 import java.util.List;
@@ -46,7 +41,7 @@ public record Recording(
     Stage open() throws IOException, InterruptedException;
   }
 
-  void announce() {
+  public void announce() {
     RunSpec spec = run.spec();
     listener.notice("run " + files.folder() + ", seed " + spec.seed());
     SystemLabel system = SystemLabel.of(spec.system(), run.versions());

@@ -1,4 +1,4 @@
-package dev.assay.checker;
+package dev.assay.checker.verdict;
 
 /** A check exhausted its {@link Limits}; the message gives the limit and the progress made. */
 public final class LimitReached extends RuntimeException {

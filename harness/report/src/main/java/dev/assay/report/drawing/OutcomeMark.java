@@ -1,4 +1,4 @@
-package dev.assay.report.page;
+package dev.assay.report.drawing;
 
 import dev.assay.report.history.Operation;
 import dev.assay.report.text.Html;
@@ -15,7 +15,7 @@ public record OutcomeMark(String style, String mark, String word) {
     };
   }
 
-  void write(Html html) {
+  public void write(Html html) {
     html.open("span", "class", "outcome " + style);
     html.leaf("span", mark, "class", "mark", "aria-hidden", "true").text(word).close();
   }

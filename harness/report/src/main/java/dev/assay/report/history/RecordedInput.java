@@ -1,4 +1,4 @@
-package dev.assay.report;
+package dev.assay.report.history;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
@@ -117,7 +117,7 @@ public final class RecordedInput {
    * Infers the number of clients: the fewest rows in which no two processes overlap. Jepsen
    * renumbers a crashed process by adding the number of clients.
    */
-  static int rows(List<Entry> history) {
+  public static int rows(List<Entry> history) {
     int highest =
         history.stream()
             .mapToInt(entry -> entry.actor() instanceof Actor.Client(int process) ? process : 0)

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param enoughNanos when its violation was certain, and its clients stopped; else {@link #NEVER}
  * @param stopNanos when it saves its nodes and ends; {@link #NEVER} if it does not
  */
-public record Variation(
+public record ReplayOverrides(
     @Nullable List<String> operations,
     @Nullable Branch branch,
     long timeUpNanos,
     long enoughNanos,
     long stopNanos) {
   public static final long NEVER = Long.MAX_VALUE;
-  public static final Variation NONE = new Variation(null, null, NEVER, NEVER, NEVER);
+  public static final ReplayOverrides NONE = new ReplayOverrides(null, null, NEVER, NEVER, NEVER);
 
   private static final String OPERATIONS = "operations";
   private static final String BRANCH = "branch";
@@ -31,24 +31,24 @@ public record Variation(
   /** After this time, another seed makes all choices, the faults are healed, and the run ends. */
   public record Branch(long nanos, long seed) {}
 
-  public Variation sending(@Nullable List<String> others) {
-    return new Variation(others, branch, timeUpNanos, enoughNanos, stopNanos);
+  public ReplayOverrides sending(@Nullable List<String> others) {
+    return new ReplayOverrides(others, branch, timeUpNanos, enoughNanos, stopNanos);
   }
 
-  public Variation branching(Branch other) {
-    return new Variation(operations, other, timeUpNanos, enoughNanos, stopNanos);
+  public ReplayOverrides branching(Branch other) {
+    return new ReplayOverrides(operations, other, timeUpNanos, enoughNanos, stopNanos);
   }
 
-  public Variation stoppingAt(long nanos) {
-    return new Variation(operations, branch, timeUpNanos, enoughNanos, nanos);
+  public ReplayOverrides stoppingAt(long nanos) {
+    return new ReplayOverrides(operations, branch, timeUpNanos, enoughNanos, nanos);
   }
 
-  public Variation timeUpAt(long nanos) {
-    return new Variation(operations, branch, nanos, enoughNanos, stopNanos);
+  public ReplayOverrides timeUpAt(long nanos) {
+    return new ReplayOverrides(operations, branch, nanos, enoughNanos, stopNanos);
   }
 
-  public Variation enoughAt(long nanos) {
-    return new Variation(operations, branch, timeUpNanos, nanos, stopNanos);
+  public ReplayOverrides enoughAt(long nanos) {
+    return new ReplayOverrides(operations, branch, timeUpNanos, nanos, stopNanos);
   }
 
   /** Its entries for {@code run.json}. A replay does not repeat the stop. */
@@ -70,9 +70,9 @@ public record Variation(
   }
 
   /** Reverses {@link #stored}. Throws {@link NoInputException} if an entry is malformed. */
-  public static Variation of(Map<String, String> stored) {
+  public static ReplayOverrides of(Map<String, String> stored) {
     String names = stored.get(OPERATIONS);
-    Variation sent =
+    ReplayOverrides sent =
         names == null
             ? NONE
             : NONE.sending(names.isEmpty() ? List.of() : List.of(names.split(" ")));
