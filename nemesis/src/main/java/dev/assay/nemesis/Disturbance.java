@@ -148,7 +148,8 @@ final class Disturbance extends Moves {
     if (exact && random.nextBoolean()) {
       steps.await(watch(1 + random.nextInt(Walk.EVENTS / 2)), percentOfElection(150), EVENT);
     } else {
-      steps.await(percentOfElection(any(5, 120)), A_LEADER);
+      // Only a write that the new leader has acknowledged can be lost by the late operation.
+      steps.await(percentOfElection(any(5, 120)), A_LEADER, writes(1));
     }
     return out;
   }
@@ -156,7 +157,7 @@ final class Disturbance extends Moves {
   private void roundTrip() {
     for (int trips = any(1, 2); trips > 0; trips--) {
       List<Integer> out = steps.takeOut(Way.CUT, List.of(LEADER));
-      steps.await(percentOfElection(any(150, 250)));
+      steps.await(percentOfElection(any(150, 250)), any(IDLE_CLIENTS, Cue.RESENT_WRITE));
       steps.heal(out);
       steps.await(percentOfElection(any(10, 120)), A_LEADER);
     }

@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
  * How often the stretches of one trial make each optional move, in percent. Every trial draws its
  * own, and omits some moves altogether (swarm testing).
  *
- * @param maintenance a walk consists of deviations in and around maintenance actions
+ * @param maintenance a disturbed operation is a maintenance action
  * @param lostReply a walk begins with a {@link LostReply}
  * @param deadConnection a walk begins with a connection that dies silently
  * @param action a maintenance action begins before a wait
@@ -30,7 +30,7 @@ public record Odds(
     int stutter,
     int oneWay) {
   /** The mean over all trials. */
-  public static final Odds MEAN = new Odds(33, 16, 16, 36, 10, 36, 16, 27, 13, 13);
+  public static final Odds MEAN = new Odds(25, 16, 16, 18, 10, 36, 16, 27, 13, 13);
 
   /** One trial in this many omits a move. */
   private static final int OMITTING = 4;

@@ -110,9 +110,12 @@ final class StretchBuilder {
     return !ActionNames.among(kinds).isEmpty();
   }
 
-  /** Gives most stretches maintenance actions between all their further steps. */
+  /**
+   * Gives half of the stretches maintenance actions between their further steps. The others can
+   * reach their aim, which an action that moves the leadership would spoil.
+   */
   void actNowAndThen() {
-    actBeforeWaits(canAct() ? 25 * random.nextInt(4) : 0);
+    actBeforeWaits(canAct() ? 25 * Math.max(0, random.nextInt(4) - 1) : 0);
   }
 
   /** Begins a maintenance action before this percentage of the further waits, if there is any. */

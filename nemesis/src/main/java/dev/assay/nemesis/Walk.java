@@ -190,7 +190,7 @@ final class Walk extends Moves {
       Role subject = begin(occasion);
       disturbance.at(occasion.events, occasion.end(), subject, out);
       out = List.of();
-      cues(percentOfElection(10), A_LEADER, writes(1), ALL_READ, IDLE_CLIENTS);
+      cues(percentOfElection(10), A_LEADER, writes(1), any(ALL_READ, LEADER_READ), IDLE_CLIENTS);
     }
     turn(LEADER);
     cues(A_LEADER, LEADER_READ, writes(1));

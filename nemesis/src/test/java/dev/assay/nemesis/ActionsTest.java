@@ -97,7 +97,7 @@ final class ActionsTest {
     RandomGenerator random = new Seed(1).random();
     List<Step.Begin> steps = new ArrayList<>();
     for (int at = 1; at <= 30; at++) {
-      for (Step step : Plan.of(new Plan(walks.random(at, random).steps()).stored()).steps()) {
+      for (Step step : Plan.of(new Plan(walks.disturbed(at, random).steps()).stored()).steps()) {
         if (step instanceof Step.Begin inject && inject.conditions().contains(Cue.EVENT)) {
           steps.add(inject);
         }

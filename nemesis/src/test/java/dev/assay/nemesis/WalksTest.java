@@ -112,6 +112,7 @@ final class WalksTest {
     for (int at = 1; at <= DRAWS; at++) {
       all.add(walks.random(at, random));
       all.add(walks.dense(at, random));
+      all.add(walks.disturbed(at, random));
       all.add(walks.lostReply(at, random));
       all.add(chains.draw(at, at % 2 == 0));
     }

@@ -116,13 +116,11 @@ final class MemberChange {
   /** Returns the remaining members. A request that fails may take effect all the same. */
   private Optional<List<String>> leave(Retries retries) throws IOException, InterruptedException {
     do {
-      if (restsDuring(FaultAction.DURING_LEAVE)) {
-        continue;
-      }
-      if (repeat.passed()) {
+      if (isRequestDue(FaultAction.DURING_LEAVE)) {
         lists.leave(!asInFirstRelease && calm.get().isPositive()).ifPresent(this::accepted);
       }
-      Optional<List<String>> left = agreed(false);
+      Optional<List<String>> left =
+ restsDuring(FaultAction.DURING_LEAVE) ? Optional.empty() : agreed(false);
       if (left.isPresent()) {
         removed = true;
         return left;
@@ -137,6 +135,10 @@ final class MemberChange {
    */
   private boolean restsDuring(String parameter) {
     return !asInFirstRelease && has(parameter) && !acceptedBy.isEmpty() && calm.get().isZero();
+  }
+
+  private boolean isRequestDue(String parameter) {
+    return repeat.passed() && !restsDuring(parameter);
   }
 
   private Optional<List<String>> agreed(boolean listed) throws IOException, InterruptedException {
@@ -213,8 +215,7 @@ final class MemberChange {
         started = start();
       }
       boolean mayAsk = !startsFirst || node.runs() || fallback.passed();
-      boolean rests = restsDuring(FaultAction.DURING_JOIN);
-      if (removed && mayAsk && !rests && members.isEmpty() && repeat.passed()) {
+      if (removed && mayAsk && members.isEmpty() && isRequestDue(FaultAction.DURING_JOIN)) {
         lists.join().ifPresent(this::accepted);
       }
       boolean due = startsFirst || !removed || !acceptedBy.isEmpty() || fallback.passed();
@@ -223,7 +224,8 @@ final class MemberChange {
       }
       // Such a fault may yet undo an addition that is not committed.
       boolean early = has(FaultAction.DURING_JOIN) && calm.get().isZero();
-      members = due && !rests && !(early && members.isPresent()) ? agreed(true) : members;
+      boolean rests = early && (members.isPresent() || restsDuring(FaultAction.DURING_JOIN));
+      members = due && !rests ? agreed(true) : members;
       answers = !early && members.isPresent() && node.runs() && NodeHealth.status(node).reachable();
     } while (!answers && !hasCrashed() && retries.next());
     return joined(started, members, answers, retries.hadTheirTime());

@@ -119,6 +119,23 @@ class MembershipFaultsTest {
   }
 
   @Test
+  void anAcceptedJoinIsNeitherPolledNorRepeatedDuringOtherFaults() {
+    Map<String, Object> during = Map.of(FaultAction.DURING_JOIN, true);
+    assertThat(take(faults::inject, during).proven()).isTrue();
+    long healedNanos = nanos + Duration.ofSeconds(10).toNanos();
+    calm = () -> Duration.ofNanos(Math.max(0, nanos - healedNanos));
+    List<Long> polls = new ArrayList<>();
+    listing =
+        _ -> {
+          polls.add(nanos);
+          return List.copyOf(members);
+        };
+    assertThat(take(faults::heal, during).proven()).isTrue();
+    assertThat(calls).containsExactly("n1 leave", "n1 join");
+    assertThat(polls).isNotEmpty().allMatch(at -> at > healedNanos);
+  }
+
+  @Test
   void aListThatLacksTheMemberBeforeItsRemovalProvesNothing() {
     listing = List::of;
     assertThat(take(faults::inject, Map.of()).wasSkipped()).isTrue();

@@ -4,7 +4,13 @@ import static dev.assay.core.runner.World.MILLI;
 import static dev.assay.core.runner.World.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.core.fault.ActionKind;
+import dev.assay.core.fault.Evidence;
+import dev.assay.core.fault.FaultAction;
+import dev.assay.core.fault.FaultReport;
 import dev.assay.core.view.ClusterView;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +63,24 @@ final class StatusWatchTest {
     watch.awaitHealth(() -> healthy = true);
     assertThat(world.driver.runUntil(() -> healthy, 3 * SECOND)).isTrue();
     assertThat(world.cluster.queried).contains("n1", "n2", "n3");
+  }
+
+  @Test
+  void aPausedNodeIsNotAskedUntilItResumes() {
+    watch.shareAnswers(true);
+    watch.spareStoppedNodes();
+    watch.start();
+    var _ = world.driver.runUntil(() -> false, SECOND);
+    var pause = new FaultAction(0, ActionKind.PAUSE, List.of("n2"), List.of(), Map.of());
+    var proof = new Evidence(true, "", Map.of());
+    view.begun(FaultKind.PAUSE, new FaultReport(proof, pause, List.of("n2")));
+    world.cluster.queried.clear();
+    var _ = world.driver.runUntil(() -> false, 10 * SECOND);
+    assertThat(world.cluster.queried).containsOnly("n1", "n3");
+
+    view.healed(0);
+    var _ = world.driver.runUntil(() -> false, 11 * SECOND);
+    assertThat(world.cluster.queried).contains("n2");
   }
 
   @Test

@@ -58,7 +58,7 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
               .findFirst();
       if (missing.isPresent()) {
         String why = "%s needs that release's program at %s".formatted(bug.name(), missing.get());
-        EnvironmentException.refuse(named, why + " (see docs/published.md)");
+        EnvironmentException.refuse(named, why + " (see docs/benchmarks/published.md)");
         listener.notice("skipped: " + why);
         ready.remove(bug);
       }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +62,23 @@ class ChainTrialsTest {
   @Test
   void aServerThatElectsNoLeaderSoonGetsNoMoreStretches() {
     assertThat(stretches(search(new OneLane(TARGET, WHOLE), 40, false))).hasSize(3);
+  }
+
+  @Test
+  void onVirtualTimeTheChainWithHundredsOfWritesRunsInTheFirstRoundAndLaterInFewRounds() {
+    ChainTrials source = new ChainTrials(Searches.virtual(), WHOLE, new UnprovenFaults());
+    List<Boolean> bulky = new ArrayList<>();
+    while (bulky.size() < 1_000) {
+      Job job = next(source);
+      source.started(job);
+      source.ended(Searches.exact(Outcome.of(job, Status.VALID, true, "", 1)));
+      for (Stretch each : job.trial().plan().stretches()) {
+        bulky.add(Pattern.compile("writes:\\d{3}").matcher(Trial.of("").plus(each).lines()).find());
+      }
+    }
+    assertThat(bulky.subList(0, 30)).contains(true);
+    // A round has about 22 chains.
+    assertThat(bulky).filteredOn(it -> it).hasSizeBetween(3, 20);
   }
 
   @Test

@@ -92,6 +92,22 @@ final class WalkTrialsTest {
         .allMatch(move -> Pattern.compile(move).matcher(schedules).find());
   }
 
+  @Test
+  void theFirstTwoTrialsTryEveryKindOfFaultThatBreaksAProtocol() {
+    for (int seed = 0; seed < 20; seed++) {
+      RunSpec place = TARGET.place().withSeed(seed);
+      List<String> kinds =
+          List.of("kill", "pause", "partition-one", "dead-connection", "hold-thread", "clock-jump");
+      Target target =
+          new Target(place, TARGET.workloads(), kinds, true, TARGET.states(), TARGET.catalog());
+      WalkTrials source = new WalkTrials(target, WHOLE, new UnprovenFaults());
+      assertThat(List.of(next(source), next(source)))
+          .as("seed %d", seed)
+          .flatMap(job -> job.trial().kinds())
+          .containsAll(kinds);
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5, 9})
   void everyTrialUsesOnlyAllowedKindsHealsThemAndFitsAScheduleFile(int nodes) {

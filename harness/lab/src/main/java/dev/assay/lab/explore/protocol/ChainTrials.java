@@ -31,6 +31,8 @@ public final class ChainTrials extends StretchTrials {
    */
   private static final int LONG_ROUNDS = 4;
 
+  private static final int CHEAP_CHAINS = 9;
+
   /** A deviation strikes at one of this many events of a step. */
   private static final int EVENTS = 8;
 
@@ -47,6 +49,16 @@ public final class ChainTrials extends StretchTrials {
   @Override
   boolean isPossible() {
     return target.scope().chains();
+  }
+
+  /**
+   * On virtual time, a trial's start and end cost as much as six chains. Shorter trials would leave
+   * a search of a few minutes no time for the whole first round.
+   */
+  @Override
+  int leastStretches() {
+    boolean cheap = target.isDeterministic() && !startsSlowly();
+    return cheap && drawn() > 0 ? CHEAP_CHAINS : super.leastStretches();
   }
 
   /** Whether the chains are still new, and so worth idle processors on real time. */

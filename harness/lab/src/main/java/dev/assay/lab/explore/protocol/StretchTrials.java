@@ -55,8 +55,11 @@ abstract class StretchTrials implements Generator {
   /** Some bugs need two minorities, a majority that is not a bare one, or an even split. */
   private static final List<Integer> MORE_NODES = List.of(5, 5, 4);
 
-  /** One trial in this many has more nodes, and one has more clients at a higher rate. */
-  private static final int UNUSUAL = 4;
+  /** One trial in this many has more nodes. Such trials then take about a quarter of the time. */
+  private static final int LARGER = 8;
+
+  /** One trial in this many has more clients at a higher rate. */
+  private static final int BUSY = 4;
 
   /** Fewer voters elect no other leader. */
   private static final int MIN_VOTERS = 3;
@@ -194,7 +197,7 @@ abstract class StretchTrials implements Generator {
     }
     int size = MORE_NODES.get(random.nextInt(MORE_NODES.size()));
     boolean larger =
-        random.nextInt(UNUSUAL) == 0
+        random.nextInt(LARGER) == 0
             && target.scope().moreNodes()
             && size > target.place().nodes()
             && !failedSizes.contains(size);
@@ -204,7 +207,7 @@ abstract class StretchTrials implements Generator {
       return new TrialSetup(nodes, null, null, variety.onRealTime(), null);
     }
     int perNode = Math.ceilDiv(target.place().concurrency(), target.place().nodes());
-    boolean busy = random.nextInt(UNUSUAL) == 0;
+    boolean busy = random.nextInt(BUSY) == 0;
     int clients = busy ? random.nextInt(Math.min(2, perNode), perNode + 1) : Math.min(2, perNode);
     Long rate = busy ? BUSY_RATE : null;
     return new TrialSetup(
