@@ -17,6 +17,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
 import dev.assay.nemesis.StretchBuilder.Way;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -117,9 +118,17 @@ final class Disturbance extends Moves {
   }
 
   private Interlude someInterlude(Stop stop) {
-    Interlude first = stop == Stop.NONE ? Interlude.FAILOVER : Interlude.BRIEF;
-    Interlude last = steps.canAct() ? Interlude.ACTIONS : Interlude.CRASH;
-    return Interlude.values()[random.nextInt(first.ordinal(), last.ordinal() + 1)];
+    List<Interlude> possible = new ArrayList<>(List.of(Interlude.FAILOVER, Interlude.ROUND_TRIP));
+    if (stop != Stop.NONE) {
+      possible.addAll(List.of(Interlude.BRIEF, Interlude.TIMEOUT, Interlude.WRITES));
+    }
+    if (steps.canRemoveAny(steps.crash(true))) {
+      possible.add(Interlude.CRASH);
+    }
+    if (steps.canAct()) {
+      possible.add(Interlude.ACTIONS);
+    }
+    return any(possible);
   }
 
   /** Returns the faults that last until the operation has resumed. */

@@ -13,7 +13,6 @@ import static dev.assay.core.plan.Cue.writes;
 import static dev.assay.core.plan.Role.LEADER;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
 import dev.assay.nemesis.StretchBuilder.Way;
 import java.util.List;
@@ -61,6 +60,7 @@ final class LateRequest extends Moves {
     steps.await(A_LEADER, WRITE_BURST, writes(any(2, 4 * nodes, 10 * nodes)), IDLE_CLIENTS);
     steps.await(percentOfElection(5), LEADER_READ);
     steps.heal(held);
-    steps.await(percentOfElection(20), Cue.SWEEP, ALL_READ);
+    // No write is open, so ANSWERS only makes the nodes read the latest keys again.
+    steps.await(percentOfElection(20), ANSWERS, ALL_READ);
   }
 }

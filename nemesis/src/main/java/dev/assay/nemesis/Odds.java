@@ -30,7 +30,7 @@ public record Odds(
     int stutter,
     int oneWay) {
   /** The mean over all trials. */
-  public static final Odds MEAN = new Odds(25, 16, 16, 18, 10, 36, 16, 27, 13, 13);
+  public static final Odds MEAN = new Odds(25, 16, 16, 18, 10, 36, 16, 27, 13, 25);
 
   /** One trial in this many omits a move. */
   private static final int OMITTING = 4;

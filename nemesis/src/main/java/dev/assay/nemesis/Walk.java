@@ -136,7 +136,7 @@ final class Walk extends Moves {
     opening();
     background();
     boolean blackouts = steps.can(FaultKind.PARTITION_BRIDGE) && spare.isEmpty();
-    for (int move = any(3, 5, 7); move > 0; move--) {
+    for (int move = any(5, 7, 9); move > 0; move--) {
       // Without an acknowledged write, there is nothing to lose.
       Moment moment = move % 4 == 0 ? Moment.WRITTEN : any(moments);
       boolean atEvent =

@@ -123,6 +123,13 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
     return write(number, random, Walk::disturbed);
   }
 
+  /** Crashes of a cluster's only node. */
+  public Stretch alone(long number, RandomGenerator random) {
+    StretchBuilder steps = builder(number, random);
+    new LoneNode(steps, random).write();
+    return steps.build();
+  }
+
   /** Many brief deviations, each in another write. */
   public Stretch dense(long number, RandomGenerator random) {
     return write(number, random, Walk::dense);

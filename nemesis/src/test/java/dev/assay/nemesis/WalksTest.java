@@ -144,6 +144,17 @@ final class WalksTest {
   }
 
   @Test
+  void theStretchesOfASingleNodeNameOnlyThatNode() {
+    Walks walks = walks("kill power-loss partition-one hold-thread action-compact", 1);
+    for (int seed = 0; seed < DRAWS; seed++) {
+      assertThat(faults(walks.alone(1, new SplittableRandom(seed))))
+          .as("seed %d", seed)
+          .isNotEmpty()
+          .allMatch(fault -> roles(fault).equals(List.of(new Role("n1"))));
+    }
+  }
+
+  @Test
   void aNodeMayCrashWhileOneOfItsThreadsIsHeld() {
     RandomGenerator random = new Seed(1).random();
     Walks walks = walks("kill hold-thread", 3);

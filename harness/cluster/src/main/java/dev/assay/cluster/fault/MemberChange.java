@@ -137,8 +137,10 @@ final class MemberChange {
     return !asInFirstRelease && has(parameter) && !acceptedBy.isEmpty() && calm.get().isZero();
   }
 
+  /** After a rest, the lists are polled before the request is repeated. */
   private boolean isRequestDue(String parameter) {
-    return repeat.passed() && !restsDuring(parameter);
+    repeat = restsDuring(parameter) ? Deadline.in(REPEAT_AFTER) : repeat;
+    return repeat.passed();
   }
 
   private Optional<List<String>> agreed(boolean listed) throws IOException, InterruptedException {

@@ -109,8 +109,7 @@ final class StatusWatch implements ClusterView.Listener {
 
   private boolean isSpared(String node, long ageNanos) {
     if (sharing && keen == null) {
-      return view.answer(node, driver.now() - SPARING_NANOS).isPresent()
-          || (sparesStopped && !view.reach().runs(node));
+      return view.answer(node, driver.now() - SPARING_NANOS).isPresent();
     }
     if (!sparing || ageNanos >= SPARING_NANOS) {
       return false;
@@ -194,6 +193,9 @@ final class StatusWatch implements ClusterView.Listener {
     // Answers that take longer than a tick could otherwise never all be complete at once.
     boolean aligning = keen != null && healthy(keen.sinceNanos()) && !unanswered.isEmpty();
     for (String node : nodes) {
+      if (sparesStopped && sharing && keen == null && !view.reach().runs(node)) {
+        continue;
+      }
       Long before = asked.get(node);
       if (before == null
           || (!unanswered.contains(node) && !aligning && !isSpared(node, now - before))

@@ -7,6 +7,7 @@ import dev.assay.lab.explore.crash.LearningTrials;
 import dev.assay.lab.explore.crash.StateTrials;
 import dev.assay.lab.explore.finding.Findings;
 import dev.assay.lab.explore.protocol.ChainTrials;
+import dev.assay.lab.explore.protocol.LoneNodeTrials;
 import dev.assay.lab.explore.protocol.MemberTrials;
 import dev.assay.lab.explore.protocol.MixedTrials;
 import dev.assay.lab.explore.protocol.SnapshotTrials;
@@ -83,6 +84,10 @@ final class Generators {
             new Share(Purpose.CRASH, crashes, MEDIUM),
             new Share(
                 Purpose.START, new StartTrials(hostings.of(Purpose.START), shard, unproven), SMALL),
+            new Share(
+                Purpose.ALONE,
+                new LoneNodeTrials(hostings.of(Purpose.ALONE), shard, unproven),
+                SMALL),
             new Share(
                 Purpose.MIX,
                 new MixedTrials(hostings.of(Purpose.MIX), unproven, learning::isDone),

@@ -56,6 +56,16 @@ final class WalkTrialsTest {
   }
 
   @Test
+  void someTrialsHaveASingleNodeUnlessTheUserHasChosenTheSize() {
+    assertThat(jobs(search(new OneLane(TARGET.withFreeSize(), WHOLE), 60, 1)))
+        .filteredOn(job -> job.purpose() == Purpose.ALONE)
+        .isNotEmpty()
+        .allMatch(job -> Integer.valueOf(1).equals(job.trial().shape().nodes()));
+    assertThat(jobs(search(new OneLane(TARGET, WHOLE), 60, 1)))
+        .noneMatch(job -> job.purpose() == Purpose.ALONE);
+  }
+
+  @Test
   void shardsDrawDifferentTrials() {
     assertThat(next(new WalkTrials(TARGET, new Shard(1, 2), new UnprovenFaults())))
         .isNotEqualTo(next(new WalkTrials(TARGET, new Shard(2, 2), new UnprovenFaults())));

@@ -27,7 +27,7 @@ public final class ChainTrials extends StretchTrials {
 
   /**
    * A chain with hundreds of writes costs as much as ten others, and the snapshot trials do similar
-   * work. After the first round, it runs in only one of this many.
+   * work. It runs in the first round, and then in one of this many.
    */
   private static final int LONG_ROUNDS = 4;
 
@@ -87,7 +87,7 @@ public final class ChainTrials extends StretchTrials {
       return chains.draw(2 + index, false);
     }
     Stretch chain = chains.draw(1 + index, startsSlowly());
-    if (isLong(chain) && index > ROUND && index % LONG_ROUNDS > 0) {
+    if (isLong(chain) && index / ROUND % LONG_ROUNDS > 0) {
       // No round has this chain, which opens the trials on real time.
       chain = chains(draw, seed.fork(index)).draw(1, startsSlowly());
     }

@@ -174,13 +174,15 @@ abstract class StretchTrials implements Generator {
     var server =
         new Walks.Server(nodes.size() - others.size(), datagrams, mayCompact(), snapshots, others);
     Draw draw = new Draw(new Walks(kinds, server, Odds.draw(random)), random);
-    Job job = filled(opening(empty, draw), draw, turn);
+    // The first trial of each further workload is short, so that all get theirs early.
+    boolean brief = !workloads.hasRun(workload) && started > 0;
+    Job job = filled(opening(empty, draw), brief ? leastStretches() : count(), draw, turn);
     // With few kinds of fault, every stretch may be empty.
     return job.trial().faults().isEmpty() ? null : job;
   }
 
   /** A reset needs connections. Where restarts are expensive, every second trial has none. */
-  private List<String> kinds(Target allowed) {
+  List<String> kinds(Target allowed) {
     List<String> kinds = new ArrayList<>(unproven.worthTrying(allowed.walkKinds(), true));
     if (!hasRun || datagrams || !target.isDeterministic()) {
       kinds.remove(FaultKind.RESET.word());
@@ -191,7 +193,7 @@ abstract class StretchTrials implements Generator {
   }
 
   /** The first trial has the cluster that the user has asked for. */
-  private TrialSetup shape(RandomGenerator random) {
+  TrialSetup shape(RandomGenerator random) {
     if (started == 0) {
       return TrialSetup.USUAL;
     }
@@ -215,13 +217,13 @@ abstract class StretchTrials implements Generator {
   }
 
   /** Adds stretches until the trial has its length, or would not fit the budget or a schedule. */
-  private Job filled(Trial opening, Draw draw, Turn turn) {
+  private Job filled(Trial opening, long count, Draw draw, Turn turn) {
     boolean virtual = target.isDeterministic();
     Stretch tour = virtual ? draw.walks.tour(1, draw.random) : new Stretch(1, List.of());
     int bytes = new TrialSchedule(target, opening).text().length() + bytes(tour);
     Trial trial = opening;
     Job job = null;
-    for (int more = 0; more < count(); more++) {
+    for (int more = 0; more < count; more++) {
       long number = 2L + more;
       Stretch next = new Stretch(number, broadest(drawn + more, number, draw, trial).steps());
       trial = trial.plus(next);

@@ -14,7 +14,6 @@ public enum Purpose {
   @JsonProperty("SWARM")
   STRETCH("chains"),
   DEVIATE("walks"),
-  /** Only in older journals. */
   ALONE("single nodes"),
   SNAPSHOTS("snapshots"),
   MEMBERS("membership changes"),

@@ -26,6 +26,10 @@ public final class WorkloadTurns {
     trials.merge(trial.workload(), 1, Integer::sum);
   }
 
+  public boolean hasRun(String workload) {
+    return trials.containsKey(workload);
+  }
+
   /** The workload of a generator's trial with this index. */
   public String next(List<String> allowed, int index) {
     String foremost = Collections.max(allowed, Comparator.comparingInt(target::priority));
