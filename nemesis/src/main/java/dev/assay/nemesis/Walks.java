@@ -95,7 +95,7 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
   public Stretch snapshots(long number, Absence absence, boolean exact, RandomGenerator random) {
     StretchBuilder steps = builder(number, random);
     if (steps.canRemoveAny()) {
-      steps.actBeforeWaits(odds.action() / 2);
+      steps.actBeforeWaits(odds.action());
       new SnapshotMoves(steps, server, absence, exact, random).write();
     }
     return steps.build();
