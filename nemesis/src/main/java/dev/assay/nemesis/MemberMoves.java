@@ -191,5 +191,4 @@ final class MemberMoves extends Moves {
     return steps.takeOut(
         any(Way.CUT, Way.CUT, Way.PAUSE, Way.KILL, Way.KILL, Way.POWER), List.of(role));
   }
-
 }

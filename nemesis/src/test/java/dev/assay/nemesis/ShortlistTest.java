@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
-import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.Seed;
+import dev.assay.core.spi.NodeGroups;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.assay.engine;
 
 import dev.assay.cluster.fault.NodeVersions;
-import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Secrets;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.spi.Workload;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.SystemDefinition;

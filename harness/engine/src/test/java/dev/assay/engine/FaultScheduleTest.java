@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.workloads.BuiltInWorkload;

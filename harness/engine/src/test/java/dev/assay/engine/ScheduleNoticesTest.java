@@ -3,8 +3,8 @@ package dev.assay.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.define.RunRequest;
 import java.util.List;
 import java.util.Map;

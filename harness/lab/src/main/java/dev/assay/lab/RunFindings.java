@@ -31,7 +31,9 @@ public record RunFindings(RunSpec spec, Verdict verdict, List<String> classes, S
 
   /** The classes of all of a guarantee's anomalies, each of which needs a waiver. */
   public static List<String> classesOf(Guarantee guarantee) {
-    return AnomalyNames.of(guarantee).stream().map(each -> new ViolationClass(guarantee.name(), each).text()).toList();
+    return AnomalyNames.of(guarantee).stream()
+        .map(each -> new ViolationClass(guarantee.name(), each).text())
+        .toList();
   }
 
   public boolean invalid() {

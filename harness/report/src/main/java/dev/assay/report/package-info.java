@@ -2,8 +2,8 @@
  * Writes a run's reports: {@link dev.assay.report.ReportWriter} the single-file {@code
  * report.html}, {@link dev.assay.report.RunMarkdown} {@code summary.md}, {@link
  * dev.assay.report.JUnitXml} {@code junit.xml}, and {@link dev.assay.report.TraceWriter} {@code
- * trace.json}. Their {@link dev.assay.report.history.ReportInput} comes from the run's files alone, so a
- * report can be regenerated at any time.
+ * trace.json}. Their {@link dev.assay.report.history.ReportInput} comes from the run's files alone,
+ * so a report can be regenerated at any time.
  *
  * <p>Data flows from {@code history} through {@code page} (sections) and {@code drawing} (diagrams)
  * to {@code text}, which writes the HTML. The page is readable without its script, which draws from

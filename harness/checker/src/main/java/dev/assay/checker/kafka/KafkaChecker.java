@@ -1,7 +1,6 @@
 package dev.assay.checker.kafka;
 
 import dev.assay.checker.Checker;
-import dev.assay.checker.verdict.LimitReached;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
@@ -10,6 +9,7 @@ import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.LimitReached;
 import dev.assay.checker.verdict.Tally;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package dev.assay.checker.set;
 
 import dev.assay.checker.Checker;
-import dev.assay.checker.verdict.LimitReached;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Entry;
@@ -14,6 +13,7 @@ import dev.assay.checker.history.Values;
 import dev.assay.checker.model.SetModel;
 import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.LimitReached;
 import dev.assay.checker.verdict.Tally;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -9,8 +9,8 @@ import static dev.assay.checker.txn.DependencyGraph.WW;
 import static dev.assay.checker.txn.DependencyGraph.WW_FRACTURED;
 import static dev.assay.checker.txn.DependencyGraph.WW_REALTIME;
 
-import dev.assay.checker.verdict.LimitReached;
 import dev.assay.checker.Meter;
+import dev.assay.checker.verdict.LimitReached;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.assay.checker.txn;
 
-import dev.assay.checker.verdict.LimitReached;
 import dev.assay.checker.Meter;
 import dev.assay.checker.arrays.IntStack;
 import dev.assay.checker.txn.VersionSearch.VersionTrial;
+import dev.assay.checker.verdict.LimitReached;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;

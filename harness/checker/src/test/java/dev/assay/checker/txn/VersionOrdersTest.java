@@ -6,12 +6,12 @@ import static dev.assay.checker.txn.Txns.see;
 import static dev.assay.checker.txn.Txns.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.verdict.LimitReached;
 import dev.assay.checker.Limits;
 import dev.assay.checker.Meter;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.txn.TxnHistory.TxnHistoryBuilder;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.LimitReached;
 import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.Arrays;

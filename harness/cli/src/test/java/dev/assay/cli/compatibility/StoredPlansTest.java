@@ -2,7 +2,6 @@ package dev.assay.cli.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.FaultTarget;
@@ -11,6 +10,7 @@ import dev.assay.core.plan.Role;
 import dev.assay.core.plan.Step;
 import dev.assay.core.plan.Times;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.define.RunRequest;
 import java.io.IOException;

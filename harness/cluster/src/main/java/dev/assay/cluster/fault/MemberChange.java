@@ -120,7 +120,7 @@ final class MemberChange {
         lists.leave(!asInFirstRelease && calm.get().isPositive()).ifPresent(this::accepted);
       }
       Optional<List<String>> left =
- restsDuring(FaultAction.DURING_LEAVE) ? Optional.empty() : agreed(false);
+          restsDuring(FaultAction.DURING_LEAVE) ? Optional.empty() : agreed(false);
       if (left.isPresent()) {
         removed = true;
         return left;

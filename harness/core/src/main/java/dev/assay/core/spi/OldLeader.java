@@ -30,8 +30,8 @@ final class OldLeader {
     List<Entry> leaders = Events.of(history, Events.LEADER).toList();
     return leaders.stream()
         .filter(each -> each.index() < missed)
-        .filter(each ->
-            nodes > MAX_WITHOUT_FOLLOWERS || read.node() == null || isOn(each, read.node()))
+        .filter(
+            each -> nodes > MAX_WITHOUT_FOLLOWERS || read.node() == null || isOn(each, read.node()))
         .filter(each -> wasReplaced(each, leaders) && !rejoined(each, missed, read, history))
         .toList();
   }

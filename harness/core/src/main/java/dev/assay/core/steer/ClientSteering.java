@@ -262,7 +262,9 @@ public final class ClientSteering implements Generator {
                     && (slot.open == null || slot.open.time() >= sinceNanos));
   }
 
-  /** Whether no answer shows that a follower is back, so that a wait for it takes its whole time. */
+  /**
+   * Whether no answer shows that a follower is back, so that a wait for it takes its whole time.
+   */
   boolean hidesFollowers() {
     return redirects || (following && !keyed);
   }

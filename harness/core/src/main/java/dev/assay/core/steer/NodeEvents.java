@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Picks the <em>events</em> from what the nodes do: the messages and disk calls that are not
- * routine. A {@linkplain ActivityShapes shape} is routine once a node has repeated it without a cause, as
- * it does with heartbeats. Confined to the driver.
+ * routine. A {@linkplain ActivityShapes shape} is routine once a node has repeated it without a
+ * cause, as it does with heartbeats. Confined to the driver.
  */
 public final class NodeEvents {
   /**

@@ -77,7 +77,8 @@ public final class RecorderProcess {
   }
 
   /** The wait for an order ends with the harness at the latest. */
-  private static void serve(BlockingQueue<String> orders, Definer definer) throws IOException, InterruptedException {
+  private static void serve(BlockingQueue<String> orders, Definer definer)
+      throws IOException, InterruptedException {
     SandboxReset sandbox = new SandboxReset();
     for (boolean first = true; ; first = false) {
       Order order = SandboxedRecorder.JSON.readValue(orders.take(), Order.class);
@@ -118,13 +119,16 @@ public final class RecorderProcess {
     System.exit(0);
   }
 
-  private static void recordInside(Order order, Definer definer) throws IOException, InterruptedException {
+  private static void recordInside(Order order, Definer definer)
+      throws IOException, InterruptedException {
     RunFiles files = new RunFiles(Path.of(order.folder()));
     RunDescription run = RunSpecJson.read(files.run());
     NamespaceBackend hosting = new NamespaceBackend(order);
     TestDefinition test =
-        definer.define(run.spec(), hosting,
-                new TestDefinition.Faults(run.faultWords(), run.plan(), order.replay()));
+        definer.define(
+            run.spec(),
+            hosting,
+            new TestDefinition.Faults(run.faultWords(), run.plan(), order.replay()));
     Stopwatch clock = new Stopwatch(Instant.parse(run.started()), order.beganNanos());
     Optional<CrashState> state = CrashState.in(files.folder());
     Recording recording = new Recording(state.map(test::on).orElse(test), run, files, clock, order);

@@ -1,7 +1,7 @@
 /**
  * The environments in which nodes run. A {@link dev.assay.engine.Backend} declares the faults that
- * it supports and opens a {@link dev.assay.engine.Stage}: the cluster and the driver of one
- * run. A new backend is one class and one line in {@link dev.assay.engine.backend.Backends}.
+ * it supports and opens a {@link dev.assay.engine.Stage}: the cluster and the driver of one run. A
+ * new backend is one class and one line in {@link dev.assay.engine.backend.Backends}.
  *
  * <p>{@code NamespaceBackend} executes a run in private network, mount, IPC and PID namespaces.
  * Without root, these need a user namespace, which a running JVM cannot enter. The backend

@@ -15,11 +15,11 @@ import dev.assay.core.system.SystemAdapter;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.engine.Sharding;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.UsageException;
-import dev.assay.engine.ReplayOverrides;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.backend.BorrowedBackend;
 import dev.assay.engine.backend.ComposeBackend;
@@ -154,7 +154,9 @@ final class RequestResolver {
         new TestSetup(setup.system(), hosting, setup.workloads(), setup.rerun())
             .test(spec, earlier.faultWords(), draws ? null : earlier.plan());
     ReplayOverrides variation =
-        spec.cluster().equals(StartDate.CLUSTER) ? ReplayOverrides.of(earlier.hosted()) : ReplayOverrides.NONE;
+        spec.cluster().equals(StartDate.CLUSTER)
+            ? ReplayOverrides.of(earlier.hosted())
+            : ReplayOverrides.NONE;
     // Under another load, the names of the chosen operations stand for other ones.
     boolean sameLoad =
         spec.concurrency() == earlier.spec().concurrency() && spec.rate() == earlier.spec().rate();

@@ -1,7 +1,7 @@
 package dev.assay.engine.system;
 
-import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.system.SystemProvider;
 import dev.assay.engine.NoInputException;
 import dev.assay.engine.UsageException;

@@ -2,6 +2,7 @@ package dev.assay.lab.explore;
 
 import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.lab.Shard;
+import dev.assay.lab.Waivers;
 import dev.assay.lab.explore.finding.Finding;
 import dev.assay.lab.explore.finding.Findings;
 import dev.assay.lab.explore.finding.WaiverCheck;
@@ -10,7 +11,6 @@ import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
-import dev.assay.lab.Waivers;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuiteTable.Status;

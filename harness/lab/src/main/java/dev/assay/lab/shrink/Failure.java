@@ -7,8 +7,8 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.core.runner.OperationChoice;
-import dev.assay.engine.RunResult;
 import dev.assay.engine.ReplayOverrides;
+import dev.assay.engine.RunResult;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -53,7 +53,8 @@ public record Failure(
 
   /** Whether its clients were stopped on virtual time, once the violation was certain. */
   boolean wasStopped() {
-    return run != null && ReplayOverrides.of(run.description().hosted()).enoughNanos() != ReplayOverrides.NEVER;
+    return run != null
+        && ReplayOverrides.of(run.description().hosted()).enoughNanos() != ReplayOverrides.NEVER;
   }
 
   /** The invocations of the clients' operations. */

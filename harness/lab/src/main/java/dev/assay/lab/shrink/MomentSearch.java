@@ -5,9 +5,9 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.TracedEvent;
+import dev.assay.engine.ReplayOverrides;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunResult;
-import dev.assay.engine.ReplayOverrides;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.Trials;
 import dev.assay.report.cause.DecidingMoment;
@@ -115,7 +115,8 @@ final class MomentSearch {
               2,
               at ->
                   new ShrinkAttempt(
-                      run.candidate(), own.branching(new ReplayOverrides.Branch(nanos, first + at)))));
+                      run.candidate(),
+                      own.branching(new ReplayOverrides.Branch(nanos, first + at)))));
     }
     done.stream()
         .map(Run.Checked::result)

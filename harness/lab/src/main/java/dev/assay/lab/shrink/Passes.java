@@ -191,7 +191,9 @@ public final class Passes {
           best -> best.candidate().plan().size() > FEW_FAULTS ? removable(best) : List.of(),
           (List<Integer> some) -> {
             ShrinkCandidate rest = without(reducer, some);
-            return rest.equals(reducer.candidate()) ? reducer.best().variant() : new ShrinkAttempt(rest);
+            return rest.equals(reducer.candidate())
+                ? reducer.best().variant()
+                : new ShrinkAttempt(rest);
           },
           seeds);
     }

@@ -263,7 +263,8 @@ public record Reduction(
     ShrinkCandidate plan = reducer.withAllOperations().orElse(null);
     if (plan == null) {
       plan =
-          ShrinkAttempt.of(Files.exists(earlier) ? RunSpecJson.read(earlier) : original.description())
+          ShrinkAttempt.of(
+                  Files.exists(earlier) ? RunSpecJson.read(earlier) : original.description())
               .candidate();
     }
     if (!plan.equals(reducer.candidate())) {
@@ -284,7 +285,8 @@ public record Reduction(
 
   private void findMoment(Run.Checked run, Wanted wanted, ExactRuns runs)
       throws IOException, InterruptedException {
-    Failure failure = wanted.failure(ShrinkAttempt.of(run.result().description()), run).orElseThrow();
+    Failure failure =
+        wanted.failure(ShrinkAttempt.of(run.result().description()), run).orElseThrow();
     try {
       new MomentSearch(failure, wanted, runs, trials).writeTo(run.result().files());
     } catch (InterruptedRunException _) {

@@ -8,8 +8,8 @@
  * <p>On virtual time, the result also gets a {@code FindingArchive}, and {@code MomentSearch} finds
  * its deciding moment.
  *
- * <p>There, each candidate also has a {@code ReplayOverrides}: the operations that it sends, a branch, or
- * a stop.
+ * <p>There, each candidate also has a {@code ReplayOverrides}: the operations that it sends, a
+ * branch, or a stop.
  */
 @NullMarked
 package dev.assay.lab.shrink;

@@ -32,7 +32,17 @@ class AvoidanceTest {
   private static StateCut state(DiskLoss loss, String call) {
     List<String> point = List.of("phase|leader|" + call + "|");
     List<String> features = List.of("a", "b", "c", "d");
-    return new StateCut("r", 0, loss, "n1", List.of("n1"), point, point.stream().map(Goal::read).toList(), features, 1, false);
+    return new StateCut(
+        "r",
+        0,
+        loss,
+        "n1",
+        List.of("n1"),
+        point,
+        point.stream().map(Goal::read).toList(),
+        features,
+        1,
+        false);
   }
 
   private void ended(Outcome outcome) {

@@ -5,13 +5,13 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.lab.Waivers;
 import dev.assay.lab.explore.trial.FaultFamilies;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
-import dev.assay.lab.Waivers;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SearchSummary.Finding;
 import dev.assay.report.suite.SuiteTable.Status;

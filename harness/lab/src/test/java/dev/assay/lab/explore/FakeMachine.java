@@ -102,7 +102,17 @@ final class FakeMachine {
       List<String> nodes = List.of("n1", "n3");
       List<String> features = List.of("a", "b", "c", "d");
       cuts.add(
-          new StateCut(phase, at, DiskLoss.KILL, "n1", nodes, point, point.stream().map(Goal::read).toList(), features, 1, false));
+          new StateCut(
+              phase,
+              at,
+              DiskLoss.KILL,
+              "n1",
+              nodes,
+              point,
+              point.stream().map(Goal::read).toList(),
+              features,
+              1,
+              false));
     }
     return cuts;
   }

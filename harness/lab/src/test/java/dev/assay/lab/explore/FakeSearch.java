@@ -2,6 +2,7 @@ package dev.assay.lab.explore;
 
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
+import dev.assay.lab.Waivers;
 import dev.assay.lab.explore.budget.Parallelism;
 import dev.assay.lab.explore.finding.Findings;
 import dev.assay.lab.explore.finding.WaiverCheck;
@@ -11,7 +12,6 @@ import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Violations;
-import dev.assay.lab.Waivers;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;

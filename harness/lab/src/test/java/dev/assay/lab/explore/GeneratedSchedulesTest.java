@@ -2,9 +2,9 @@ package dev.assay.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.Plan;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.LooseEnds;
 import dev.assay.lab.explore.trial.Target;

@@ -3,10 +3,10 @@ package dev.assay.lab.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.lab.Waivers;
 import dev.assay.lab.explore.finding.Headline;
 import dev.assay.lab.explore.finding.WaiverCheck;
 import dev.assay.lab.explore.trial.Violations;
-import dev.assay.lab.Waivers;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.function.Predicate;

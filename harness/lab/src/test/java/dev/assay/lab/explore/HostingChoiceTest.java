@@ -3,12 +3,12 @@ package dev.assay.lab.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.lab.Shard;
+import dev.assay.lab.Waivers;
 import dev.assay.lab.explore.ControlRuns.Control;
 import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
-import dev.assay.lab.Waivers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

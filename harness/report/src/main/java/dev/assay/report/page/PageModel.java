@@ -2,10 +2,10 @@ package dev.assay.report.page;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.OperationTally;
-import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.Interval;
 import dev.assay.report.history.NodeStory;
 import dev.assay.report.history.Operation;
+import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.RunHistory;
 import dev.assay.report.history.TimeBins;
 import dev.assay.report.text.Html;

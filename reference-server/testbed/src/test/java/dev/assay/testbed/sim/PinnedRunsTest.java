@@ -3,13 +3,13 @@ package dev.assay.testbed.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.run.TimeRange;
+import dev.assay.core.spi.NodeGroups;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.nemesis.Stretches;

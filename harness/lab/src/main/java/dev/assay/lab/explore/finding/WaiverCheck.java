@@ -2,9 +2,9 @@ package dev.assay.lab.explore.finding;
 
 import dev.assay.checker.judge.Judge;
 import dev.assay.lab.ViolationClass;
-import dev.assay.lab.explore.trial.Violations;
 import dev.assay.lab.Waivers;
 import dev.assay.lab.Waivers.Waiver;
+import dev.assay.lab.explore.trial.Violations;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

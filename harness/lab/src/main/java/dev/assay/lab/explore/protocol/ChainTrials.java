@@ -106,7 +106,8 @@ public final class ChainTrials extends StretchTrials {
   private static boolean isLong(Stretch chain) {
     return chain.steps().stream()
         .flatMap(step -> step.conditions().stream())
-        .anyMatch(it -> it instanceof Cue cue && cue.kind() == Cue.Kind.WRITES && cue.number() > 100);
+        .anyMatch(
+            it -> it instanceof Cue cue && cue.kind() == Cue.Kind.WRITES && cue.number() > 100);
   }
 
   private static Stretches chains(Draw draw, Seed from) {

@@ -44,6 +44,8 @@ public final class WalkTrials extends StretchTrials {
                   : Optional.of(walks.timeSkip(number, random));
           default -> Optional.empty();
         };
-    return special.filter(it -> !it.steps().isEmpty()).orElseGet(() -> walks.random(number, random));
+    return special
+        .filter(it -> !it.steps().isEmpty())
+        .orElseGet(() -> walks.random(number, random));
   }
 }

@@ -6,7 +6,9 @@ import java.util.stream.Stream;
 
 /** What the first pass of the crash search needs a state for. One state meets a goal for all. */
 public record Goal(Kind kind, String subject) {
-  /** Journals store a goal as its kind's prefix and its subject. The first prefix that fits counts. */
+  /**
+   * Journals store a goal as its kind's prefix and its subject. The first prefix that fits counts.
+   */
   public enum Kind {
     /** A kill before a sync in normal operation. The subject is the file's name. */
     UNSYNCED_DATA("special unsynced data in "),
@@ -30,7 +32,10 @@ public record Goal(Kind kind, String subject) {
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   public static Goal read(String stored) {
     Kind kind =
-        Stream.of(Kind.values()).filter(it -> stored.startsWith(it.prefix)).findFirst().orElseThrow();
+        Stream.of(Kind.values())
+            .filter(it -> stored.startsWith(it.prefix))
+            .findFirst()
+            .orElseThrow();
     return kind.of(stored.substring(kind.prefix.length()));
   }
 
