@@ -6,6 +6,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.core.generator.Generators;
+import dev.assay.core.recording.ClusterEvents;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.spi.Cluster;

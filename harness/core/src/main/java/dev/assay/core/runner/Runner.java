@@ -12,6 +12,7 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
 import dev.assay.core.plan.FailoverFaults;
 import dev.assay.core.plan.Stretch;
+import dev.assay.core.recording.ClusterEvents;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.spi.Client;

@@ -1,4 +1,4 @@
-package dev.assay.core.runner;
+package dev.assay.core.recording;
 
 import dev.assay.checker.assertion.Assertion;
 import dev.assay.checker.history.Actor;

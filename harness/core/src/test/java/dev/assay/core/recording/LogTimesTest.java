@@ -1,4 +1,4 @@
-package dev.assay.core.runner;
+package dev.assay.core.recording;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;

@@ -1,4 +1,4 @@
-package dev.assay.core.runner;
+package dev.assay.core.recording;
 
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.LogTimes;
