@@ -164,7 +164,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     }
     try (Interruption interruption = Interruption.watch()) {
       interruption.then(() -> notice("the search was interrupted before its first trial"));
-      return HostingChoice.of(asked, move, budget, out);
+      return HostingChoice.of(asked, move, budget, out, line -> notice(line));
     }
   }
 

@@ -29,10 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Makes the class-data archive for the runs that {@linkplain Variety#classArchive ask for one}. A
  * <em>training run</em> on virtual time lists the classes. It depends on the server, but not on a
  * trial's seed, faults or variety, so a replay makes the same archive and needs no stored one.
- *
- * @param hasRegisters whether all workloads can share the training run of {@code register}
  */
-record ClassArchives(BooleanSupplier hasRegisters, Definer definer) implements Backend.Archives {
+public final class ClassArchives implements Backend.Archives {
   /** An archive has some 40 MB, and a search needs one. */
   private static final int MAX_ARCHIVES = 8;
 
@@ -43,8 +41,23 @@ record ClassArchives(BooleanSupplier hasRegisters, Definer definer) implements B
 
   private static final ReentrantLock LOCK = new ReentrantLock();
 
+  /** Whether all workloads can share the training run of {@code register}. */
+  private final BooleanSupplier hasRegisters;
+
+  private final Definer definer;
+
   interface Definer {
     TestDefinition define(ScriptedRun run) throws IOException;
+  }
+
+  /** Gives the files of a training run, and may make that run below this folder. */
+  private interface Training {
+    RunFiles files(Path out) throws IOException, InterruptedException;
+  }
+
+  ClassArchives(BooleanSupplier hasRegisters, Definer definer) {
+    this.hasRegisters = hasRegisters;
+    this.definer = definer;
   }
 
   @Override
@@ -52,15 +65,33 @@ record ClassArchives(BooleanSupplier hasRegisters, Definer definer) implements B
     if (!spec.variety().classArchive()) {
       return NodeJvms.USUAL;
     }
-    ScriptedRun training = training(spec);
+    return once(
+        spec, out -> Run.trial(training(spec), out, _ -> {}, false).result().files(), listener);
+  }
+
+  /** The training run for the runs of this server. */
+  public TestDefinition training(RunSpec spec) throws IOException {
+    TestDefinition test = definer.define(new ScriptedRun(plain(spec), List.of()));
+    return test.with(test.hosting().withArchives((_, _) -> NodeJvms.LISTING));
+  }
+
+  /** Makes the archive from a {@link #training} run that the caller has made anyway. */
+  public void makeFrom(RunSpec spec, RunFiles trained, RunListener listener)
+      throws IOException, InterruptedException {
+    var _ = once(spec, _ -> trained, listener);
+  }
+
+  private NodeJvms once(RunSpec spec, Training training, RunListener listener)
+      throws IOException, InterruptedException {
+    RunSpec plain = plain(spec);
     // The deadlines of the training run and of the dump bound this wait.
     LOCK.lockInterruptibly();
     try {
-      NodeJvms known = MADE.get(training.spec());
+      NodeJvms known = MADE.get(plain);
       if (known == null && MADE.size() < MAX_ARCHIVES) {
         listener.notice("making a class-data archive for the nodes' JVMs");
-        known = new NodeJvms(false, make(training, listener));
-        MADE.put(training.spec(), known);
+        known = new NodeJvms(false, make(plain, training, listener));
+        MADE.put(plain, known);
       }
       return known == null ? NodeJvms.USUAL : known;
     } finally {
@@ -68,39 +99,34 @@ record ClassArchives(BooleanSupplier hasRegisters, Definer definer) implements B
     }
   }
 
-  private ScriptedRun training(RunSpec spec) {
+  private RunSpec plain(RunSpec spec) {
     Map<String, String> settings = new TreeMap<>(spec.settings());
     settings.keySet().removeAll(spec.variety().tuning().keySet());
     String workload = hasRegisters.getAsBoolean() ? "register" : spec.workload();
     int nodes = Math.min(MAX_NODES, spec.nodes());
-    RunSpec plain =
-        spec.withSeed(1)
-            .withNodes(nodes)
-            .withWorkload(workload)
-            .withClients(nodes, 20, 1_500)
-            .withSettings(settings)
-            .withVariety(Variety.USUAL)
-            .withFaultPolicy(
-                new FaultPolicy(TimeRange.NONE, TimeRange.NONE, spec.faultPolicy().keepsData()))
-            .withFaults(List.of());
-    return new ScriptedRun(plain, List.of());
+    return spec.withSeed(1)
+        .withNodes(nodes)
+        .withWorkload(workload)
+        .withClients(nodes, 20, 1_500)
+        .withSettings(settings)
+        .withVariety(Variety.USUAL)
+        .withFaultPolicy(
+            new FaultPolicy(TimeRange.NONE, TimeRange.NONE, spec.faultPolicy().keepsData()))
+        .withFaults(List.of());
   }
 
   /**
    * Returns null if it makes none. The runs then show whatever has kept the nodes from starting.
    */
-  private @Nullable Path make(ScriptedRun training, RunListener listener)
+  private static @Nullable Path make(RunSpec plain, Training training, RunListener listener)
       throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("assay-classes-");
     folder.toFile().deleteOnExit();
-    Path runs = folder.resolve("runs");
+    Path runs = Files.createDirectory(folder.resolve("runs"));
     try {
-      TestDefinition test = definer.define(training);
-      test = test.with(test.hosting().withArchives((_, _) -> NodeJvms.LISTING));
-      RunFiles files = Run.trial(test, runs, _ -> {}, false).result().files();
       Path archive = folder.resolve("classes.jsa");
       archive.toFile().deleteOnExit();
-      String obstacle = ClassDump.write(files, training.spec(), archive);
+      String obstacle = ClassDump.write(training.files(runs), plain, archive);
       if (!obstacle.isEmpty()) {
         listener.notice("the nodes start without a class-data archive: " + obstacle);
       }

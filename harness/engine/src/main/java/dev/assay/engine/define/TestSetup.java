@@ -110,7 +110,8 @@ public record TestSetup(
         .varied();
   }
 
-  private ClassArchives archives() {
+  /** The source of the class-data archives for this system's runs. */
+  public ClassArchives archives() {
     return new ClassArchives(() -> !unserved().containsKey("register"), TestSetup::define);
   }
 

@@ -6,14 +6,16 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
+import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.Run;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
+import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.Stopwatch;
-import dev.assay.engine.TestDefinition;
+import dev.assay.engine.define.ClassArchives;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.explore.trial.Target;
@@ -26,6 +28,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -66,15 +70,26 @@ record ControlRuns(Target target, Duration budget) {
   /** {@code trouble} is empty if the run has a verdict that is not about the emulation. */
   record Control(String hash, String trouble) {}
 
+  /** One of the runs. */
+  private interface Runner {
+    RunResult run(Path out, RunListener listener) throws IOException, InterruptedException;
+  }
+
   /** Leaves no file below {@code out}. */
-  Result run(Path out) throws IOException, InterruptedException {
+  Result run(Path out, RunListener listener) throws IOException, InterruptedException {
     // Shards may start at the same time with the same seed.
     Path folder =
         ResultFiles.folder(out, "controls", new Stopwatch().began(), ProcessHandle.current().pid());
     ExecutorService threads = Executors.newFixedThreadPool(RUNS);
     try (Interruption _ = Interruption.watch()) {
       try {
-        return compare(threads, folder);
+        ScriptedRun run = new TrialSchedule(target, trial()).run(target.place().seed());
+        return target.runsJvms()
+            ? compareTraining(threads, folder, run.spec(), listener)
+            : compare(
+                threads,
+                folder,
+                (own, heard) -> Run.trial(TestSetup.define(run), own, heard, false).result());
       } finally {
         threads.shutdownNow();
         var _ = threads.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS);
@@ -83,14 +98,35 @@ record ControlRuns(Target target, Duration budget) {
     }
   }
 
-  private Result compare(ExecutorService threads, Path folder)
+  /** Starts of JVMs are expensive, so their control run is the training run of their archive. */
+  private Result compareTraining(
+      ExecutorService threads, Path folder, RunSpec spec, RunListener listener)
+      throws IOException, InterruptedException {
+    ClassArchives archives = TestSetup.of(spec).archives();
+    Queue<RunFiles> trained = new ConcurrentLinkedQueue<>();
+    Result result =
+        compare(
+            threads,
+            folder,
+            (own, heard) -> {
+              RunResult run = Run.trial(archives.training(spec), own, heard, false).result();
+              trained.add(run.files());
+              return run;
+            });
+    if (result.passed) {
+      archives.makeFrom(spec, trained.element(), listener);
+    }
+    return result;
+  }
+
+  private Result compare(ExecutorService threads, Path folder, Runner runner)
       throws IOException, InterruptedException {
     ProcessorTime used = new ProcessorTime();
     Stopwatch wall = new Stopwatch();
     CountDownLatch starting = new CountDownLatch(RUNS);
     List<Future<Control>> runs =
         IntStream.range(0, RUNS)
-            .mapToObj(at -> threads.submit(() -> control(folder.resolve("" + at), starting)))
+            .mapToObj(at -> threads.submit(() -> control(runner, folder.resolve("" + at), starting)))
             .toList();
     threads.shutdown();
     boolean ended;
@@ -169,10 +205,8 @@ record ControlRuns(Target target, Duration budget) {
         .work(PHASE_MILLIS);
   }
 
-  private Control control(Path out, CountDownLatch starting)
+  private static Control control(Runner runner, Path out, CountDownLatch starting)
       throws IOException, InterruptedException {
-    TestDefinition test =
-        TestSetup.define(new TrialSchedule(target, trial()).run(target.place().seed()));
     RunListener listener =
         new RunListener() {
           @Override
@@ -183,7 +217,7 @@ record ControlRuns(Target target, Duration budget) {
             starting.countDown();
           }
         };
-    RunResult run = Run.trial(test, out, listener, false).result();
+    RunResult run = runner.run(out, listener);
     Judgement judgement = run.judgement();
     return new Control(
         RunSpecJson.read(run.files().run()).hosted().getOrDefault(RunDescription.HASH, ""),

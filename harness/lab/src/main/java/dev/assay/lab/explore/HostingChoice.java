@@ -2,6 +2,7 @@ package dev.assay.lab.explore;
 
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.ErrorText;
+import dev.assay.engine.RunListener;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
 import dev.assay.lab.explore.trial.Hostings;
@@ -26,7 +27,7 @@ public record HostingChoice(Hostings hostings, String why) {
   }
 
   /** Makes two {@link ControlRuns} below {@code out}, unless there is another obstacle. */
-  public static HostingChoice of(Target real, Move move, Duration budget, Path out)
+  public static HostingChoice of(Target real, Move move, Duration budget, Path out, RunListener listener)
       throws IOException, InterruptedException {
     String cluster = real.place().cluster();
     if (!List.of(Backends.PROCESS.name(), Backends.NAMESPACE.name()).contains(cluster)) {
@@ -43,7 +44,7 @@ public record HostingChoice(Hostings hostings, String why) {
     } catch (UsageException | EnvironmentException refused) {
       return stay(real, ErrorText.message(refused));
     }
-    ControlRuns.Result controls = new ControlRuns(virtual, budget).run(out);
+    ControlRuns.Result controls = new ControlRuns(virtual, budget).run(out, listener);
     return controls.passed()
         ? new HostingChoice(
             Hostings.sharing(virtual, real, controls.slowStart()),

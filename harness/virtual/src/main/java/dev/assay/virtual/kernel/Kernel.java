@@ -46,6 +46,7 @@ public final class Kernel implements AutoCloseable {
   final Fifos fifos = new Fifos();
   final Fibers fibers;
   final Tracer tracer = new Tracer();
+  final Spinning spinning = new Spinning(tracer);
   final PassedFiles passedFiles = new PassedFiles();
   final Templates templates = new Templates();
   final Fingerprint fingerprint;
@@ -63,7 +64,6 @@ public final class Kernel implements AutoCloseable {
 
   final List<Guest> guests = new CopyOnWriteArrayList<>();
   private final Namespaces namespaces = new Namespaces(tracer);
-  private final Spinning spinning = new Spinning(tracer);
   private final CallTable calls = new CallTable();
   private final Watchdog watchdog = new Watchdog(this);
   private final Seed seed;

@@ -40,6 +40,7 @@ final class Spinning {
   private static final int STRING = 0xa0;
 
   private final Tracer tracer;
+  private volatile boolean seen;
 
   /**
    * Where a thread's cycle begins. {@code rest} is a hash of all states on the way, of its vector
@@ -63,6 +64,11 @@ final class Spinning {
     this.tracer = tracer;
   }
 
+  /** Whether a thread of this run has spun. Thread-safe. */
+  boolean wasSeen() {
+    return seen;
+  }
+
   /** Like {@link Tracer#resume}. */
   Stop resume(GuestThread thread, int signal) {
     Cycle known = thread.cycle;
@@ -75,6 +81,7 @@ final class Spinning {
           return stop;
         }
         known = watch(thread.tid, known, Math.max(FIRST_STEPS, 2 * thread.cycleSteps));
+        seen = true;
       }
       thread.cycle = known;
       thread.cycleSteps = known.steps;

@@ -27,6 +27,12 @@ final class Watchdog implements AutoCloseable {
   /** The processor time after which a thread is first examined for spinning. It then doubles. */
   private static final long FIRST_LOOK_NANOS = 15_000_000;
 
+  /**
+   * A look costs as much as that time. JVMs and interpreters often compute for longer, so the looks
+   * begin this much later until a thread has spun.
+   */
+  private static final long BENEFIT_OF_DOUBT_NANOS = 300_000_000;
+
   private static final int TICKS_PER_MEMORY_CHECK = 10;
   private static final int TICKS_PER_DISK_CHECK = 100;
 
@@ -91,8 +97,9 @@ final class Watchdog implements AutoCloseable {
     }
     long cpu = Long.parseLong("0" + ProcStatus.read(tid, "schedstat").split(" ", 2)[0]);
     cpuAtStop = cpuAtStop < 0 ? cpu : cpuAtStop;
-    if (cpu - cpuAtStop >= nextLookNanos) {
-      nextLookNanos = 2 * (cpu - cpuAtStop);
+    long suspect = cpu - cpuAtStop - (kernel.spinning.wasSeen() ? 0 : BENEFIT_OF_DOUBT_NANOS);
+    if (suspect >= nextLookNanos) {
+      nextLookNanos = 2 * suspect;
       kernel.tracer.nudge();
     }
     ProcStatus status = ProcStatus.of(tid);
