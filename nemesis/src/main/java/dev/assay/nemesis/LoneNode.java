@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Writes a stretch for a cluster of one node, which crashes amid writes or inside actions. Such a
+ * Writes a stretch for a cluster of one node, which crashes amid writes or inside actions, or runs
+ * actions under load. Such a
  * node commits without a message, often on a path of its own, and no peer repairs what it loses.
  * Its actions and writes cost a fraction of a cluster's. It needs virtual time.
  */
@@ -28,16 +29,29 @@ final class LoneNode extends Moves {
   private static final Role NODE = new Role("n1");
   private static final int CRASHES = 3;
   private static final int ACTIONS = 16;
+  private static final int BURSTS = 6;
 
   LoneNode(StretchBuilder steps, RandomGenerator random) {
     super(steps, random);
   }
 
   void write() {
-    if (steps.canAct() && random.nextInt(4) > 0) {
-      inActions();
-    } else {
-      amidWrites();
+    switch (steps.canAct() ? random.nextInt(4) : 0) {
+      case 0 -> amidWrites();
+      case 1 -> underLoad();
+      default -> inActions();
+    }
+  }
+
+  /**
+   * Each action meets the backlog of a burst of writes. No crash follows, because it would empty
+   * the queues and end the connections in which the damage lies.
+   */
+  private void underLoad() {
+    for (int round = 0; round < BURSTS; round++) {
+      steps.await(A_LEADER, WRITE_BURST, writes(any(10, 40)));
+      steps.act(steps.someAction(), NODE);
+      steps.await(USUAL_MIX, ACTED, percentOfElection(any(40, 200)));
     }
   }
 
