@@ -33,6 +33,7 @@ final class FoundBugsIT {
         new Bug("zookeeper-failed-sync", "durable", "unrecoverable error.* SyncThread"),
         new Bug("zookeeper-unsynced-log", "survives", "Committed proposal cached out of order"),
         new Bug("ratis-log-gap", "survives", "Found a gap between logs"),
+        new Bug("ratis-stale-read", "linearizable", "LEADER to FOLLOWER at term"),
         new Bug("zookeeper-empty-epoch", "survives", "Found null in .*currentEpoch.tmp"),
         new Bug("dqlite-zeroed-metadata", "survives", "metadata2: bad format version 0"),
         new Bug("dqlite-demo-locked", "survives", "^Error: database is locked"),

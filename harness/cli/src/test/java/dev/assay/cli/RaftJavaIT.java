@@ -49,6 +49,9 @@ final class RaftJavaIT {
     String verify = "cd my-raft\n" + page.block("", "mvn verify");
     assertThat(typed(0, verify)).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
     assertThat(typed(1, "cd my-raft\n" + page.block("", "sed -i"))).contains("INVALID: 1 finding");
+    // The search has made its archive from a control run, and the replay trains anew.
+    assertThat(typed(1, "cd my-raft; assay run --replay results/explore-*/runs/latest"))
+        .contains("making a class-data archive", "equal to the replayed run's");
   }
 
   @Test

@@ -45,16 +45,16 @@ public record HostingChoice(Hostings hostings, String why) {
       return stay(real, ErrorText.message(refused));
     }
     ControlRuns.Result controls = new ControlRuns(virtual, budget).run(out, listener);
-    return controls.passed()
-        ? new HostingChoice(
-            Hostings.sharing(virtual, real, controls.slowStart()),
-            (controls.slowStart()
-                    ? "The protocol search uses virtual time, and the short trials real time,"
-                        + " because the nodes start slowly there; "
-                    : "Trials use virtual time, and some real time: ")
-                + controls.text()
-                + ".")
-        : stay(real, controls.text());
+    if (!controls.passed()) {
+      return stay(real, controls.text());
+    }
+    Hostings both = Hostings.sharing(virtual, real, controls.slowStart());
+    String choice =
+        both.movesShortTrials()
+            ? "The protocol search uses virtual time, and the short trials real time, because the"
+                + " nodes start slowly there; "
+            : "Trials use virtual time, and some real time: ";
+    return new HostingChoice(both, choice + controls.text() + ".");
   }
 
   /** The choice of a search that is resumed. */

@@ -90,12 +90,9 @@ final class TrialScheduler {
     return (double) spent / share.weight();
   }
 
-  /**
-   * Beside trials on virtual time, one on real time mostly waits, and so counts half. With slow
-   * starts it keeps a processor busy too.
-   */
-  private long charged(Job job, long millis) {
-    return job.trial().realTime() && !hostings.startSlowly() ? millis / 2 : millis;
+  /** Beside trials on virtual time, one on real time mostly waits, and so counts half. */
+  private static long charged(Job job, long millis) {
+    return job.trial().realTime() ? millis / 2 : millis;
   }
 
   void started(Job job) {

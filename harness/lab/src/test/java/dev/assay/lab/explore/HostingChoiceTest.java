@@ -101,4 +101,28 @@ final class HostingChoiceTest {
       search.end(Searches.valid(job, hostings.combined()));
     }
   }
+
+  @Test
+  void jvmsThatStartSlowlyKeepTheirShortTrialsOnVirtualTimeWithTheArchive() {
+    Target any = Searches.virtual();
+    Target jvms =
+        new Target(
+            any.place().withSystem("zookeeper"),
+            any.workloads(),
+            any.kinds(),
+            true,
+            any.states(),
+            any.catalog());
+    Hostings hostings = Hostings.sharing(jvms, REAL, true);
+    OneLane search = new OneLane(hostings, new Shard(1, 1));
+    List<Job> jobs = new ArrayList<>();
+    while (jobs.size() < 30) {
+      jobs.add(search.start());
+      search.end(Searches.valid(jobs.getLast(), hostings.combined()));
+    }
+    assertThat(jobs)
+        .filteredOn(job -> job.purpose() == Purpose.LEARN || job.purpose() == Purpose.START)
+        .isNotEmpty()
+        .allMatch(job -> hostings.schedule(job.trial()).text().contains("classArchive=true"));
+  }
 }

@@ -47,6 +47,14 @@ public record Hostings(Target usual, Target real) {
   }
 
   /**
+   * Whether the trials that are mostly starts run on real time. JVMs start no faster there, because
+   * only virtual time has their class-data archive.
+   */
+  public boolean movesShortTrials() {
+    return startSlowly() && !usual.runsJvms();
+  }
+
+  /**
    * The usual target, with the faults that only real time has. Those are aimed at disk calls, which
    * both hostings must then observe.
    */
@@ -70,8 +78,8 @@ public record Hostings(Target usual, Target real) {
       // Threads race only there.
       case MIX -> true;
       case SNAPSHOTS -> usual.writesForSnapshot() > MAX_VIRTUAL_WRITES;
-      case START -> startSlowly();
-      default -> generator.searchesCrashes() && startSlowly();
+      case START -> movesShortTrials();
+      default -> generator.searchesCrashes() && movesShortTrials();
     };
   }
 
