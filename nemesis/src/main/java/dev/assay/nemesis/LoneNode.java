@@ -21,15 +21,16 @@ import java.util.random.RandomGenerator;
 
 /**
  * Writes a stretch for a cluster of one node, which crashes amid writes or inside actions, or runs
- * actions under load. Such a
- * node commits without a message, often on a path of its own, and no peer repairs what it loses.
- * Its actions and writes cost a fraction of a cluster's. It needs virtual time.
+ * actions under load. Such a node commits without a message, often on a path of its own, and no
+ * peer repairs what it loses. Its actions and writes cost a fraction of a cluster's. It needs
+ * virtual time.
  */
 final class LoneNode extends Moves {
   private static final Role NODE = new Role("n1");
   private static final int CRASHES = 3;
   private static final int ACTIONS = 16;
-  private static final int BURSTS = 6;
+  private static final int BURSTS = 8;
+  private static final int BURST_WRITES = 40;
 
   LoneNode(StretchBuilder steps, RandomGenerator random) {
     super(steps, random);
@@ -48,9 +49,10 @@ final class LoneNode extends Moves {
    * the queues and end the connections in which the damage lies.
    */
   private void underLoad() {
+    String repeated = steps.someAction();
     for (int round = 0; round < BURSTS; round++) {
-      steps.await(A_LEADER, WRITE_BURST, writes(any(10, 40)));
-      steps.act(steps.someAction(), NODE);
+      steps.await(A_LEADER, WRITE_BURST, writes(BURST_WRITES));
+      steps.act(random.nextBoolean() ? repeated : steps.someAction(), NODE);
       steps.await(USUAL_MIX, ACTED, percentOfElection(any(40, 200)));
     }
   }

@@ -155,6 +155,16 @@ final class WalksTest {
   }
 
   @Test
+  void someStretchesOfASingleNodeRunItsActionsAfterBurstsAndWithoutACrash() {
+    RandomGenerator random = new Seed(1).random();
+    Walks walks = walks("kill action-compact", 1);
+    assertThat(IntStream.range(1, DRAWS).mapToObj(at -> walks.alone(at, random)))
+        .filteredOn(it -> faults(it).stream().noneMatch(fault -> fault.kind().equals("kill")))
+        .isNotEmpty()
+        .allMatch(it -> new Plan(it.steps()).cues().anyMatch(Cue.WRITE_BURST::equals));
+  }
+
+  @Test
   void aNodeMayCrashWhileOneOfItsThreadsIsHeld() {
     RandomGenerator random = new Seed(1).random();
     Walks walks = walks("kill hold-thread", 3);

@@ -126,7 +126,8 @@ record ControlRuns(Target target, Duration budget) {
     CountDownLatch starting = new CountDownLatch(RUNS);
     List<Future<Control>> runs =
         IntStream.range(0, RUNS)
-            .mapToObj(at -> threads.submit(() -> control(runner, folder.resolve("" + at), starting)))
+            .mapToObj(
+                at -> threads.submit(() -> control(runner, folder.resolve("" + at), starting)))
             .toList();
     threads.shutdown();
     boolean ended;

@@ -27,7 +27,8 @@ public record HostingChoice(Hostings hostings, String why) {
   }
 
   /** Makes two {@link ControlRuns} below {@code out}, unless there is another obstacle. */
-  public static HostingChoice of(Target real, Move move, Duration budget, Path out, RunListener listener)
+  public static HostingChoice of(
+      Target real, Move move, Duration budget, Path out, RunListener listener)
       throws IOException, InterruptedException {
     String cluster = real.place().cluster();
     if (!List.of(Backends.PROCESS.name(), Backends.NAMESPACE.name()).contains(cluster)) {

@@ -50,7 +50,8 @@ final class HostingChoiceTest {
   @Test
   void aShortSearchStaysOnRealTimeAndSaysWhy() throws IOException, InterruptedException {
     HostingChoice choice =
-        HostingChoice.of(REAL, HostingChoiceTest::neverMoved, Duration.ofSeconds(30), folder, _ -> {});
+        HostingChoice.of(
+            REAL, HostingChoiceTest::neverMoved, Duration.ofSeconds(30), folder, _ -> {});
     assertThat(choice.hostings()).isEqualTo(Hostings.only(REAL));
     assertThat(choice.why()).startsWith("All trials use real time: a search of less than a minute");
   }

@@ -152,6 +152,15 @@ final class ScopeTest {
     assertThat(deleting(usual, "register")).isZero();
   }
 
+  @Test
+  void aboutAThirdOfTheTrialsHaveAllFeaturesOfTheirWorkload() {
+    Target target = Searches.virtual();
+    assertThat(LongStream.range(0, 300))
+        .map(seed -> target.varied(Trial.of("revisions"), new SplittableRandom(seed)))
+        .filteredOn(it -> Objects.requireNonNull(it.shape().variety()).without().isEmpty())
+        .hasSizeBetween(75, 130);
+  }
+
   private static long deleting(Target target, String workload) {
     return LongStream.range(0, 100)
         .mapToObj(seed -> target.varied(Trial.of(workload), new SplittableRandom(seed)))

@@ -50,6 +50,12 @@ public record Target(
   /** The most nodes that the search chooses by itself. */
   private static final int MORE_NODES = 5;
 
+  /**
+   * One trial in this many omits no feature of its workload. A search has few trials of each kind,
+   * and a bug may need several features at once.
+   */
+  private static final int COMPLETE = 3;
+
   public Target(
       RunSpec place,
       List<String> workloads,
@@ -248,9 +254,10 @@ public record Target(
       return trial;
     }
     TrialSetup shape = trial.shape();
+    boolean complete = !features.isEmpty() && random.nextInt(COMPLETE) == 0;
     Variety variety =
         Objects.requireNonNullElse(shape.variety(), Variety.USUAL)
-            .drawing(features, settings, random)
+            .drawing(complete ? List.of() : features, settings, random)
             .drawingExtras(extras, random);
     return trial.with(
         new TrialSetup(shape.nodes(), shape.clients(), shape.rate(), variety, shape.seed()));
