@@ -8,9 +8,15 @@ import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.run.Seed;
+import dev.assay.core.spi.Context;
+import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.NodeGroups;
+import dev.assay.core.spi.Operation;
+import dev.assay.core.spi.Workload;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.ScriptedRun;
+import dev.assay.engine.workload.WorkloadCatalog;
 import dev.assay.plugin.description.Description;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +65,8 @@ final class StoredFilesTest {
     "71ee1c8d, groups, 5",
     "71ee1c8d, stretches, 5",
     "71ee1c8d, plugin, 5",
-    "1.0.0, run, 14"
+    "1.0.0, run, 14",
+    "1.1.0, run, 6"
   })
   void aRunIsReadWholeAndKeepsItsVerdicts(String release, String name, int guarantees)
       throws Exception {
@@ -102,15 +109,28 @@ final class StoredFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"roles", "start"})
-  void aScheduleGivesThePlanThatItsReleaseRecorded(String name) throws IOException {
-    Path schedules = Stored.FOLDER.resolve("1e6fade6/schedules");
-    RunDescription before = RunSpecJson.read(schedules.resolve(name + ".json"));
+  @CsvSource({
+    "1e6fade6/schedules/roles.schedule, 1e6fade6/schedules/roles.json",
+    "1e6fade6/schedules/start.schedule, 1e6fade6/schedules/start.json",
+    "1.1.0/faults.schedule, 1.1.0/run/run.json"
+  })
+  void aScheduleGivesThePlanThatItsReleaseRecorded(String schedule, String run) throws IOException {
+    RunDescription before = RunSpecJson.read(Stored.FOLDER.resolve(run));
     ScriptedRun now =
-        FaultSchedule.read(schedules.resolve(name + ".schedule"))
+        FaultSchedule.read(Stored.FOLDER.resolve(schedule))
             .on(before.spec(), NodeGroups.of(before.spec().nodeNames()));
     assertThat(now.plan()).isNotEmpty().isEqualTo(before.plan());
     assertThat(now.spec()).isEqualTo(before.spec());
+  }
+
+  @Test
+  void aWorkloadStillContinuesAfterACrash() {
+    Workload released = WorkloadCatalog.find("rewrites", Jars.path("1.1.0").toString());
+    Generator writes = released.afterCrash().orElseThrow().after(new Seed(1), List.of("old"), 70);
+    assertThat(writes.next(new Context(0, List.of(0), 1, List.of("n1"))))
+        .isInstanceOfSatisfying(
+            Generator.Next.Emit.class,
+            first -> assertThat(first.operation()).isEqualTo(new Operation("write", "old", 70L)));
   }
 
   @Test
