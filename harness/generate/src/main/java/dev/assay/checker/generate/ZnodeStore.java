@@ -169,7 +169,7 @@ final class ZnodeStore extends Store {
               (script, path) -> refused(script, "get", Map.of("path", path), "no-node")),
           existing(
               "resurrected",
-              "lost-write",
+              "revived-key",
               "a deleted node still exists",
               (script, path) -> {
                 script.run("delete", Map.of("path", path));
