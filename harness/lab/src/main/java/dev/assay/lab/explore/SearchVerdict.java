@@ -2,6 +2,7 @@ package dev.assay.lab.explore;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.lab.explore.finding.CauseGroup;
+import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.report.suite.SearchSummary.Failure;
 import dev.assay.report.suite.SearchSummary.Finding;
 import dev.assay.report.suite.SearchSummary.Point;
@@ -13,11 +14,18 @@ import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Wording;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The verdict of a search, and the sentences that explain it. */
 record SearchVerdict(Verdict verdict, String reason) {
   private static final String ADVICE = "; a larger --time-budget may help";
   private static final String MORE_TIME = ADVICE + ". The search ran ";
+
+  /** The purposes of trials that alone leave a node's recovery from a crash untested. */
+  private static final List<String> OF_THE_PROTOCOL =
+      Stream.of(Purpose.STRETCH, Purpose.DEVIATE, Purpose.SNAPSHOTS, Purpose.MEMBERS, Purpose.START)
+          .map(Purpose::word)
+          .toList();
 
   /**
    * How the latest command has ended.
@@ -87,9 +95,7 @@ record SearchVerdict(Verdict verdict, String reason) {
       return "No trial passed, except learning trials, which only list crash points" + MORE_TIME;
     }
     if (!reached.excludesCrashes()
-        && passed.stream()
-            .allMatch(
-                each -> List.of("swarm", "deviate", "members", "start").contains(each.purpose()))) {
+        && passed.stream().allMatch(each -> OF_THE_PROTOCOL.contains(each.purpose()))) {
       return "The search tested the protocol, but no crash point" + MORE_TIME;
     }
     if (!points.isEmpty() && points.stream().noneMatch(Point::hit)) {

@@ -2,6 +2,7 @@ package dev.assay.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuiteTable.Status;
@@ -9,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SearchVerdictTest {
   private static String verdict(List<SearchSummary.Point> points) {
@@ -31,17 +34,18 @@ class SearchVerdictTest {
     assertThat(verdict(List.of())).isEqualTo("valid");
   }
 
-  private static String verdictOfStretches(String... allowed) {
-    var trials = List.of(new SearchSummary.Trial("swarm", Status.VALID, true, 1, 1, null));
+  private static String verdictOf(Purpose purpose, String... allowed) {
+    var trials = List.of(new SearchSummary.Trial(purpose.word(), Status.VALID, true, 1, 1, null));
     var reached =
         new SearchSummary.Reached(Activity.NONE, List.of(allowed), List.of(), Map.of(), List.of());
     return SearchVerdict.of(List.of(), List.of(), trials, reached).verdict().word();
   }
 
-  @Test
-  void stretchesAloneSufficeOnlyIfTheSearchMayNotKill() {
-    assertThat(verdictOfStretches("pause", "partition")).isEqualTo("valid");
-    assertThat(verdictOfStretches("pause", "kill")).isEqualTo("unknown");
+  @ParameterizedTest
+  @EnumSource(names = {"STRETCH", "DEVIATE", "SNAPSHOTS", "MEMBERS"})
+  void stretchesAloneSufficeOnlyIfTheSearchMayNotKill(Purpose purpose) {
+    assertThat(verdictOf(purpose, "pause", "partition")).isEqualTo("valid");
+    assertThat(verdictOf(purpose, "pause", "kill")).isEqualTo("unknown");
   }
 
   @Test
