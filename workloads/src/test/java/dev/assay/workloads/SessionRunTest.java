@@ -179,8 +179,16 @@ class SessionRunTest {
         .isEqualTo("missed");
     VirtualRun other = new VirtualRun();
     other.service.staleNanos = 200_000_000;
+    other.driver.at(other.driver.now() + 4_000_000_000L, () -> other.service.staleNanos = 0);
     other.run("config", RATE, 1);
     assertThat(other.judge("config").guarantees().get(1).anomaly()).isIn("went-back", "stale");
+  }
+
+  @Test
+  void aChangeOfConfigurationThatAFinalReadLacksIsMissingAtEnd() {
+    run.service.staleNanos = 200_000_000;
+    run.run("config", RATE, 1);
+    assertThat(run.judge("config").guarantees().get(1).anomaly()).isEqualTo("missing-at-end");
   }
 
   @Test

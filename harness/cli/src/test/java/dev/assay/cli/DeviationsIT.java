@@ -27,6 +27,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Faults at exact events, on the correct form of {@code examples/udp-raft}. */
 @Tag("runs")
@@ -152,6 +154,20 @@ final class DeviationsIT {
     assertThat(folder.resolve("results/latest/summary.md"))
         .content()
         .contains("syncMicros=7000-7000, keys=9", "run --replay");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"idle, false", "usual, true"})
+  @Tag("slow")
+  void idleClientsSendNothingDuringAFault(String mix, boolean sends)
+      throws IOException, InterruptedException {
+    String more = "pause 0 10 stretch=2 roles=f1 await=%s+time:400 until=time:400\n";
+    List<Entry> history = history(ELECTION + more.formatted(mix));
+    List<Entry> pause = history.stream().filter(entry -> entry.f().equals("pause")).toList();
+    assertThat(pause.getLast().time() - pause.getFirst().time()).isGreaterThan(500_000_000);
+    assertThat(history.subList(history.indexOf(pause.getFirst()), history.indexOf(pause.getLast())))
+        .matches(
+            during -> during.stream().anyMatch(it -> it.actor() instanceof Actor.Client) == sends);
   }
 
   private static String hash(Path run) throws IOException {

@@ -116,12 +116,13 @@ final class ExploreIT {
   }
 
   @Test
-  void aSearchThatOnlyLearnedIsUnknownAndIsResumedWhereItStopped() throws Exception {
+  void aSearchWithoutACrashPointIsUnknownAndIsResumedWhereItStopped() throws Exception {
     String explore =
         "explore --faults mixed --time-budget 1s --verbose --parallel 1 --shard 1/2 --seed 7"
             + " --workload lock";
     String first = assay(2, explore);
-    assertThat(first).contains("learn catch-up from the log", "log lines and role changes");
+    assertThat(first)
+        .contains("lock with 4 fault sequences", "no crash point", "log lines and role changes");
     Path search = only("part-1-of-2");
     try (DirectoryStream<Path> found = Files.newDirectoryStream(search, "explore-*")) {
       search = found.iterator().next();
@@ -139,8 +140,8 @@ final class ExploreIT {
         .contains("--resume needs the same options");
     String printed = first.replaceFirst("(?s).*\nresume: \\S+ ([^\n]*).*", "$1");
     assertThat(assay(2, printed + " --time-budget 1s --verbose --parallel 1"))
-        .contains("lock after a first start", "2 trials")
-        .doesNotContain("learn catch-up from the log");
+        .contains("(snapshots)", "2 trials")
+        .doesNotContain("(scripted faults)");
     assertThat(assay(2, "merge results")).contains("2/2");
   }
 }

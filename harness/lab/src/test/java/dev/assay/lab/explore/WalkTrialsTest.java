@@ -17,7 +17,9 @@ import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -169,6 +171,22 @@ final class WalkTrialsTest {
     }
     assertThat(withReset).isEqualTo(4);
     assertThat(search.generators.unproven.givenUp(TARGET.kinds())).containsExactly("reset");
+  }
+
+  @Test
+  void theFirstTrialOfEachWorkloadIsShortHoweverLateItComes() {
+    WalkTrials source = new WalkTrials(TARGET, WHOLE, new UnprovenFaults());
+    Map<String, List<Integer>> lengths = new HashMap<>();
+    for (int trial = 0; trial < 16; trial++) {
+      Job job = next(source);
+      source.ended(valid(job, 1));
+      lengths
+          .computeIfAbsent(job.trial().workload(), _ -> new ArrayList<>())
+          .add(job.trial().stretches().size());
+    }
+    assertThat(lengths.values())
+        .hasSize(TARGET.workloads().size())
+        .allMatch(each -> each.getFirst() <= 5 && each.getLast() > 10);
   }
 
   @Test
