@@ -125,7 +125,7 @@ final class Replica {
     Optional<Member> listed = each(committed).filter(one -> one.host().equals(host)).findAny();
     if (command.equals("transfer")) {
       return listed
-          .map(member -> answer(node.transferLeadership(member), done -> "ok"))
+          .map(member -> answer(transfer(member), done -> "ok"))
           .orElse(completedFuture("fail no member"));
     }
     if (command.equals("join") == listed.isPresent()) {
@@ -137,6 +137,15 @@ final class Replica {
             : MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER;
     Member member = listed.orElse(new Member(host, Member.WAITING + 1 + version));
     return answer(node.changeMembership(member, mode, version), done -> "ok");
+  }
+
+  /**
+   * With these timeouts, MicroRaft gives up if any write is under way. It refuses further writes
+   * until then, so a second attempt finds none.
+   */
+  private CompletableFuture<Ordered<Object>> transfer(Member member) {
+    return node.transferLeadership(member)
+        .exceptionallyCompose(error -> node.transferLeadership(member));
   }
 
   private static Stream<Member> each(RaftGroupMembers members) {
