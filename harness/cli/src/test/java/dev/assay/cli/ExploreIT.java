@@ -140,7 +140,7 @@ final class ExploreIT {
         .contains("--resume needs the same options");
     String printed = first.replaceFirst("(?s).*\nresume: \\S+ ([^\n]*).*", "$1");
     assertThat(assay(2, printed + " --time-budget 1s --verbose --parallel 1"))
-        .contains("(snapshots)", "2 trials")
+        .contains("learn catch-up from the log", "2 trials")
         .doesNotContain("(scripted faults)");
     assertThat(assay(2, "merge results")).contains("2/2");
   }

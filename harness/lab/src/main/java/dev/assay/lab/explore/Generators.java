@@ -75,13 +75,14 @@ final class Generators {
                 new MemberTrials(hostings.of(Purpose.MEMBERS), shard, unproven),
                 LARGE),
             new Share(Purpose.SHRINK, findings, LARGE),
+            // These come early among their equals, because a verdict needs a crash point.
+            new Share(Purpose.LEARN, learning, MEDIUM),
+            new Share(Purpose.STATE, states, MEDIUM),
+            new Share(Purpose.CRASH, crashes, MEDIUM),
             new Share(
                 Purpose.SNAPSHOTS,
                 new SnapshotTrials(hostings.of(Purpose.SNAPSHOTS), shard, unproven),
                 MEDIUM),
-            new Share(Purpose.LEARN, learning, MEDIUM),
-            new Share(Purpose.STATE, states, MEDIUM),
-            new Share(Purpose.CRASH, crashes, MEDIUM),
             new Share(
                 Purpose.START, new StartTrials(hostings.of(Purpose.START), shard, unproven), SMALL),
             new Share(

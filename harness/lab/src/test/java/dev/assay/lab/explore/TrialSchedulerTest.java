@@ -8,6 +8,7 @@ import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.budget.Parallelism;
+import dev.assay.lab.explore.trial.Feedback;
 import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
@@ -17,6 +18,7 @@ import dev.assay.report.suite.SuiteTable.Status;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -47,6 +49,22 @@ class TrialSchedulerTest {
     }
     assertThat(wasted).isEqualTo(1);
     assertThat(later).contains(Purpose.DEVIATE, Purpose.START, Purpose.MIX, Purpose.CRASH);
+  }
+
+  @Test
+  void aSlowServerGetsACrashAsSoonAsEachLargeShareHasHadATrial() {
+    Target target = Searches.virtual();
+    OneLane lane = new OneLane(target, new Shard(1, 1));
+    List<Purpose> order = new ArrayList<>();
+    while (order.size() < 5) {
+      Job job = lane.start();
+      Feedback seen = Searches.valid(job, target).feedback();
+      lane.end(Outcome.of(job, Status.VALID, true, "", 30_000).with(seen));
+      order.add(job.purpose());
+    }
+    assertThat(order)
+        .containsExactly(
+            Purpose.DEVIATE, Purpose.STRETCH, Purpose.MEMBERS, Purpose.LEARN, Purpose.CRASH);
   }
 
   @Test
