@@ -93,7 +93,7 @@ final class FaultChains extends Moves {
       chains.add(new ActionMoves(steps, random)::chain);
     }
     if (steps.can(FaultKind.CLOCK_JUMP)) {
-      chains.add(this::leaseFromTheFuture);
+      chains.add(this::clockSetBack);
     }
     if (steps.can(FaultKind.CLOCK_RATE)) {
       chains.add(this::slowLease);
@@ -168,14 +168,16 @@ final class FaultChains extends Moves {
   }
 
   /**
-   * A leader renews its lease while its wall clock is ahead. Once it is cut off, that goes back.
+   * A leader's wall clock goes back once it can no longer renew its lease. Undoing an earlier jump
+   * ahead would not do, because that jump ends the lease, and the leader may step down.
    */
-  private void leaseFromTheFuture() {
-    List<Integer> ahead =
-        steps.weaken(FaultKind.CLOCK_JUMP, List.of(LEADER), Map.of("offsetMillis", 60_000L));
+  private void clockSetBack() {
     steps.await(writes(2), percentOfElection(20));
-    steps.remove(prefer(Way.CUT, Way.PAUSE), LEADER);
-    steps.heal(ahead);
+    List<Integer> cut = steps.remove(Way.CUT, LEADER);
+    steps.weaken(FaultKind.CLOCK_JUMP, List.of(LEADER), Map.of("offsetMillis", -60_000L));
+    if (cut.isEmpty()) {
+      steps.remove(prefer(Way.PAUSE), LEADER);
+    }
     steps.await(ONLY_READS, A_LEADER, writes(1), writes(1), LEADER_READ, writes(1));
   }
 
