@@ -114,7 +114,7 @@ class OtherServersIT {
     assertThat(typed(0, "assay check --workload list-append results/latest/history.jsonl"))
         .doesNotContain("strict");
     assertThat(typed(1, run + " --consistency strict-serializable"))
-        .contains("Not strict-serializable");
+        .containsPattern("strict-serializable +invalid");
   }
 
   @Test
