@@ -12,9 +12,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The assertions of a server that appends the lines itself. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class AssertionsIT {
   private static final String VOTE = "the vote <b>survives</b> a restart";
 

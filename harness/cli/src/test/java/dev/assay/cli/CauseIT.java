@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** From a violation of the tutorial's store to its diagram, its stop and its archive. */
 @Tag("runs")
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 final class CauseIT {
   private static final Path STORE = SourceTree.ofProject().root().resolve("examples/tutorial");
   private static final String PASSWORD = "open-sesame-17";

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every template and skeleton is valid as it is shipped, and the printed commands work. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class ExamplesIT {
   private static final String CALM = " --workload register --faults none --time-limit 1s";
   private static final Pattern COMMAND =
@@ -41,14 +44,29 @@ final class ExamplesIT {
   }
 
   private String typed(int exitCode, String commands) throws IOException, InterruptedException {
-    String examples = SourceTree.ofProject().root().resolve("examples").toString();
-    Checkout.Said said =
-        Checkout.type(
-            folder,
-            commands,
-            Map.of("PATH", folder + ":/usr/bin:" + System.getenv("PATH"), "FROM", examples));
+    Checkout.Said said = type(commands);
     assertThat(said.exitCode()).as(commands + "\n" + said.text()).isEqualTo(exitCode);
     return said.text();
+  }
+
+  private Checkout.Said type(String commands) throws IOException, InterruptedException {
+    String examples = SourceTree.ofProject().root().resolve("examples").toString();
+    return Checkout.type(
+        folder,
+        commands,
+        Map.of("PATH", folder + ":/usr/bin:" + System.getenv("PATH"), "FROM", examples));
+  }
+
+  /** On a busy machine, a search may ask for more time. It then continues where it has stopped. */
+  private void assertEnds(int exitCode, String where, String commands) throws Exception {
+    Checkout.Said said = type("cd " + where + "; " + commands);
+    for (int more = 0;
+        more < 4 && said.text().contains("a larger --time-budget may help");
+        more++) {
+      String resume = printed("resume", said.text()).replaceFirst("^\\S+", "assay");
+      said = type("cd " + where + "; " + resume + " --time-budget 1m");
+    }
+    assertThat(said.exitCode()).as(commands + "\n" + said.text()).isEqualTo(exitCode);
   }
 
   private static void needs(String language) {
@@ -96,7 +114,7 @@ final class ExamplesIT {
     needs(language);
     var _ = typed(0, "assay init s --language %s --kind %s".formatted(language, kind));
     var _ = typed(0, "sh s/test.sh");
-    var _ = typed(0, "sed -i s/suite/explore/ s/test.sh; sh s/test.sh --time-budget 2m");
+    assertEnds(0, ".", "sed -i s/suite/explore/ s/test.sh; sh s/test.sh --time-budget 1m");
   }
 
   @ParameterizedTest
@@ -135,7 +153,7 @@ final class ExamplesIT {
   void thePluginIsValidUnderASuiteAndUnderASearch() throws Exception {
     String target = " --plugin own/target/own.jar --nodes 1";
     var _ = typed(0, "assay init own; sh own/build.sh; assay suite" + target);
-    var _ = typed(0, "assay explore --time-budget 2m" + target);
+    assertEnds(0, ".", "assay explore --time-budget 1m" + target);
   }
 
   @ParameterizedTest
@@ -149,7 +167,7 @@ final class ExamplesIT {
     assertThat(commands).hasSizeGreaterThan(1);
     for (MatchResult command : commands) {
       int exitCode = command.group(2).equals("valid") ? 0 : 1;
-      var _ = typed(exitCode, "cd examples/" + example + "; " + command.group(1));
+      assertEnds(exitCode, "examples/" + example, command.group(1));
     }
   }
 }

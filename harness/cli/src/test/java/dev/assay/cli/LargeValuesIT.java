@@ -12,9 +12,12 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Large values, a ballast and idle time, on the server that {@code init} writes. */
 @Tag("outside")
+@Execution(ExecutionMode.CONCURRENT)
 final class LargeValuesIT {
   private static final String SCHEDULE =
       """

@@ -16,9 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The template of {@code init --raft}, with the commands of docs/java.md. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class RaftJavaIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;

@@ -13,8 +13,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Does what docs/raft-library.md says, on a copy of {@code examples/raft-library} alone. */
+@Execution(ExecutionMode.CONCURRENT)
 final class RaftLibraryPageIT {
   private static final String PAGE = "docs/raft-library.md";
   private static final Path EXAMPLE =

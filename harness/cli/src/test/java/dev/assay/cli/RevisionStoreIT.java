@@ -14,11 +14,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The workload {@code revisions} through a client program, on {@code examples/revisions}. */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 final class RevisionStoreIT {
   private static final Path DESCRIPTION =
       SourceTree.ofProject().root().resolve("examples/revisions/assay.yaml");

@@ -25,10 +25,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What a finding keeps of its trial, on the tutorial's store and on virtual time. */
 @Tag("runs")
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 final class SmallFindingsIT {
   private static final Path STORE = SourceTree.ofProject().root().resolve("examples/tutorial");
 

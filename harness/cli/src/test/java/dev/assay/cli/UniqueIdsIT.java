@@ -13,9 +13,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A generator that reserves ranges of ids on disk, with a client that declares nothing else. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class UniqueIdsIT {
   private static final String RUN =
       "run --file assay.yaml --cluster virtual --time-limit 4s --concurrency 2 --rate 30 --seed 1";

@@ -28,9 +28,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What the emulation, a replay and the start date mean for a verdict on virtual time. */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
 final class VirtualVerdictsIT {
   private static final Path ROOT = SourceTree.ofProject().root();
   private static final Path STORED =
