@@ -161,8 +161,8 @@ final class DeviationsIT {
   @Tag("slow")
   void idleClientsSendNothingDuringAFault(String mix, boolean sends)
       throws IOException, InterruptedException {
-    String more = "pause 0 10 stretch=2 roles=f1 await=%s+time:400 until=time:400\n";
-    List<Entry> history = history(ELECTION + more.formatted(mix));
+    String more = "pause 0 10 stretch=2 roles=f1 await=" + mix + "+time:400 until=time:400\n";
+    List<Entry> history = history(ELECTION + more);
     List<Entry> pause = history.stream().filter(entry -> entry.f().equals("pause")).toList();
     assertThat(pause.getLast().time() - pause.getFirst().time()).isGreaterThan(500_000_000);
     assertThat(history.subList(history.indexOf(pause.getFirst()), history.indexOf(pause.getLast())))
