@@ -75,7 +75,6 @@ final class Generators {
                 new MemberTrials(hostings.of(Purpose.MEMBERS), shard, unproven),
                 LARGE),
             new Share(Purpose.SHRINK, findings, LARGE),
-            // These come early among their equals, because a verdict needs a crash point.
             new Share(Purpose.LEARN, learning, MEDIUM),
             new Share(Purpose.STATE, states, MEDIUM),
             new Share(Purpose.CRASH, crashes, MEDIUM),

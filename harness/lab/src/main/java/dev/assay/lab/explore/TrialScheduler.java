@@ -10,6 +10,7 @@ import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.report.suite.SearchSummary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -19,12 +20,20 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the next trial. A trial that checks a violation comes first. Otherwise, it comes from the
- * generator that has had the least time for its {@linkplain Generators.Share share}.
+ * Chooses the next trial. A trial that checks a violation comes first, and then one that leads to
+ * the first crash point. Otherwise, it comes from the generator that has had the least time for its
+ * {@linkplain Generators.Share share}.
  */
 final class TrialScheduler {
   /** Each generator starts with this much time, so that the larger shares have the first trials. */
   private static final long FIRST_MILLIS = 3_000;
+
+  /** The generators that lead to a crash point. A later one needs fewer trials to reach it. */
+  private static final List<Purpose> TOWARDS_A_CRASH =
+      List.of(Purpose.LEARN, Purpose.STATE, Purpose.CRASH);
+
+  /** If this many of their trials have hit no crash point, they wait for their turns. */
+  private static final int MAX_EARLY_TRIALS = 5;
 
   final TrialDurations durations;
   private final Hostings hostings;
@@ -36,6 +45,8 @@ final class TrialScheduler {
 
   /** Each is charged its expected time at the start, which is corrected at the end. */
   private final List<Running> running = new ArrayList<>();
+
+  private int crashSearchTrials;
 
   private record Running(Job job, long chargedMillis) {}
 
@@ -60,8 +71,7 @@ final class TrialScheduler {
       return check.alone() && !jobs.isEmpty() ? null : check;
     }
     Generator.Turn turn = new Generator.Turn(avoidance.next(jobs, random), budget::admits, random);
-    for (Generators.Share each :
-        generators.shares.stream().sorted(Comparator.comparingDouble(this::usage)).toList()) {
+    for (Generators.Share each : inTurn(jobs)) {
       Job job = proposal(each, turn);
       if (job != null && budget.admits(job)) {
         if (lanes.hasRoom(job, jobs, limits)) {
@@ -73,6 +83,26 @@ final class TrialScheduler {
       }
     }
     return null;
+  }
+
+  private List<Generators.Share> inTurn(List<Job> jobs) {
+    boolean early = needsCrashPoint(jobs);
+    Comparator<Generators.Share> urgency =
+        Comparator.comparingInt(each -> early ? TOWARDS_A_CRASH.indexOf(each.purpose()) : 0);
+    return generators.shares.stream()
+        .sorted(urgency.reversed().thenComparingDouble(this::usage))
+        .toList();
+  }
+
+  /**
+   * A search without a crash point has no verdict, and a slow server may have time for only a few
+   * trials. So from the second trial on, one lane works towards a crash point.
+   */
+  private boolean needsCrashPoint(List<Job> jobs) {
+    return !spentMillis.isEmpty()
+        && crashSearchTrials < MAX_EARLY_TRIALS
+        && jobs.stream().noneMatch(each -> each.purpose().searchesCrashes())
+        && generators.crashes.table().stream().noneMatch(SearchSummary.Point::hit);
   }
 
   private @Nullable Job proposal(Generators.Share share, Generator.Turn turn) {
@@ -99,6 +129,7 @@ final class TrialScheduler {
     long expected = charged(job, Math.max(FIRST_MILLIS, durations.expectedMillis(job)));
     running.add(new Running(job, expected));
     spentMillis.merge(job.purpose(), expected, Long::sum);
+    crashSearchTrials += job.purpose().searchesCrashes() ? 1 : 0;
     generators.started(job);
   }
 

@@ -51,20 +51,32 @@ class TrialSchedulerTest {
     assertThat(later).contains(Purpose.DEVIATE, Purpose.START, Purpose.MIX, Purpose.CRASH);
   }
 
-  @Test
-  void aSlowServerGetsACrashAsSoonAsEachLargeShareHasHadATrial() {
+  private static List<Purpose> firstSlowTrials(int count, boolean hitsPoints) {
     Target target = Searches.virtual();
     OneLane lane = new OneLane(target, new Shard(1, 1));
     List<Purpose> order = new ArrayList<>();
-    while (order.size() < 5) {
+    while (order.size() < count) {
       Job job = lane.start();
       Feedback seen = Searches.valid(job, target).feedback();
-      lane.end(Outcome.of(job, Status.VALID, true, "", 30_000).with(seen));
+      boolean proven = hitsPoints || job.purpose() != Purpose.CRASH;
+      lane.end(Outcome.of(job, Status.VALID, proven, "", 30_000).with(seen));
       order.add(job.purpose());
     }
-    assertThat(order)
+    return order;
+  }
+
+  @Test
+  void aSlowServerGetsACrashRightAfterItsFirstTrial() {
+    assertThat(firstSlowTrials(5, true))
         .containsExactly(
-            Purpose.DEVIATE, Purpose.STRETCH, Purpose.MEMBERS, Purpose.LEARN, Purpose.CRASH);
+            Purpose.DEVIATE, Purpose.LEARN, Purpose.CRASH, Purpose.STRETCH, Purpose.MEMBERS);
+  }
+
+  @Test
+  void crashesThatMissTheirPointsDelayTheOtherGeneratorsByFiveTrials() {
+    List<Purpose> order = firstSlowTrials(8, false);
+    assertThat(order.subList(1, 6)).allMatch(Purpose::searchesCrashes);
+    assertThat(order).endsWith(Purpose.STRETCH, Purpose.MEMBERS);
   }
 
   @Test
