@@ -14,10 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * The default search on virtual time finds bugs of protocols, which no crash of a node shows. A
@@ -25,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
  * other runs. The bounds leave room for that.
  */
 @Tag("runs")
+@Execution(ExecutionMode.CONCURRENT)
+@Order(0)
 final class ProtocolBugsIT {
   private static final Path EXAMPLES = SourceTree.ofProject().root().resolve("examples");
   private static final String UDP_RAFT = "udp-raft/";
