@@ -36,9 +36,10 @@ final class LoneNode extends Moves {
     super(steps, random);
   }
 
-  void write() {
-    switch (steps.canAct() ? random.nextInt(4) : 0) {
-      case 0 -> amidWrites();
+  /** The moves take turns by the stretch's number, since a search has few of these trials. */
+  void write(long number) {
+    switch (steps.canAct() ? Math.floorMod(number, 4) : 3) {
+      case 3 -> amidWrites();
       case 1 -> underLoad();
       default -> inActions();
     }

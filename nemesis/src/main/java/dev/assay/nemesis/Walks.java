@@ -123,10 +123,10 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
     return write(number, random, Walk::disturbed);
   }
 
-  /** Crashes of a cluster's only node. */
+  /** Crashes and actions of a cluster's only node. The numbers 1 to 3 give each kind once. */
   public Stretch alone(long number, RandomGenerator random) {
     StretchBuilder steps = builder(number, random);
-    new LoneNode(steps, random).write();
+    new LoneNode(steps, random).write(number);
     return steps.build();
   }
 

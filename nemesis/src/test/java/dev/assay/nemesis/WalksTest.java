@@ -147,7 +147,7 @@ final class WalksTest {
   void theStretchesOfASingleNodeNameOnlyThatNode() {
     Walks walks = walks("kill power-loss partition-one hold-thread action-compact", 1);
     for (int seed = 0; seed < DRAWS; seed++) {
-      assertThat(faults(walks.alone(1, new SplittableRandom(seed))))
+      assertThat(faults(walks.alone(1 + seed, new SplittableRandom(seed))))
           .as("seed %d", seed)
           .isNotEmpty()
           .allMatch(fault -> roles(fault).equals(List.of(new Role("n1"))));
@@ -162,6 +162,19 @@ final class WalksTest {
         .filteredOn(it -> faults(it).stream().noneMatch(fault -> fault.kind().equals("kill")))
         .isNotEmpty()
         .allMatch(it -> new Plan(it.steps()).cues().anyMatch(Cue.WRITE_BURST::equals));
+  }
+
+  @Test
+  void theFirstThreeStretchesOfASingleNodeAreOfDifferentKinds() {
+    Walks walks = walks("kill action-compact", 1);
+    for (int seed = 0; seed < DRAWS; seed++) {
+      RandomGenerator random = new SplittableRandom(seed);
+      assertThat(faults(walks.alone(1, random)))
+          .as("seed %d", seed)
+          .allMatch(fault -> fault.kind().equals("action-compact"));
+      assertThat(new Plan(walks.alone(2, random).steps()).cues()).contains(Cue.ONLY_AT_EVENT);
+      assertThat(new Plan(walks.alone(3, random).steps()).cues()).contains(Cue.ALL_READ);
+    }
   }
 
   @Test

@@ -63,6 +63,9 @@ final class Generators {
     corpus = new Corpus(target, states);
     learning = new LearningTrials(target, states, unproven);
     crashes = new CrashTrials(target, shard, corpus, states, learning);
+    var alone = new LoneNodeTrials(hostings.of(Purpose.ALONE), shard, unproven);
+    // Without virtual time, there are no walks, and a crash state costs far less than a stretch.
+    int recovery = hostings.usual().isDeterministic() ? MEDIUM : LARGE;
     shares =
         List.of(
             new Share(
@@ -75,19 +78,16 @@ final class Generators {
                 new MemberTrials(hostings.of(Purpose.MEMBERS), shard, unproven),
                 LARGE),
             new Share(Purpose.SHRINK, findings, LARGE),
-            new Share(Purpose.LEARN, learning, MEDIUM),
-            new Share(Purpose.STATE, states, MEDIUM),
-            new Share(Purpose.CRASH, crashes, MEDIUM),
+            new Share(Purpose.LEARN, learning, recovery),
+            new Share(Purpose.STATE, states, recovery),
+            new Share(Purpose.CRASH, crashes, recovery),
             new Share(
                 Purpose.SNAPSHOTS,
                 new SnapshotTrials(hostings.of(Purpose.SNAPSHOTS), shard, unproven),
                 MEDIUM),
             new Share(
                 Purpose.START, new StartTrials(hostings.of(Purpose.START), shard, unproven), SMALL),
-            new Share(
-                Purpose.ALONE,
-                new LoneNodeTrials(hostings.of(Purpose.ALONE), shard, unproven),
-                SMALL),
+            new Share(Purpose.ALONE, alone, alone.hasActions() ? MEDIUM : SMALL),
             new Share(
                 Purpose.MIX,
                 new MixedTrials(hostings.of(Purpose.MIX), unproven, learning::isDone),

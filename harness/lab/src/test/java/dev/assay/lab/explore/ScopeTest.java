@@ -114,7 +114,7 @@ final class ScopeTest {
                 new NonVoters(),
                 Scope.Clients.PLAIN));
     assertThat(
-            search(claiming, 60, (_, valid) -> valid).stream()
+            search(claiming, 90, (_, valid) -> valid).stream()
                 .filter(job -> job.purpose() == Purpose.MIX)
                 .limit(5))
         .hasSize(5)

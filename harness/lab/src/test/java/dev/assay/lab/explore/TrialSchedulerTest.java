@@ -96,11 +96,11 @@ class TrialSchedulerTest {
   void theGeneratorsThatHaveTrialsDivideTheTimeByTheirShares() {
     FakeMachine machine = new FakeMachine(Searches.target(3, true), 2_000);
     machine.search(ofMinutes(30));
-    assertThat(machine.seconds(Purpose.STRETCH, 900, 1_800)).isCloseTo(900 * 5 / 14, within(40L));
-    assertThat(machine.seconds(Purpose.MEMBERS, 900, 1_800)).isCloseTo(900 * 5 / 14, within(40L));
-    assertThat(machine.seconds(Purpose.START, 900, 1_800)).isCloseTo(900 * 1 / 14, within(40L));
-    assertThat(machine.seconds(Purpose.CRASH, 900, 1_800)).isCloseTo(900 * 2 / 14, within(40L));
-    assertThat(machine.seconds(Purpose.MIX, 900, 1_800)).isCloseTo(900 * 1 / 14, within(40L));
+    assertThat(machine.seconds(Purpose.STRETCH, 900, 1_800)).isCloseTo(900 * 5 / 17, within(40L));
+    assertThat(machine.seconds(Purpose.MEMBERS, 900, 1_800)).isCloseTo(900 * 5 / 17, within(40L));
+    assertThat(machine.seconds(Purpose.START, 900, 1_800)).isCloseTo(900 * 1 / 17, within(40L));
+    assertThat(machine.seconds(Purpose.CRASH, 900, 1_800)).isCloseTo(900 * 5 / 17, within(40L));
+    assertThat(machine.seconds(Purpose.MIX, 900, 1_800)).isCloseTo(900 * 1 / 17, within(40L));
   }
 
   @ParameterizedTest

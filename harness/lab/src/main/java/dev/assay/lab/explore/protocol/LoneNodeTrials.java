@@ -1,5 +1,6 @@
 package dev.assay.lab.explore.protocol;
 
+import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Stretch;
 import dev.assay.lab.Shard;
@@ -55,9 +56,14 @@ public final class LoneNodeTrials extends StretchTrials {
     return empty.plus(stretch(0, 1, draw));
   }
 
+  /** Without actions, a single node has only one kind of stretch instead of three. */
+  public boolean hasActions() {
+    return !ActionNames.among(target.walkKinds()).isEmpty();
+  }
+
   @Override
   int leastStretches() {
-    return 1;
+    return hasActions() ? 2 : 1;
   }
 
   @Override
