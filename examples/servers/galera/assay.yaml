@@ -15,8 +15,12 @@ files:
       --wsrep-provider=/usr/lib/galera/libgalera_smm.so --wsrep-cluster-address=gcomm:// --skip-networking --socket=s 2>&1 | sed -n 's/.*Recovered position: //p'
 command: |
   set -- --no-defaults --datadir={{data}}/db --innodb-log-file-size=8M --skip-name-resolve --tmpdir={{folder}}
-  if [ -d {{data}}/db/mysql ]; then set -- "$@" --wsrep-start-position="$(sh {{folder}}/position.sh {{folder}})"
-  else mariadb-install-db "$@" >/dev/null; [ {{number}} != 1 ] || touch {{data}}/bootstrap; fi
+  if [ -d {{data}}/db ]; then set -- "$@" --wsrep-start-position="$(sh {{folder}}/position.sh {{folder}})"
+  else  # a crash must not leave a half-initialised folder under that name
+    rm -rf {{data}}/new
+    [ {{number}} != 1 ] || touch {{data}}/bootstrap
+    mariadb-install-db "$@" --datadir={{data}}/new >/dev/null && mv {{data}}/new {{data}}/db && sync {{data}} || exit
+  fi
   if rm {{data}}/bootstrap; then set -- "$@" --wsrep-new-cluster; sed -i '/^safe_to/s/0/1/' {{data}}/db/grastate.dat; fi 2>/dev/null
   exec mariadbd "$@" --bind-address={{host}} --socket=s --skip-grant-tables --binlog-format=row --innodb-autoinc-lock-mode=2 \
     --innodb-flush-log-at-trx-commit={{set.flush-log}} --innodb-snapshot-isolation={{set.snapshot-isolation}} \

@@ -12,7 +12,10 @@ files:
     GRANT ALL ON assay.* TO assay;
 command: |
   set -- mysqld --no-defaults --datadir={{data}}/mysql --performance-schema=off
-  [ -d {{data}}/mysql ] || "$@" --initialize-insecure
+  if [ ! -d {{data}}/mysql ]; then  # a crash must not leave a half-initialised folder under that name
+    rm -rf {{data}}/new
+    "$@" --datadir={{data}}/new --initialize-insecure && mv {{data}}/new {{data}}/mysql && sync {{data}} || exit
+  fi
   exec "$@" --bind-address={{host}} --socket= --mysqlx=off --skip-name-resolve --init-file={{folder}}/users.sql
 client:
   protocol: mysql

@@ -9,7 +9,10 @@ settings:
   synchronous-commit: ["on", "off"]
 command: |
   PATH=$(pg_config --bindir):$PATH; export PGDATA={{data}}/postgres
-  [ -d "$PGDATA" ] || initdb -U postgres -A trust
+  if [ ! -d "$PGDATA" ]; then  # a crash must not leave a half-initialised folder under that name
+    rm -rf "$PGDATA.new"
+    initdb -U postgres -A trust "$PGDATA.new" && mv "$PGDATA.new" "$PGDATA" && sync {{data}} || exit
+  fi
   rm -f "$PGDATA/postmaster.pid"
   exec postgres -h {{host}} -k '' -c hba_file={{folder}}/hba.conf -c deadlock_timeout=20ms \
     -c synchronous_commit={{set.synchronous-commit}} -c log_min_messages=log

@@ -108,7 +108,11 @@ final class SecretsIT {
           hba.conf: host all all samenet scram-sha-256
         command: |
           PATH=$(pg_config --bindir):$PATH; export PGDATA={{data}}/postgres
-          [ -d "$PGDATA" ] || initdb -N -U postgres -A trust --pwfile={{folder}}/password
+          if [ ! -d "$PGDATA" ]; then
+            rm -rf "$PGDATA.new"
+            initdb -N -U postgres -A trust --pwfile={{folder}}/password "$PGDATA.new" || exit
+            mv "$PGDATA.new" "$PGDATA"
+          fi
           rm -f "$PGDATA/postmaster.pid"
           exec postgres -h {{host}} -k '' -c hba_file={{folder}}/hba.conf
         hooks:
