@@ -116,6 +116,24 @@ class TrialSchedulerTest {
     assertThat(machine.seconds(Purpose.MIX, 0, seconds)).isBetween(1L, seconds * cores / 10);
   }
 
+  private static int shareOfSingleNodes(Target target) {
+    return new OneLane(target, new Shard(1, 1))
+        .generators.shares.stream()
+            .filter(each -> each.purpose() == Purpose.ALONE)
+            .mapToInt(Generators.Share::weight)
+            .sum();
+  }
+
+  @Test
+  void actionsDoubleTheShareOfSingleNodes() {
+    Target plain = Searches.virtual();
+    List<String> kinds = Stream.concat(plain.kinds().stream(), Stream.of("action-a")).toList();
+    Target acting =
+        new Target(plain.place(), plain.workloads(), kinds, true, plain.states(), plain.catalog());
+    assertThat(shareOfSingleNodes(plain)).isEqualTo(1);
+    assertThat(shareOfSingleNodes(acting)).isEqualTo(2);
+  }
+
   @Test
   void theManualHasTheShares() throws Exception {
     String manual = Files.readString(Path.of("../../docs/internals/search.md"));
