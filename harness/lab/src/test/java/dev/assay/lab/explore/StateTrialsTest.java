@@ -11,6 +11,7 @@ import dev.assay.lab.explore.trial.Goal;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Omission;
 import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Phases;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.StateCut;
 import dev.assay.lab.explore.trial.StateSupport;
@@ -101,6 +102,36 @@ final class StateTrialsTest {
     assertThat(all).startsWith(CONTROL).hasSize(1 + 20 * 4).doesNotHaveDuplicates();
     assertThat(all.subList(1, 11)).extracting(StateCut::points).doesNotHaveDuplicates();
     assertThat(all.subList(1, 21)).allMatch(cut -> cut.first().equals(List.of("n1", "n3")));
+  }
+
+  private static StateCut endOf(String phase) {
+    String point = phase + "|leader||";
+    return new StateCut(
+        phase,
+        0,
+        DiskLoss.KILL,
+        "n1",
+        List.of("n1", "n3"),
+        List.of(point),
+        List.of(Goal.Kind.END_OF_PHASE.of(point + DiskLoss.KILL)),
+        List.of("shape", "end", "no file", phase),
+        1,
+        false);
+  }
+
+  private List<StateCut> firstTenWithTwentyEndsOf(String phases) {
+    StateTrials states = frontier(1, 1);
+    var _ = states.add(LongStream.range(0, 20).mapToObj(at -> endOf(phases + at)).toList(), true);
+    return take(states, 11, Status.VALID, "").subList(1, 11);
+  }
+
+  @Test
+  void theEndsOfPhasesComeFirstButThoseOfTheWorkloadsTakeTurnsWithOtherStates() {
+    assertThat(firstTenWithTwentyEndsOf("catch-up "))
+        .allMatch(cut -> cut.recording().startsWith("catch-up "));
+    assertThat(firstTenWithTwentyEndsOf(Phases.OF_WORKLOAD))
+        .filteredOn(cut -> cut.recording().startsWith(Phases.OF_WORKLOAD))
+        .hasSizeBetween(3, 5);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.core.run.Seed;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.crash.LearningTrials;
+import dev.assay.lab.explore.crash.Scenarios;
 import dev.assay.lab.explore.crash.StateTrials;
 import dev.assay.lab.explore.protocol.ChainTrials;
 import dev.assay.lab.explore.trial.Generator;
@@ -58,13 +59,15 @@ class WorkloadReachTest {
   }
 
   @Test
-  void learningRecordsEachOtherWorkloadUnderAPhaseOfItsOwn() {
+  void learningRecordsOneOtherWorkloadEarlyAndTheRestAfterTheBasicScenarios() {
     var learning = new LearningTrials(TARGET, new StateTrials(TARGET, WHOLE), new UnprovenFaults());
-    assertThat(first(6, learning))
-        .filteredOn(job -> !job.trial().workload().equals("set"))
-        .extracting(Job::title)
-        .anyMatch(title -> title.contains("the workload register"))
-        .anyMatch(title -> title.contains("the workload lock"));
+    List<Trial> basic = Scenarios.basic(TARGET);
+    List<Job> jobs = first(basic.size() + 2, learning);
+    List<Job> others = jobs.stream().filter(job -> !basic.contains(job.trial())).toList();
+    assertThat(others).containsExactly(jobs.get(2), jobs.getLast());
+    assertThat(workloads(others)).containsExactlyInAnyOrder("register", "lock");
+    assertThat(others)
+        .allMatch(job -> job.title().contains("the workload " + job.trial().workload()));
   }
 
   @Test

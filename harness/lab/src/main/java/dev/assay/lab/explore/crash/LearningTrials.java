@@ -22,8 +22,11 @@ public final class LearningTrials implements Generator {
 
   private static final int MOST_EXTENSIONS = 3;
 
-  /** While basic scenarios are left, one trial in this many records another workload. */
-  private static final int OTHER_WORKLOADS = 3;
+  /**
+   * One other workload is recorded after this many trials, and the rest after the basic scenarios.
+   * Those have the catch-ups, where most bugs of recovery are, and a system may have 20 workloads.
+   */
+  private static final int BEFORE_OTHER_WORKLOAD = 2;
 
   /** The first longer recording of sustained writes takes at most this long. */
   private static final long FIRST_EXTENSION_MILLIS = 8_000;
@@ -75,7 +78,7 @@ public final class LearningTrials implements Generator {
             .filter(each -> !begun.contains(each) && turn.omission().allows(each))
             .filter(each -> !unproven.isFutile(each))
             .findFirst()
-            .filter(_ -> isDone() || begun.size() % OTHER_WORKLOADS == OTHER_WORKLOADS - 1);
+            .filter(_ -> isDone() || begun.size() == BEFORE_OTHER_WORKLOAD);
     return other
         .or(() -> unlearned.stream().findFirst())
         .map(trial -> new Job(Purpose.LEARN, trial))

@@ -6,6 +6,7 @@ import dev.assay.lab.explore.trial.Generator;
 import dev.assay.lab.explore.trial.Goal;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Phases;
 import dev.assay.lab.explore.trial.StateCut;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.report.suite.SuiteTable.Status;
@@ -191,8 +192,14 @@ public final class StateTrials implements Generator {
     return cut.points().stream().filter(point -> !begunPoints.contains(point)).count();
   }
 
+  /**
+   * Such a state comes early, however many similar ones were tried. The phases of the workloads are
+   * the exception: they differ only in their data, and would keep the other states waiting.
+   */
   private static boolean endsPhase(StateCut cut) {
-    return cut.goals().stream().anyMatch(goal -> goal.kind() == Goal.Kind.END_OF_PHASE);
+    return cut.goals().stream()
+        .filter(goal -> goal.kind() == Goal.Kind.END_OF_PHASE)
+        .anyMatch(goal -> !goal.subject().startsWith(Phases.OF_WORKLOAD));
   }
 
   /** Null if no state is left, or the control has not passed yet. */
