@@ -49,18 +49,6 @@ public final class CoreFile {
   private static final int STATUS_REGISTERS = 112;
   private static final int STATUS_HAS_FLOATING_POINT = 328;
 
-  // In the XSAVE area: the positions of two masks of features, and bits of those.
-  private static final int XSAVE_FEATURES = 464;
-  private static final int XSAVE_IN_USE = 512;
-  private static final long UP_TO_AVX = 0x7;
-  private static final long AVX_512 = 0xe0;
-  private static final long PROTECTION_KEYS = 0x200;
-
-  // Its size in Intel's layout, up to each of those features.
-  private static final int XSAVE_AVX_BYTES = 832;
-  private static final int XSAVE_AVX_512_BYTES = 2_688;
-  private static final int XSAVE_KEYS_BYTES = 2_696;
-
   private final Tracer tracer;
   private final List<Integer> threads;
   private final int pid;
@@ -268,30 +256,9 @@ public final class CoreFile {
     for (int type : List.of(FLOATING_POINT, EXTENDED_STATE)) {
       byte[] registers = tracer.registerSet(tid, type);
       if (registers.length > 0) {
-        note(notes, type, type == EXTENDED_STATE ? portable(registers) : registers);
+        note(notes, type, type == EXTENDED_STATE ? XsaveArea.portable(registers) : registers);
       }
     }
-  }
-
-  /**
-   * Before version 14, gdb knows only Intel's layout of the XSAVE area, and rejects AMD's denser
-   * one. The two agree up to the AVX registers, so such an area is cut there.
-   */
-  private static byte[] portable(byte[] area) {
-    if (area.length <= XSAVE_AVX_BYTES) {
-      return area;
-    }
-    ByteBuffer cut = Bytes.buffer(XSAVE_AVX_BYTES).put(0, area, 0, XSAVE_AVX_BYTES);
-    long features = cut.getLong(XSAVE_FEATURES);
-    int ofIntel =
-        (features & PROTECTION_KEYS) != 0
-            ? XSAVE_KEYS_BYTES
-            : (features & AVX_512) != 0 ? XSAVE_AVX_512_BYTES : 0;
-    if (area.length >= ofIntel) {
-      return area;
-    }
-    cut.putLong(XSAVE_FEATURES, features & UP_TO_AVX);
-    return Bytes.of(cut.putLong(XSAVE_IN_USE, cut.getLong(XSAVE_IN_USE) & UP_TO_AVX));
   }
 
   private static byte[] latin(String text) {
