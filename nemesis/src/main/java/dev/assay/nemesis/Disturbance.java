@@ -23,8 +23,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Disturbs an operation of several steps, such as an election, a join or the installation of a
@@ -35,6 +37,10 @@ import java.util.random.RandomGenerator;
  * the lease, which then takes the place of the election time in all waits.
  */
 final class Disturbance extends Moves {
+  /** Only these faults of clients let a lease expire, so they count twice. */
+  private static final Set<FaultKind> EXPIRING =
+      Set.of(FaultKind.CLIENT_CUT, FaultKind.CLIENT_PAUSE, FaultKind.CLIENT_KILL);
+
   private final Walks.Server server;
   private final boolean exact;
   private final ClientFaultDraws clients;
@@ -69,6 +75,8 @@ final class Disturbance extends Moves {
     LEASE,
     /** No node answers a client for about one lease. */
     OUTAGE,
+    /** The leader is removed for about one lease, or for an election and a lease. */
+    HANDOVER,
     /** The nodes restart in turn. */
     RESTARTS,
     /** A fault hits a client, which may be the same one. */
@@ -147,26 +155,38 @@ final class Disturbance extends Moves {
             Stop.NONE,
             Stop.NONE,
             keepsData ? Stop.NODE : Stop.NONE);
-    List<Interlude> possible = new ArrayList<>(List.of(Interlude.OUTAGE));
-    if (stop != Stop.NODE) {
-      possible.addAll(List.of(Interlude.RESTARTS, Interlude.OTHER));
-    }
-    if (keepsData) {
-      possible.add(server.nodes() > 1 ? Interlude.FAILOVER : Interlude.OUTAGE);
-    }
-    if (stop == Stop.NONE) {
-      possible.add(steps.canAct() ? Interlude.ACTIONS : Interlude.OUTAGE);
-    } else {
-      possible.addAll(List.of(Interlude.CLIENT, Interlude.CLIENT));
-      possible.addAll(Collections.nCopies(possible.size(), Interlude.LEASE));
-    }
     List<Integer> stopping = stop(stop, any(server.all()));
     steps.await(percentOfElection(stopping.isEmpty() ? 0 : any(0, 0, random.nextInt(60))));
-    List<Integer> left = interlude(any(possible), keepsData);
+    List<Integer> left = interlude(leaseInterlude(stop, keepsData), keepsData);
     boolean nested = random.nextBoolean();
     steps.heal(nested ? left : stopping);
     steps.await(percentOfElection(left.isEmpty() ? 0 : any(0, random.nextInt(60))));
     steps.heal(nested ? stopping : left);
+  }
+
+  /** A fault that has stopped the operation stays alone in a third of the draws. */
+  private Interlude leaseInterlude(Stop stop, boolean keepsData) {
+    List<Interlude> possible = new ArrayList<>();
+    if (!outageKinds(keepsData).isEmpty()) {
+      possible.addAll(Collections.nCopies(server.nodes() > 1 ? 1 : 2, Interlude.OUTAGE));
+    }
+    if (stop != Stop.NODE && steps.canRemoveAny(Way.KILL)) {
+      possible.add(Interlude.RESTARTS);
+    }
+    if (stop != Stop.NODE && !steps.allowed(kind -> !kind.hitsClient()).isEmpty()) {
+      possible.add(Interlude.OTHER);
+    }
+    if (keepsData && server.nodes() > 1 && Stream.of(Way.values()).anyMatch(steps::can)) {
+      possible.addAll(List.of(Interlude.HANDOVER, Interlude.HANDOVER));
+    }
+    if (stop == Stop.NONE && steps.canAct()) {
+      possible.add(Interlude.ACTIONS);
+    }
+    if (stop != Stop.NONE) {
+      possible.addAll(Collections.nCopies(Math.max(1, possible.size() / 3), Interlude.CLIENT));
+    }
+    boolean alone = possible.isEmpty() || (stop != Stop.NONE && random.nextInt(3) == 0);
+    return alone ? Interlude.LEASE : any(possible);
   }
 
   private void awaitLease() {
@@ -175,8 +195,7 @@ final class Disturbance extends Moves {
 
   private List<Integer> hitClient() {
     List<FaultKind> kinds = new ArrayList<>(steps.allowed(FaultKind::hitsClient));
-    // Only these let a lease expire while its holder lives on, so they count twice.
-    kinds.addAll(steps.allowed(it -> it == FaultKind.CLIENT_CUT || it == FaultKind.CLIENT_PAUSE));
+    kinds.addAll(steps.allowed(EXPIRING::contains));
     if (kinds.isEmpty()) {
       return List.of();
     }
@@ -192,12 +211,29 @@ final class Disturbance extends Moves {
   }
 
   private List<Integer> outage(boolean keepsData) {
-    List<FaultKind> kinds =
-        steps.allowed(kind ->
-            kind == FaultKind.PAUSE
-                || kind == FaultKind.ISOLATE_CLIENTS
-                || (keepsData && kind == FaultKind.KILL));
-    return kinds.isEmpty() ? List.of() : steps.inject(any(kinds), server.all(), Map.of());
+    return steps.inject(any(outageKinds(keepsData)), server.all(), Map.of());
+  }
+
+  private List<FaultKind> outageKinds(boolean keepsData) {
+    return steps.allowed(kind ->
+        kind == FaultKind.PAUSE
+            || kind == FaultKind.ISOLATE_CLIENTS
+            || (keepsData && kind == FaultKind.KILL));
+  }
+
+  /**
+   * The successor begins to count a lease only when it is elected. The old leader may therefore
+   * stay away for much longer than a lease.
+   */
+  private List<Integer> handover() {
+    Way way = steps.prefer(any(Way.CUT, Way.CUT, Way.PAUSE, Way.KILL));
+    FaultKind ofLeader = way.kinds.getFirst();
+    List<Integer> out =
+        steps.can(ofLeader)
+            ? steps.inject(ofLeader, List.of(LEADER), Map.of())
+            : steps.remove(way, LEADER);
+    steps.await(percentOfElection(any(0, random.nextInt(100, 300))));
+    return lasting(out);
   }
 
   private void restarts() {
@@ -209,11 +245,16 @@ final class Disturbance extends Moves {
     }
   }
 
+  /**
+   * Each track is equally likely, since the tracks differ much in their numbers of kinds. A fault
+   * of clocks often hits all nodes, because it must reach the one that counts the leases.
+   */
   private List<Integer> otherFault() {
     List<FaultKind> kinds = steps.allowed(kind -> !kind.hitsClient());
-    return kinds.isEmpty()
-        ? List.of()
-        : steps.inject(any(kinds), List.of(any(server.all())), Map.of());
+    FaultKind.Track track = any(kinds.stream().map(FaultKind::track).distinct().toList());
+    FaultKind kind = any(kinds.stream().filter(it -> it.track() == track).toList());
+    boolean all = track == FaultKind.Track.CLOCK && random.nextBoolean();
+    return steps.inject(kind, all ? server.all() : List.of(any(server.all())), Map.of());
   }
 
   private List<Integer> lasting(List<Integer> faults) {
@@ -262,6 +303,9 @@ final class Disturbance extends Moves {
       case RESTARTS -> restarts();
       case OUTAGE -> {
         return lasting(outage(keepsData));
+      }
+      case HANDOVER -> {
+        return handover();
       }
       case CLIENT -> {
         return lasting(hitClient());
