@@ -1,15 +1,18 @@
 package dev.assay.nemesis;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.ClientRole;
 import dev.assay.core.plan.FaultTarget;
 import dev.assay.core.plan.PlanCodec;
 import dev.assay.core.run.Seed;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,6 +28,22 @@ public record ClientFaultDraws(long leaseMillis, boolean locks) {
       case 1 -> random.nextInt(103, 160);
       default -> random.nextInt(200, 350);
     };
+  }
+
+  /**
+   * One of some faults of servers. It draws a track first, since the tracks differ much in their
+   * numbers of kinds. Leases rest on processes, links and clocks, so those count four times.
+   */
+  public static <T> T ofServer(
+      List<T> faults, Function<T, FaultKind> kind, RandomGenerator random) {
+    List<Track> tracks = new ArrayList<>();
+    for (Track each : faults.stream().map(kind).map(FaultKind::track).distinct().toList()) {
+      boolean central = each == Track.PROCESS || each == Track.NETWORK || each == Track.CLOCK;
+      tracks.addAll(Collections.nCopies(central ? 4 : 1, each));
+    }
+    Track track = tracks.get(random.nextInt(tracks.size()));
+    List<T> some = faults.stream().filter(it -> kind.apply(it).track() == track).toList();
+    return some.get(random.nextInt(some.size()));
   }
 
   /** A fault of replies needs a request to be under way, and so mostly waits for one. */

@@ -245,15 +245,11 @@ final class Disturbance extends Moves {
     }
   }
 
-  /**
-   * Each track is equally likely, since the tracks differ much in their numbers of kinds. A fault
-   * of clocks often hits all nodes, because it must reach the one that counts the leases.
-   */
+  /** A fault of clocks often hits all nodes, so that it reaches the one that counts the leases. */
   private List<Integer> otherFault() {
     List<FaultKind> kinds = steps.allowed(kind -> !kind.hitsClient());
-    FaultKind.Track track = any(kinds.stream().map(FaultKind::track).distinct().toList());
-    FaultKind kind = any(kinds.stream().filter(it -> it.track() == track).toList());
-    boolean all = track == FaultKind.Track.CLOCK && random.nextBoolean();
+    FaultKind kind = ClientFaultDraws.ofServer(kinds, it -> it, random);
+    boolean all = kind.track() == FaultKind.Track.CLOCK && random.nextBoolean();
     return steps.inject(kind, all ? server.all() : List.of(any(server.all())), Map.of());
   }
 

@@ -112,10 +112,18 @@ public abstract class BuiltInWorkload
     /** Keys with revisions, and watch streams, which a tree does not have. */
     REVISIONS,
     /** A generator of ids, which may be any values. */
-    IDS;
+    IDS,
+    /** Semaphores and read/write locks, which only resident clients use. */
+    SHARED_LOCKS,
+    /** Members and cached keys, which only resident clients use. */
+    VIEWS;
+
+    public boolean needsLease() {
+      return this == SHARED_LOCKS || this == VIEWS;
+    }
 
     boolean isDeclared() {
-      return this == LOG || this == REVISIONS || this == IDS;
+      return this == LOG || this == REVISIONS || this == IDS || needsLease();
     }
   }
 
@@ -291,9 +299,19 @@ public abstract class BuiltInWorkload
   }
 
   /** The main generator if it {@link #holdsLeases}. */
-  Generator leases(Seed seed, boolean election, int locks) {
-    return LeaseGenerator.of(
-        seed, new LeaseGenerator.Setting(election, locks, lease.nanos(), recoveryNanos));
+  Generator leases(Seed seed, LeaseGenerator.Use use, int locks, int permits) {
+    return LeaseGenerator.of(seed, new LeaseGenerator.Setting(use, locks, permits, pace()));
+  }
+
+  /** Throws {@link IllegalArgumentException} unless it {@link #holdsLeases}. */
+  Pace pace() {
+    Arguments.refuse(!holdsLeases(), "the workload " + name + " needs a claimed lease");
+    return new Pace(lease.nanos(), recoveryNanos);
+  }
+
+  /** Whether it can have clients that hold something under a lease, at which faults can aim. */
+  public boolean hasHolders() {
+    return extras.contains(LEASES);
   }
 
   /** This workload for a client that cannot perform this extra. */

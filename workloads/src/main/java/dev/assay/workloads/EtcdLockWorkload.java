@@ -47,7 +47,9 @@ public final class EtcdLockWorkload extends BuiltInWorkload {
   @Override
   public Generator main(Seed seed, int concurrency) {
     int locks = Math.max(1, concurrency / CLIENTS_PER_LOCK);
-    return holdsLeases() ? leases(seed, false, locks) : generator(seed, locks, 0);
+    return holdsLeases()
+        ? leases(seed, LeaseGenerator.Use.LOCK, locks, 1)
+        : generator(seed, locks, 0);
   }
 
   private static Generator generator(Seed seed, int locks, long first) {

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A client releases after every hold, even a lost one, and after a request with an unknown
  *       outcome. It repeats that until it has an answer, so that any lock that stays taken is the
  *       library's doing.
- *   <li>In the final phase, every client must get its lock once more, and none gives up.
+ *   <li>In the final phase, every client must get its lock once more, and none gives up. The
+ *       holders of a semaphore stay until all its permits have been held at once.
  * </ul>
  *
  * @param lives by slot
@@ -44,32 +45,42 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
 
   private static final long MILLI = 1_000_000;
 
-  /** The time that the final phase waits beyond the deadline of a grant. */
-  private static final long SLACK_NANOS = 2_000 * MILLI;
-
   /** Faults do not prolong a hold beyond this many leases. */
   private static final int MOST_LEASES = 8;
 
-  /** What the clients use: this many locks or elections, with their lease and recovery time. */
-  record Setting(boolean election, int locks, long leaseNanos, long recoveryNanos) {}
+  enum Use {
+    LOCK,
+    ELECTION,
+    SEMAPHORE,
+    READ_WRITE
+  }
+
+  /** What the clients use: this many locks or elections, each for this many holders. */
+  record Setting(Use use, int locks, int permits, Pace pace) {
+    boolean election() {
+      return use == Use.ELECTION;
+    }
+  }
 
   /**
    * The state of the run.
    *
    * @param calmNanos when the last fault ends or ended, or else when the run began; -1 before that
-   * @param progressNanos when the final phase began or last saw a hold; -1 before that phase
+   * @param progressNanos when the final phase began or last saw a grant; -1 before that phase
    * @param disturbed the locks that have not been granted since a fault began or ended
+   * @param unfilled the locks of which the final phase has not yet seen all permits held
    */
-  record Run(long calmNanos, long progressNanos, Set<Integer> disturbed) {
-    Run progressing(long now) {
-      return new Run(calmNanos, now, disturbed);
+  record Run(long calmNanos, long progressNanos, Set<Integer> disturbed, Set<Integer> unfilled) {
+    Run progressing(long now, Set<Integer> stillUnfilled) {
+      return new Run(calmNanos, now, disturbed, stillUnfilled);
     }
 
     Run granting(int lock) {
       return new Run(
           calmNanos,
           progressNanos,
-          disturbed.stream().filter(it -> it != lock).collect(Collectors.toUnmodifiableSet()));
+          disturbed.stream().filter(it -> it != lock).collect(Collectors.toUnmodifiableSet()),
+          unfilled);
     }
 
     boolean finishing() {
@@ -110,7 +121,8 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   record Claim(long owner, Object token, @Nullable String session, long sinceNanos) {}
 
   static Generator of(Seed seed, Setting setting) {
-    return new LeaseGenerator(new Dice(seed), setting, 0, Map.of(), new Run(-1, -1, Set.of()));
+    return new LeaseGenerator(
+        new Dice(seed), setting, 0, Map.of(), new Run(-1, -1, Set.of(), Set.of()));
   }
 
   private Life life(int slot) {
@@ -118,18 +130,18 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   }
 
   private long leases(RandomGenerator random, double least, double most) {
-    return (long) (setting.leaseNanos * random.nextDouble(least, most));
+    return setting.pace.leases(random, least, most);
   }
 
   private long deadlineNanos() {
-    return setting.leaseNanos + setting.recoveryNanos;
+    return setting.pace.deadlineNanos();
   }
 
   @Override
   public Next next(Context context) {
     long now = context.nowNanos();
     long retry =
-        run.finishing() ? run.progressNanos + deadlineNanos() + SLACK_NANOS : Long.MAX_VALUE;
+        run.finishing() ? run.progressNanos + deadlineNanos() + Pace.SLACK_NANOS : Long.MAX_VALUE;
     if (now >= retry
         || IntStream.range(0, context.slots()).allMatch(it -> life(it).phase == Phase.DONE)) {
       return new Next.Exhausted();
@@ -149,14 +161,18 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
     Life life = before;
     if (life.phase == Phase.IDLE) {
       life = new Life(Phase.IDLE, now, now, new Claim(nextItem, Nil.NIL, null, now));
-    } else if (life.phase == Phase.HOLDING && (now >= life.untilNanos || run.finishing())) {
+    } else if (life.phase == Phase.HOLDING
+        && (run.finishing()
+            ? !run.unfilled.contains(slot % setting.locks)
+            : now >= life.untilNanos)) {
       life = life.in(run.finishing() ? Phase.LEAVING : Phase.RELEASING, now, now);
     } else if (life.phase == Phase.STANDING && now >= life.untilNanos && !run.finishing()) {
       life = life.in(Phase.RELEASING, now, now);
     }
-    String key = (setting.election ? "e" : "l") + slot % setting.locks;
-    Operation operation = setting.election ? ofElection(key, life, now) : ofLock(key, life);
-    Run begun = run.calmNanos < 0 ? new Run(now, run.progressNanos, run.disturbed) : run;
+    String key = (setting.election() ? "e" : "l") + slot % setting.locks;
+    Operation operation = setting.election() ? ofElection(key, life, now) : ofLock(key, life);
+    Run begun =
+        run.calmNanos < 0 ? new Run(now, run.progressNanos, run.disturbed, run.unfilled) : run;
     var after =
         new LeaseGenerator(dice.next(), setting, nextItem + 1, Maps.with(lives, slot, life), begun);
     return new Next.Emit(operation, process, now, after);
@@ -165,12 +181,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   private Operation ofLock(String key, Life life) {
     Claim claim = life.claim;
     return switch (life.phase) {
-      case IDLE ->
-          new Operation(
-              LockWorkload.ACQUIRE,
-              key,
-              Maps.fields(
-                  LockWorkload.ITEM, claim.owner, PATIENCE, patienceMillis(Long.MAX_VALUE)));
+      case IDLE -> new Operation(LockWorkload.ACQUIRE, key, request(claim));
       case HOLDING ->
           new Operation(
               LockWorkload.WORK,
@@ -182,6 +193,17 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
               key,
               Maps.fields(LockWorkload.TOKEN, claim.token, LockWorkload.ITEM, claim.owner));
     };
+  }
+
+  private Map<String, Object> request(Claim claim) {
+    Map<String, Object> value =
+        Maps.fields(LockWorkload.ITEM, claim.owner, PATIENCE, patienceMillis(Long.MAX_VALUE));
+    if (setting.use == Use.SEMAPHORE) {
+      value.put(LockStates.PERMITS, (long) setting.permits);
+    } else if (setting.use == Use.READ_WRITE) {
+      value.put(LockStates.SHARED, dice.next().random().nextInt(5) < 3);
+    }
+    return value;
   }
 
   private Operation ofElection(String key, Life life, long now) {
@@ -203,7 +225,9 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
 
   private long patienceMillis(long mostNanos) {
     long nanos =
-        run.finishing() ? deadlineNanos() + SLACK_NANOS : Math.min(mostNanos, wait(dice.random()));
+        run.finishing()
+            ? deadlineNanos() + Pace.SLACK_NANOS
+            : Math.min(mostNanos, wait(dice.random()));
     return Math.max(1, nanos / MILLI);
   }
 
@@ -231,25 +255,42 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
     if (entry.f().equals(Events.PHASE)) {
       Map<Integer, Life> hurried = new TreeMap<>(lives);
       hurried.replaceAll((_, life) -> life.due(now));
-      return with(hurried, run.progressing(now));
+      return with(hurried, run.progressing(now, unfilled(allLocks(), lives)));
     }
     long lasts = Events.fields(entry).get("durationMillis") instanceof Long ms ? ms * MILLI : 0;
     boolean begins = NemesisEntry.of(entry) == NemesisEntry.INJECTING;
     long heal = begins ? now + lasts : now;
     Map<Integer, Life> all = new TreeMap<>(lives);
     all.replaceAll((_, life) -> begins ? outlasting(life, heal, random) : life);
-    Set<Integer> locks =
-        IntStream.range(0, setting.locks).boxed().collect(Collectors.toUnmodifiableSet());
-    return with(all, new Run(Math.max(run.calmNanos, heal), run.progressNanos, locks));
+    return with(
+        all, new Run(Math.max(run.calmNanos, heal), run.progressNanos, allLocks(), run.unfilled));
+  }
+
+  private Set<Integer> allLocks() {
+    return IntStream.range(0, setting.locks).boxed().collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Those of some locks that have fewer holders than permits. */
+  private Set<Integer> unfilled(Set<Integer> locks, Map<Integer, Life> clients) {
+    return locks.stream()
+        .filter(lock ->
+            clients.entrySet().stream()
+                    .filter(it -> it.getKey() % setting.locks == lock)
+                    .filter(it -> it.getValue().phase == Phase.HOLDING)
+                    .count()
+                < setting.permits)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private Generator completed(int slot, Entry entry, long now) {
     Life life = after(life(slot), entry, now);
     int lock = slot % setting.locks;
-    Run next = run.finishing() && life.phase == Phase.HOLDING ? run.progressing(now) : run;
-    if (life.phase == Phase.HOLDING
-        && life(slot).phase != Phase.HOLDING
-        && run.disturbed.contains(lock)) {
+    boolean granted = life.phase == Phase.HOLDING && life(slot).phase != Phase.HOLDING;
+    Run next =
+        run.finishing() && granted
+            ? run.progressing(now, unfilled(run.unfilled, Maps.with(lives, slot, life)))
+            : run;
+    if (granted && run.disturbed.contains(lock)) {
       RandomGenerator random = dice.next().next().random();
       long until = random.nextInt(4) > 0 ? now + leases(random, 1.3, 3) : life.untilNanos;
       life = life.in(Phase.HOLDING, life.dueNanos, until);
@@ -263,7 +304,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   }
 
   private Life outlasting(Life life, long healNanos, RandomGenerator random) {
-    long latest = life.claim.sinceNanos + MOST_LEASES * setting.leaseNanos;
+    long latest = life.claim.sinceNanos + MOST_LEASES * setting.pace.leaseNanos();
     long until = Math.min(latest, healNanos + leases(random, 0, 2.5));
     return life.phase == Phase.HOLDING && random.nextInt(4) > 0
         ? life.in(Phase.HOLDING, life.dueNanos, Math.max(life.untilNanos, until))
@@ -273,7 +314,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   /** A client's state after one of its completions or notices. */
   private Life after(Life life, Entry entry, long now) {
     RandomGenerator random = dice.random();
-    long soon = now + leases(random, 0.02, 0.12);
+    long soon = now + setting.pace.poll(random);
     boolean ok = entry.type() == EntryType.OK;
     boolean lost =
         LockStates.showsLoss(entry, life.claim.session)
@@ -290,7 +331,8 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
           ok && entry.f().equals(ElectionWorkload.LEAD)
               ? granted(life, entry, now)
               : life.due(soon);
-      case HOLDING -> life.due(Math.min(soon, Math.max(now, life.untilNanos)));
+      case HOLDING ->
+          life.due(run.unfilled.isEmpty() ? Math.min(soon, Math.max(now, life.untilNanos)) : soon);
       case RELEASING, LEAVING -> released(life, entry, now, soon);
       case DONE -> life;
     };
@@ -306,7 +348,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
 
   private Life granted(Life life, Entry entry, long now) {
     RandomGenerator random = dice.next().random();
-    String field = setting.election ? ElectionWorkload.EPOCH : LockWorkload.TOKEN;
+    String field = setting.election() ? ElectionWorkload.EPOCH : LockWorkload.TOKEN;
     Object token = Events.fields(entry).get(field) instanceof Long number ? number : Nil.NIL;
     Claim claim = new Claim(life.claim.owner, token, entry.session(), now);
     if (entry.f().equals(ElectionWorkload.CAMPAIGN)) {
@@ -321,7 +363,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   private long hold(RandomGenerator random, long now) {
     long calm = now - run.calmNanos;
     int percent = random.nextInt(100);
-    if (percent < 2 && calm > MOST_LEASES * setting.leaseNanos) {
+    if (percent < 2 && calm > MOST_LEASES * setting.pace.leaseNanos()) {
       return random.nextLong(calm / 4, calm / 2);
     }
     if (percent < 16) {

@@ -19,6 +19,11 @@ import java.util.stream.Stream;
 public final class Workloads {
   private static final Map<String, BuiltInWorkload> LOADED = new TreeMap<>();
 
+  /** The workloads of trees whose job other clients can do too. */
+  private static final Map<String, String> WITHOUT_TREE =
+      Map.of(
+          "membership", "discovery", "ephemeral", "discovery", "config", "cache", "watch", "cache");
+
   private Workloads() {}
 
   /** Sorted by name. Throws {@link IllegalArgumentException} if a list of services is broken. */
@@ -74,7 +79,7 @@ public final class Workloads {
   /** The workloads that a suite adds to the {@link #names} if a system supports them. */
   public static List<String> additional() {
     return Stream.concat(
-            where(each -> each.calls == Calls.LOG || each.calls == Calls.IDS).stream(),
+            where(each -> each.calls.isDeclared() && each.calls != Calls.REVISIONS).stream(),
             special().stream())
         .toList();
   }
@@ -115,6 +120,9 @@ public final class Workloads {
         named(name).calls == Calls.IDS,
         "the workload " + name + " needs a generator of ids that the reference server lacks");
     Arguments.refuse(
+        named(name).calls.needsLease(),
+        "the workload " + name + " needs a client program or a plugin that has its operations");
+    Arguments.refuse(
         named(name) instanceof EtcdLockWorkload,
         "the workload " + name + " needs a lock service that the reference server lacks");
     return name;
@@ -130,7 +138,11 @@ public final class Workloads {
               ? known.lacking(operations)
               : each.needs().stream().filter(f -> !operations.contains(f)).toList();
       if (each instanceof BuiltInWorkload ours && ours.calls == Calls.NONE) {
-        unsupported.put(each.name(), "the workload needs a ZooKeeper-style tree of znodes");
+        String other = WITHOUT_TREE.get(each.name());
+        unsupported.put(
+            each.name(),
+            "the workload needs a ZooKeeper-style tree of znodes"
+                + (other == null ? "" : " (for other clients, it is called " + other + ")"));
       } else if (!missing.isEmpty()) {
         unsupported.put(
             each.name(),

@@ -21,7 +21,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A run of 300 leases in virtual time, on locks that block and never expire. */
 final class LeaseRun {
@@ -42,6 +44,9 @@ final class LeaseRun {
 
   /** From this time on, a release succeeds but does not free the lock. */
   long stuckNanos = Long.MAX_VALUE;
+
+  /** The clients of another service than the locks, by their process. */
+  @Nullable IntFunction<Client> others;
 
   private final Map<String, Object> owners = new HashMap<>();
   private long tokens;
@@ -114,7 +119,7 @@ final class LeaseRun {
             new QuietCluster(driver),
             _ -> new VirtualRun.NoNemesis(),
             Workloads.named(name).leasing(lease, RECOVERY_MILLIS),
-            (process, _) -> new Locks(process),
+            (process, _) -> others == null ? new Locks(process) : others.apply(process),
             history::add);
     RunnerSettings settings = RunnerSettings.of(millis, RECOVERY_MILLIS).withLease(lease, true);
     CompletableFuture<RunCompletion> end = new Runner(parts, settings, null).start();

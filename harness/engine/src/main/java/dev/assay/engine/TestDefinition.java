@@ -5,6 +5,7 @@ import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.Plan;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Secrets;
 import dev.assay.core.run.Seed;
@@ -205,6 +206,11 @@ public record TestDefinition(
   private BuiltInWorkload leasing(BuiltInWorkload ours) {
     LeaseClaims claims = system.server().lease();
     Plan plan = Plan.of(faults.plan());
+    if (ours.calls().needsLease()) {
+      Arguments.refuse(
+          !plan.stretches().isEmpty(), "the workload " + ours.name() + " supports no stretches");
+      return ours.leasing(claims, system.claims().recoveryMillis());
+    }
     boolean asked =
         !claims.builtIn() || ours.chosen().contains(BuiltInWorkload.LEASES) || hitsClients();
     boolean on =
@@ -226,8 +232,7 @@ public record TestDefinition(
       RunSpec spec, SystemDefinition system, Backend hosting, Workload workload) {
     NodeGroups groups =
         hosting.means(system, spec.settings(), spec.own()).nodeGroups(spec.nodeNames());
-    boolean locks =
-        workload instanceof BuiltInWorkload ours && ours.extras().contains(BuiltInWorkload.LEASES);
+    boolean locks = workload instanceof BuiltInWorkload ours && ours.hasHolders();
     var faults = new ClientFaultDraws(system.server().lease().millis(), locks);
     return faults.fitted(hosting.plan(spec, groups), new Seed(spec.seed()).fork("clients"));
   }

@@ -5,6 +5,7 @@ import dev.assay.checker.lock.FencingChecker;
 import dev.assay.core.spi.Operation;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockCalls implements WorkloadCalls {
   private static final String PATIENCE = "patienceMillis";
+  private static final String ACQUIRE_PERMIT = "acquire-permit";
 
   private final String scope;
   private final int process;
@@ -49,7 +51,8 @@ final class LockCalls implements WorkloadCalls {
     boolean election = known.contains("campaign");
     long probe = -1L - process;
     String key = scope + probe + "-" + SET_UP;
-    var _ = client.call(election ? "campaign" : "acquire", key, probe);
+    String f = election ? "campaign" : known.getFirst();
+    var _ = client.call(f, key, f.equals(ACQUIRE_PERMIT) ? List.of(probe, 1L) : probe);
     var _ = client.call(election ? "resign" : "release", key, probe);
   }
 
@@ -78,7 +81,8 @@ final class LockCalls implements WorkloadCalls {
     switch (f) {
       case "acquire" -> {
         owner = value.get("item");
-        return with(value, "token", request(client, f, key, value));
+        Object token = request(client, acquisition(value), key, value);
+        return with(value, "token", known.contains(f) ? token : null);
       }
       case "campaign" -> {
         owner = value.get("candidate");
@@ -133,9 +137,18 @@ final class LockCalls implements WorkloadCalls {
   private @Nullable Object request(OperationClient client, String f, String key, Map<?, ?> value)
       throws Exception {
     loss = null;
+    Object asked =
+        f.equals(ACQUIRE_PERMIT) ? Arrays.asList(owner, value.get(LockStates.PERMITS)) : owner;
     return value.get(PATIENCE) instanceof Long millis
-        ? client.await(f, key, owner, Duration.ofMillis(millis))
-        : client.call(f, key, owner);
+        ? client.await(f, key, asked, Duration.ofMillis(millis))
+        : client.call(f, key, asked);
+  }
+
+  private static String acquisition(Map<?, ?> value) {
+    if (value.get(LockStates.SHARED) instanceof Boolean shared) {
+      return shared ? "acquire-read" : "acquire-write";
+    }
+    return value.containsKey(LockStates.PERMITS) ? ACQUIRE_PERMIT : "acquire";
   }
 
   private Map<Object, Object> with(Map<?, ?> value, String field, @Nullable Object answer)

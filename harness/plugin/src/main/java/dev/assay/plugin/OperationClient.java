@@ -28,9 +28,9 @@ public interface OperationClient extends OwnClient {
   @Nullable Object call(String f, String key, @Nullable Object value) throws Exception;
 
   /**
-   * Performs {@code acquire} or {@code lead} for a server that has a {@link OwnServer#lease}. It
-   * may block for the {@code patience}, and should then give up with {@link NotDoneException#HELD}.
-   * By default, it is a plain {@link #call}.
+   * Performs {@code lead} or any kind of {@code acquire} for a server that has a {@link
+   * OwnServer#lease}. It may block for the {@code patience}, and should then give up with {@link
+   * NotDoneException#HELD}. By default, it is a plain {@link #call}.
    */
   default @Nullable Object await(String f, String key, @Nullable Object value, Duration patience)
       throws Exception {

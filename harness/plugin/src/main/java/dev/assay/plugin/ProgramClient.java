@@ -70,7 +70,7 @@ public final class ProgramClient implements OwnClient, OperationClient {
 
   /** The operations whose completion must have a value, if only null. */
   private static final Set<String> WITH_VALUE =
-      Set.of("read", "elements", "count", "list", "dequeue", "members");
+      Set.of("read", "elements", "count", "list", "dequeue", "members", "discover", "view");
 
   /** A virtual thread that reads a pipe occupies a carrier, of which there are 256 at most. */
   private static final ThreadFactory READERS =

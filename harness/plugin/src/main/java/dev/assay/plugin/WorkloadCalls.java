@@ -45,12 +45,13 @@ interface WorkloadCalls {
         .orElse(BuiltInWorkload.Calls.UNCHANGED)) {
       case UNCHANGED -> new Unchanged(scope);
       case DATA -> new Data(scope, needs(workload).getFirst());
-      case LOCKS -> new LockCalls(scope, process, needs(workload));
+      case LOCKS, SHARED_LOCKS -> new LockCalls(scope, process, needs(workload));
       case TRANSACTIONS -> new Transactions(scope, needs(workload).getFirst());
       case BANK -> new BankCalls(scope, process);
       case LOG -> new LogCalls(scope);
       case REVISIONS -> new RevisionCalls(scope);
       case IDS -> new Ids(scope);
+      case VIEWS -> new ViewCalls(scope, process, needs(workload));
       case NONE -> throw new IllegalArgumentException(workload + " needs a tree of znodes");
     };
   }

@@ -26,6 +26,8 @@ import dev.assay.checker.history.Nil;
 import dev.assay.checker.invariant.InvariantChecker;
 import dev.assay.checker.judge.UnknownInitialValue.FirstValue;
 import dev.assay.checker.kafka.KafkaChecker;
+import dev.assay.checker.lease.CacheChecker;
+import dev.assay.checker.lease.DiscoveryChecker;
 import dev.assay.checker.lease.GrantChecker;
 import dev.assay.checker.lease.LeaseKeptChecker;
 import dev.assay.checker.linear.OrderChecker;
@@ -129,7 +131,9 @@ public final class CheckRegistry {
     workload("append", () -> List.of(new AppendChecker()));
     workload("bank", () -> List.of(new BankChecker()));
     workload("barrier", () -> List.of(new BarrierChecker()));
+    workload("cache", () -> List.of(new CacheChecker()));
     workload("config", () -> List.of(new WatchChecker(), new ConfigChecker()));
+    workload("discovery", () -> List.of(new DiscoveryChecker(), new LeaseKeptChecker()));
     locks("election", ElectionCheckers::all);
     workload("ephemeral", () -> List.of(new EphemeralChecker()));
     locks("etcd-lock", OwnershipChecker::withLockCheckers);
@@ -140,6 +144,8 @@ public final class CheckRegistry {
     workload("register-local", () -> List.of(OrderChecker.sequential(register(OF_RUN))));
     workload("replicas", () -> List.of(new ReplicaChecker()));
     workload("revisions", () -> List.of(new RevisionChecker()));
+    locks("rw-lock", () -> List.of(new MutualExclusionChecker()));
+    locks("semaphore", () -> List.of(MutualExclusionChecker.ofSemaphores()));
     workload("sequence", () -> List.of(new SequenceChecker()));
     workload("session", () -> List.of(new SessionOrderChecker()));
     workload("watch", () -> List.of(new WatchChecker()));

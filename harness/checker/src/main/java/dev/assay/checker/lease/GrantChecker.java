@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,7 +29,8 @@ import java.util.TreeSet;
 /**
  * Checks the guarantee {@code lock-granted}: while clients ask for a lock that no client holds, and
  * nothing impairs the system, one of them gets it within the lease plus the recovery time. The
- * anomaly is {@code no-grant}. Leadership is checked in the same way.
+ * anomaly is {@code no-grant}. Leadership is checked in the same way, and so is a semaphore of
+ * which a permit is free.
  *
  * <p>A lock is <em>wanted</em> during each request for it, and between two requests that are at
  * most a lease apart, or a second if that is longer. A request that is granted within a second is
@@ -98,10 +100,7 @@ public final class GrantChecker implements Checker {
         open.computeIfAbsent(key(each), _ -> new Spans()).add(each.invoke().time(), until);
       }
     }
-    Map<String, Spans> held = new HashMap<>();
-    for (Hold hold : holds) {
-      held.computeIfAbsent(hold.key(), _ -> new Spans()).add(hold.fromNanos(), hold.untilNanos());
-    }
+    Map<String, Spans> held = full(holds);
     Spans trouble = Spans.ofTrouble(history);
     List<Stall> stalls = new ArrayList<>();
     wanted.forEach((key, spans) ->
@@ -111,6 +110,25 @@ public final class GrantChecker implements Checker {
             .endingIn(open.getOrDefault(key, spans))
             .forEach((from, until) -> stalls.add(new Stall(key, from, until))));
     return stalls;
+  }
+
+  /** By key, the moments of the grants, and the periods in which all permits were held. */
+  private static Map<String, Spans> full(List<Hold> holds) {
+    Map<String, Spans> full = new HashMap<>();
+    Map<String, PriorityQueue<Long>> ends = new HashMap<>();
+    for (Hold hold : holds) {
+      long permits = LockStates.permits(hold.grant().invoke());
+      // The latest ends, of at most as many holds as there are permits.
+      PriorityQueue<Long> latest = ends.computeIfAbsent(hold.key(), _ -> new PriorityQueue<>());
+      latest.add(hold.untilNanos());
+      if (latest.size() > permits) {
+        latest.remove();
+      }
+      long until = latest.size() < permits ? 0 : latest.element();
+      full.computeIfAbsent(hold.key(), _ -> new Spans())
+          .add(hold.fromNanos(), Math.max(hold.fromNanos(), until));
+    }
+    return full;
   }
 
   private static boolean isPromptGrant(OperationRecord request) {
@@ -132,11 +150,16 @@ public final class GrantChecker implements Checker {
             .filter(it -> it.completion() == null || it.lastEntry().time() > stall.fromNanos)
             .toList();
     boolean election = !asked.getFirst().f().equals("acquire");
-    String what = (election ? "the leadership" : "the lock") + Words.on(stall.key);
+    long permits = LockStates.permits(asked.getFirst().invoke());
+    String what =
+        (election ? "the leadership" : permits > 1 ? "a permit" : "the lock") + Words.on(stall.key);
     Explanation story =
         Explanation.of(
-            "no client got %s from %s to %s, although clients waited for it and none held it",
-            what, seconds(stall.fromNanos), seconds(stall.untilNanos));
+            "no client got %s from %s to %s, although clients waited for it and %s",
+            what,
+            seconds(stall.fromNanos),
+            seconds(stall.untilNanos),
+            permits > 1 ? "fewer than %d held one".formatted(permits) : "none held it");
     holds.stream()
         .filter(it -> it.key().equals(stall.key) && it.untilNanos() <= stall.fromNanos)
         .max(Comparator.comparingLong(Hold::untilNanos))

@@ -19,8 +19,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows a history of locks or elections, and knows what each client believes. A <em>client</em>
- * is a slot of the run, whose process number grows by the number of slots after an unknown outcome.
+ * Follows a history of locks, elections or members, and knows what each client believes. A
+ * <em>client</em> is a slot of the run, whose process number grows by the number of slots after an
+ * unknown outcome.
  *
  * <p>A client waits from its request until it gets the lock, or gives up with a release. It holds
  * the lock from the grant until it begins to release it, learns that it has lost it, or ends.
@@ -29,10 +30,16 @@ public final class LockStates {
   /** The event of a client's end by a fault or a hang; value: {@code client}, {@code detail}. */
   public static final String CLIENT_ENDED = "client-ended";
 
-  public static final Set<String> REQUESTS = Set.of("acquire", "campaign", "lead");
-  public static final Set<String> GRANTS = Set.of("acquire", "lead");
-  public static final Set<String> WORK = Set.of("work", "publish");
-  public static final Set<String> RELEASES = Set.of("release", "resign");
+  public static final Set<String> REQUESTS = Set.of("acquire", "campaign", "lead", "announce");
+  public static final Set<String> GRANTS = Set.of("acquire", "lead", "announce");
+  public static final Set<String> WORK = Set.of("work", "publish", "alive");
+  public static final Set<String> RELEASES = Set.of("release", "resign", "withdraw");
+
+  /** The field of a request to a semaphore that states how many clients may hold it. */
+  public static final String PERMITS = "permits";
+
+  /** The field that is true in a request for a read lock. */
+  public static final String SHARED = "shared";
 
   private static final List<String> LOST = List.of("expired", "fenced");
   private static final List<String> SESSION_OVER = List.of("expired", "given-up");
@@ -200,7 +207,21 @@ public final class LockStates {
     return List.copyOf(waiters);
   }
 
-  public boolean isHeld(@Nullable String key) {
-    return holds.values().stream().anyMatch(hold -> hold.key().equals(key));
+  /**
+   * Whether the holders leave no room for a request. A reader may have to queue behind a writer.
+   */
+  public boolean isFull(Entry request) {
+    return !request.f().equals("announce")
+        && holds.values().stream().filter(it -> it.key().equals(request.key())).count()
+            >= permits(request);
+  }
+
+  /** How many clients may hold what a request asks for, unless they are readers. */
+  public static long permits(Entry request) {
+    return Events.fields(request).get(PERMITS) instanceof Long count ? Math.max(1, count) : 1;
+  }
+
+  public static boolean isShared(Entry request) {
+    return Boolean.TRUE.equals(Events.fields(request).get(SHARED));
   }
 }

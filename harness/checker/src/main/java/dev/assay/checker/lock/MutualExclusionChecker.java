@@ -9,6 +9,7 @@ import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.history.Values;
+import dev.assay.checker.lease.LockStates;
 import dev.assay.checker.lease.UnnoticedLosses;
 import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Explanation;
@@ -61,8 +62,11 @@ import org.jspecify.annotations.Nullable;
  * has an unknown outcome never causes an alarm. One whose session is unnamed, or changed during the
  * call, never definitely holds, because the lock's session is unknown.
  *
- * <p>The check is exact: a lock with one holder at a time can explain any history that passes. Time
- * and memory are O(n log n); the limits are ignored.
+ * <p>Acquisitions that are {@link LockStates#SHARED} do not conflict with each other. One with N
+ * {@link LockStates#PERMITS} conflicts only with N others at once.
+ *
+ * <p>With one permit and no readers, the check is exact: a lock with one holder at a time can
+ * explain any history that passes. Time and memory are O(n log n); the limits are ignored.
  */
 public final class MutualExclusionChecker implements Checker {
   private final Terms terms;
@@ -70,6 +74,11 @@ public final class MutualExclusionChecker implements Checker {
   /** A checker for locks. */
   public MutualExclusionChecker() {
     this(Terms.LOCK);
+  }
+
+  /** A checker of the guarantee {@code permits}, with the anomaly {@code too-many-holders}. */
+  public static MutualExclusionChecker ofSemaphores() {
+    return new MutualExclusionChecker(Terms.SEMAPHORE);
   }
 
   MutualExclusionChecker(Terms terms) {
@@ -95,7 +104,10 @@ public final class MutualExclusionChecker implements Checker {
       auditTokens(key.getKey(), held, tally);
       acquired += held.size();
       certain += held.stream().filter(Hold::certain).count();
-      contended |= held.size() > 1;
+      contended |=
+          held.stream()
+              .anyMatch(
+                  it -> !it.shared() && held.size() > LockStates.permits(it.acquire().invoke()));
     }
     tally.doubtIf(!contended, terms.once());
     tally.doubtIf(
@@ -105,27 +117,66 @@ public final class MutualExclusionChecker implements Checker {
             .formatted(terms.holder()));
     return tally.conclude(
         Map.of("acquired", acquired, "surelyHeld", certain),
-        "The history never shows two %1$ss at the same time (%2$d %1$ss in all)."
-            .formatted(terms.holder(), acquired));
+        "The history never shows %3$s at the same time (%2$d %1$ss in all)."
+            .formatted(terms.holder(), acquired, excluded(operations)));
+  }
+
+  private String excluded(List<OperationRecord> operations) {
+    if (terms.equals(Terms.SEMAPHORE)) {
+      return "more holders than permits";
+    }
+    return operations.stream().anyMatch(it -> LockStates.isShared(it.invoke()))
+        ? "a writer and another holder"
+        : "two " + terms.holder() + "s";
   }
 
   /**
-   * Compares each hold only with the earlier one that lasts longest: unless a violation was already
-   * found, no other can still be a definite holder.
+   * Compares each hold with the earlier ones that definitely last beyond its grant. After a
+   * violation, it keeps only the longer of two rivals, so that their number stays bounded.
    */
   private void auditHolders(String key, List<Hold> holds, Tally tally) {
-    @Nullable Hold longest = null;
+    List<Hold> active = new ArrayList<>();
     for (Hold hold : holds) {
-      if (longest != null && longest.until() > hold.from()) {
-        Hold first = longest;
-        if (first.from() < hold.earliestEnd()) {
-          tally.violation(terms.twoHolders(), hold.acquire(), () -> twoHolders(key, first, hold));
+      active.removeIf(it -> it.until() <= hold.from());
+      List<Hold> excluding = active.stream().filter(it -> !it.shared() || !hold.shared()).toList();
+      List<Hold> rivals = excluding.stream().filter(it -> it.from() < hold.earliestEnd()).toList();
+      long permits = LockStates.permits(hold.acquire().invoke());
+      if (rivals.size() >= permits) {
+        tally.violation(
+            terms.twoHolders(),
+            hold.acquire(),
+            () ->
+                permits > 1
+                    ? tooMany(key, rivals, hold)
+                    : twoHolders(key, rivals.getFirst(), hold));
+      }
+      if (hold.certain()) {
+        active.add(hold);
+        if (rivals.size() >= permits) {
+          active.remove(hold.until() > rivals.getFirst().until() ? rivals.getFirst() : hold);
         }
       }
-      if (hold.certain() && (longest == null || hold.until() > longest.until())) {
-        longest = hold;
-      }
     }
+  }
+
+  private Explanation tooMany(String key, List<Hold> others, Hold last) {
+    long permits = LockStates.permits(last.acquire().invoke());
+    Explanation story =
+        Explanation.of(
+            "%d clients hold the semaphore%s at %s, but it has %d permits",
+            others.size() + 1, Words.on(key), Words.end(last.acquire()), permits);
+    for (Hold each : others) {
+      OperationRecord sign = each.signAfter(last.from());
+      story
+          .then(
+              "%s acquired a permit at %s, and still held it at %s.",
+              Words.who(each.acquire()), Words.end(each.acquire()), Words.begin(sign))
+          .known(each.acquire(), "%s", holder(each))
+          .known(sign, "%s, still alive", holder(each));
+    }
+    return story
+        .then("However, %s acquired one too, %s.", who(last), Words.when(last.acquire()))
+        .broken(last.acquire(), "one holder too many");
   }
 
   private void auditTokens(String key, List<Hold> holds, Tally tally) {
@@ -199,7 +250,7 @@ public final class MutualExclusionChecker implements Checker {
     return "%s %s%s, %s, %sin session %s"
         .formatted(
             Words.who(hold.acquire()),
-            terms.became(),
+            hold.shared() ? "acquired the read lock" : terms.became(),
             Words.on(key),
             Words.when(hold.acquire()),
             token(hold, "with ", " "),
@@ -365,6 +416,10 @@ public final class MutualExclusionChecker implements Checker {
      */
     long earliestEnd() {
       return Math.max(until, acquire.invokeIndex());
+    }
+
+    boolean shared() {
+      return LockStates.isShared(acquire.invoke());
     }
 
     /** Whether the lock was definitely held at some moment. */

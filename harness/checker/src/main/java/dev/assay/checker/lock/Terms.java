@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operation names and wording of a workload with at most one holder at a time.
+ * The operation names and wording of a workload with a limited number of holders at a time.
  *
  * @param twoHolders the anomaly of two simultaneous holders
  * @param numberOrder the anomaly of numbers that do not increase
@@ -56,6 +56,23 @@ record Terms(
           "two clients hold the lock",
           "both clients held the lock",
           "No lock was acquired more than once, so mutual exclusion was not tested.");
+
+  static final Terms SEMAPHORE =
+      new Terms(
+          "permits",
+          "too-many-holders",
+          "token-order",
+          "stale-holder",
+          null,
+          "acquire",
+          "work",
+          "release",
+          "holder",
+          "token",
+          "acquired a permit",
+          "two clients hold the only permit",
+          "both clients held the permit",
+          "No semaphore was acquired more often than it has permits, so its limit was not tested.");
 
   static final Terms ELECTION =
       new Terms(

@@ -24,12 +24,11 @@ final class LeaseHistory {
   static final long MILLI = 1_000_000;
   static final int CLIENTS = 4;
 
-  private static final Object VALUE = Map.of("token", Nil.NIL);
-
   private final List<Entry> entries = new ArrayList<>();
   private final int[] processes = IntStream.range(0, CLIENTS).toArray();
   private final int[] sessions = new int[CLIENTS];
   private String key = "l0";
+  private Object value = Map.of("token", Nil.NIL);
   private long operations;
   private long faults;
 
@@ -49,6 +48,12 @@ final class LeaseHistory {
   /** Sets the key of the following operations. */
   LeaseHistory on(String other) {
     key = other;
+    return this;
+  }
+
+  /** Sets the value of the following operations. */
+  LeaseHistory with(Object other) {
+    value = other;
     return this;
   }
 
@@ -131,7 +136,7 @@ final class LeaseHistory {
     String node = ("n" + (client + 1)).intern();
     entries.add(
         new Entry(
-            0, at * MILLI, type, actor, f, operations, key, VALUE, error, node, session, null));
+            0, at * MILLI, type, actor, f, operations, key, value, error, node, session, null));
   }
 
   /** A fault of node n1. */

@@ -2,6 +2,7 @@ package dev.assay.checker.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.history.Entry;
 import dev.assay.checker.lease.LockStates.End;
 import dev.assay.checker.lease.LockStates.Hold;
 import org.junit.jupiter.api.Test;
@@ -27,11 +28,15 @@ final class LockStatesTest {
   void aCandidateWaitsUntilItLeads() {
     LeaseHistory history = new LeaseHistory().on("e0").ok(0, "campaign", 0, 1);
     assertThat(after(history).waiters()).containsExactly(0);
-    assertThat(after(history).isHeld("e0")).isFalse();
+    assertThat(after(history).isFull(lead("e0"))).isFalse();
     LockStates leading = after(history.ok(0, "lead", 2, 3));
     assertThat(leading.waiters()).isEmpty();
-    assertThat(leading.isHeld("e0")).isTrue();
-    assertThat(leading.isHeld("e1")).isFalse();
+    assertThat(leading.isFull(lead("e0"))).isTrue();
+    assertThat(leading.isFull(lead("e1"))).isFalse();
+  }
+
+  private static Entry lead(String key) {
+    return new LeaseHistory().on(key).invoke(1, "lead", 0).entries().getLast();
   }
 
   @Test

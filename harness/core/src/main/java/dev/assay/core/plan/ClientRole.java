@@ -71,6 +71,6 @@ public enum ClientRole {
     return entry.type() == EntryType.INVOKE
         && (this == RELEASER
             ? LockStates.RELEASES.contains(entry.f())
-            : LockStates.REQUESTS.contains(entry.f()) && !view.locks().isHeld(entry.key()));
+            : LockStates.REQUESTS.contains(entry.f()) && !view.locks().isFull(entry));
   }
 }

@@ -204,6 +204,11 @@ public record TestSetup(
   public Map<String, String> unserved() {
     Map<String, String> unserved = new TreeMap<>();
     try {
+      if (!system.server().lease().isClaimed()) {
+        Workloads.declared().stream()
+            .filter(it -> it.calls().needsLease())
+            .forEach(it -> unserved.put(it.name(), "the workload needs claims.lease"));
+      }
       unserved.putAll(system.clients().unsupportedWorkloads());
       unserved.putAll(Workloads.unsupported(workloads.own(), system.clients().operations()));
       unserved.putAll(Workloads.unsupported(Workloads.declared(), system.clients().operations()));

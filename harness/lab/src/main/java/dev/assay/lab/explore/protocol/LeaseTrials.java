@@ -119,16 +119,22 @@ public final class LeaseTrials implements Generator {
     List<String> shuffled = new ArrayList<>(kinds);
     Collections.shuffle(shuffled, random);
     Predicate<String> ofClient = it -> FaultKind.named(it).hitsClient();
+    List<String> ofServer = kinds.stream().filter(ofClient.negate()).toList();
     return Stream.concat(
             shuffled.stream().filter(ofClient).limit(1 + random.nextInt(2)),
-            shuffled.stream().filter(ofClient.negate()).limit(random.nextInt(3)))
+            Stream.generate(() -> ClientFaultDraws.ofServer(ofServer, FaultKind::named, random))
+                .limit(ofServer.isEmpty() ? 0 : random.nextInt(3)))
+        .distinct()
         .toList();
   }
 
   private @Nullable Job disturbed(Trial start, List<String> kinds, Turn turn) {
     RandomGenerator random = turn.random();
     long lease = target.lease().millis();
-    var clients = new ClientFaultDraws(lease, target.locks(start.workload()));
+    boolean holders =
+        target.catalog().named(start.workload()) instanceof BuiltInWorkload ours
+            && ours.hasHolders();
+    var clients = new ClientFaultDraws(lease, holders);
     List<String> groups =
         kinds.stream().map(it -> QualifiedName.parse(it).group()).distinct().toList();
     int wanted =

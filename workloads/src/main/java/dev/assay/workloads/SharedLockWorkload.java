@@ -1,0 +1,58 @@
+package dev.assay.workloads;
+
+import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.lease.LockStates;
+import dev.assay.core.run.Seed;
+import dev.assay.core.spi.Generator;
+import java.util.List;
+
+/**
+ * Locks that several clients may hold at once. Their histories are those of {@link LockWorkload},
+ * without tokens, and an {@code acquire} has the field {@link LockStates#PERMITS} or {@link
+ * LockStates#SHARED}.
+ */
+public abstract class SharedLockWorkload extends BuiltInWorkload {
+  /** Enough for two holders and two waiters. */
+  private static final int CLIENTS_PER_LOCK = 4;
+
+  private SharedLockWorkload(String name) {
+    super(name, LockWorkload.ACQUIRE, LockWorkload.WORK, LockWorkload.RELEASE);
+    calls = Calls.SHARED_LOCKS;
+    extras = List.of(LEASES);
+    suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
+  }
+
+  private static int locks(int concurrency) {
+    return Math.max(1, concurrency / CLIENTS_PER_LOCK);
+  }
+
+  /** The workload {@code semaphore}. Each has permits for half of its clients. */
+  public static final class Semaphore extends SharedLockWorkload {
+    public Semaphore() {
+      super("semaphore");
+      description = "Acquire and release the permits of semaphores; needs a lease";
+      needs = List.of("acquire-permit", "alive", LockWorkload.RELEASE);
+    }
+
+    @Override
+    public Generator main(Seed seed, int concurrency) {
+      int locks = locks(concurrency);
+      return leases(
+          seed, LeaseGenerator.Use.SEMAPHORE, locks, Math.ceilDiv(concurrency / locks, 2));
+    }
+  }
+
+  /** The workload {@code rw-lock}. */
+  public static final class ReadWrite extends SharedLockWorkload {
+    public ReadWrite() {
+      super("rw-lock");
+      description = "Acquire and release read/write locks; needs a lease";
+      needs = List.of("acquire-read", "acquire-write", "alive", LockWorkload.RELEASE);
+    }
+
+    @Override
+    public Generator main(Seed seed, int concurrency) {
+      return leases(seed, LeaseGenerator.Use.READ_WRITE, locks(concurrency), 1);
+    }
+  }
+}
