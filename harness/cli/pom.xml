@@ -204,6 +204,13 @@
         </excludes>
       </resource>
       <resource>
+        <directory>${project.basedir}/../../examples/lock-library</directory>
+        <targetPath>dev/assay/cli/run/lock-library</targetPath>
+        <excludes>
+          <exclude>results/**</exclude>
+        </excludes>
+      </resource>
+      <resource>
         <directory>${project.basedir}/../../examples/raft-java</directory>
         <targetPath>dev/assay/cli/run/raft-java</targetPath>
         <excludes>

@@ -17,6 +17,7 @@ files:
     retry_join = [{{list.others}}]
     retry_interval = "1s"
     disable_update_check = true
+    session_ttl_min = "2s"
     ports { http = {{port}}, dns = -1, serf_wan = -1 }
     performance { raft_multiplier = 1 }  # the production setting: Raft's timeouts are 1 s
     autopilot { cleanup_dead_servers = false }  # a node that is down stays a voter
@@ -29,10 +30,11 @@ actions:
   snapshot: curl -fsS 'http://{{address}}/v1/snapshot?stale' | gzip -t
   reload: curl -fsS -X PUT http://{{address}}/v1/agent/reload
 client:
-  program: python3 client.py
+  program: exec python3 -B client.py
 claims:
+  lease: 2s  # a session's TTL; Consul ends a silent session after up to twice that
   failover: 10s  # 1 to 3 s to detect a lost leader, and 1 to 2 s for each round of the election
   recovery: 90s  # gossip tries to reach a failed node only every 30 s
 defaults:
-  workloads: [register, set]
-  faults: [partition, kill, pause]
+  workloads: [register, set, lock-fenced, election, semaphore, discovery, cache]
+  faults: [partition, kill, pause, clients]

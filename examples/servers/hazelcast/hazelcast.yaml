@@ -26,6 +26,8 @@ hazelcast:
     cp-member-count: ${nodes}
     # By default a member retries an operation whose outcome is unknown, which may apply it twice.
     fail-on-indeterminate-operation-state: true
+    session-time-to-live-seconds: 4
+    session-heartbeat-interval-seconds: 1
     raft-algorithm:
       leader-election-timeout-in-millis: 1000
       leader-heartbeat-period-in-millis: 500

@@ -62,6 +62,7 @@ public final class ElectionWorkload extends BuiltInWorkload {
         (seed, _, first) ->
             new ElectionGenerator(new Dice(seed), 1, first, Map.of(), ClientPauses.NONE);
     needs = List.of("campaign", "lead", "alive", "fence", "resign");
+    optional = List.of("fence");
     suiteFaults =
         List.of(
             FaultKind.PAUSE_LEADER,

@@ -116,18 +116,25 @@ final class LockCalls implements WorkloadCalls {
       throw pending;
     }
     var _ = client.call("alive", key, owner);
+    if (!known.contains("fence")) {
+      return known.contains("campaign") ? unwritten(value, FencingChecker.NO_FENCE) : null;
+    }
     try {
-      var _ = known.contains("fence") ? client.call("fence", key + "-resource", token) : null;
+      var _ = client.call("fence", key + "-resource", token);
       return null;
     } catch (NotDoneException failed) {
       if (!leases) {
         throw failed;
       }
       loss = isLoss(failed) ? failed : null;
-      Map<Object, Object> claim = new LinkedHashMap<>(value);
-      claim.put(FencingChecker.UNWRITTEN, String.valueOf(failed.getMessage()));
-      return claim;
+      return unwritten(value, String.valueOf(failed.getMessage()));
     }
+  }
+
+  private static Map<Object, Object> unwritten(Map<?, ?> value, String reason) {
+    Map<Object, Object> claim = new LinkedHashMap<>(value);
+    claim.put(FencingChecker.UNWRITTEN, reason);
+    return claim;
   }
 
   private static boolean isLoss(NotDoneException refused) {

@@ -341,8 +341,9 @@ public final class OwnSystem implements SystemUnderTest {
   @Override
   public Optional<Client.Factory> clients(
       String workload, Function<String, String> address, String scope, long timeoutMillis) {
+    Set<String> declared = server.operations();
     OwnCalls.SetUp setUp =
-        server.operations().contains(OperationClient.SET_UP)
+        declared.contains(OperationClient.SET_UP)
             ? new OwnCalls.SetUp(scope, workload)
             : null;
     return Optional.of((process, node) -> {
@@ -350,7 +351,7 @@ public final class OwnSystem implements SystemUnderTest {
       return new OwnCalls(
           () -> notReady(server, at),
           () -> server.open(at),
-          WorkloadCalls.of(workload, scope, process),
+          WorkloadCalls.of(workload, scope, process, declared::contains),
           setUp);
     });
   }

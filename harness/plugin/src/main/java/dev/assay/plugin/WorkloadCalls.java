@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -40,12 +41,17 @@ interface WorkloadCalls {
 
   /** Any workload that is not built in gets {@link Unchanged}. */
   static WorkloadCalls of(String workload, String scope, int process) {
+    return of(workload, scope, process, _ -> true);
+  }
+
+  /** The same for a client that may lack some of the workload's optional operations. */
+  static WorkloadCalls of(String workload, String scope, int process, Predicate<String> declared) {
     return switch (Workloads.of(workload)
         .map(BuiltInWorkload::calls)
         .orElse(BuiltInWorkload.Calls.UNCHANGED)) {
       case UNCHANGED -> new Unchanged(scope);
       case DATA -> new Data(scope, needs(workload).getFirst());
-      case LOCKS, SHARED_LOCKS -> new LockCalls(scope, process, needs(workload));
+      case LOCKS, SHARED_LOCKS -> new LockCalls(scope, process, needs(workload).stream().filter(declared).toList());
       case TRANSACTIONS -> new Transactions(scope, needs(workload).getFirst());
       case BANK -> new BankCalls(scope, process);
       case LOG -> new LogCalls(scope);

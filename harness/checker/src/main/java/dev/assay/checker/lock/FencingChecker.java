@@ -32,6 +32,9 @@ public final class FencingChecker implements Checker {
   /** The field of work that only claimed the lock. It holds the reason why its write failed. */
   public static final String UNWRITTEN = "unwritten";
 
+  /** That reason if the client has no such write. */
+  public static final String NO_FENCE = "the client does not declare fence";
+
   static final String NAME = "fenced";
   private final Terms terms;
 
@@ -50,6 +53,9 @@ public final class FencingChecker implements Checker {
   }
 
   private Guarantee evaluate(List<Entry> history) {
+    if (history.stream().anyMatch(it -> NO_FENCE.equals(Events.fields(it).get(UNWRITTEN)))) {
+      return Guarantee.valid(NAME, Guarantee.NOT_TESTED + NO_FENCE + ".", Map.of());
+    }
     Tally tally = new Tally(NAME, terms.staleHolder());
     long done = 0;
     boolean compared = false;

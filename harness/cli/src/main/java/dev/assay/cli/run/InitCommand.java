@@ -121,11 +121,12 @@ public final class InitCommand extends Subcommand {
       return files;
     }
     if (description) {
+      boolean lock = kinds.equals(List.of("lock"));
       UsageException.refuse(
-          !kinds.isEmpty() || language != null,
-          "--description cannot be combined with --kind or --language");
-      List.of(README, "assay.yaml", "server.py", "client.py")
-          .forEach(file -> files.put(file, "described/" + file));
+          (!kinds.isEmpty() && !lock) || language != null,
+          "--description cannot be combined with --kind or --language, except with --kind lock");
+      List.of(README, "assay.yaml", lock ? "leases.py" : "server.py", "client.py")
+          .forEach(file -> files.put(file, (lock ? "lock-library/" : "described/") + file));
       return files;
     }
     if (kinds.isEmpty() && language == null) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * timer or a counter.
  */
 public final class LeaseTrials implements Generator {
-  /** One trial in this many has no fault. */
+  /** At first, one trial in this many has no fault. */
   private static final int CALM = 8;
 
   private static final int FIRST_CALM_LEASES = 20;
@@ -77,7 +77,7 @@ public final class LeaseTrials implements Generator {
     }
     RandomGenerator random = turn.random();
     Trial start = start(turns.inOrder(workloads).getFirst(), random);
-    if (trials % CALM == 1) {
+    if (isCalm()) {
       long millis = (lease.millis() * FIRST_CALM_LEASES) << Math.min(10, 2 * (trials / CALM));
       Job calm = new Job(Purpose.LEASE, start.work(Math.min(MOST_CALM_MILLIS, millis)));
       if (turn.fits().test(calm)) {
@@ -87,6 +87,12 @@ public final class LeaseTrials implements Generator {
     List<String> kinds = kinds(allowed);
     Job few = random.nextBoolean() ? disturbed(start, few(kinds, random), turn) : null;
     return few != null ? few : disturbed(start, kinds, turn);
+  }
+
+  /** Calm trials are alike once they have their full length, so they then become ever rarer. */
+  private boolean isCalm() {
+    int round = trials / CALM;
+    return trials % CALM == 1 && (round < 4 || Integer.bitCount(round) == 1);
   }
 
   /** Half of the trials have another number of clients, since contention selects other code. */
