@@ -18,7 +18,7 @@ files:
     admin.enableServer=false
 command: >
   exec java -Xmx128m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp {{set.zookeeper}}/'*'
-  org.apache.zookeeper.server.ZooKeeperServerMain {{folder}}/zoo.cfg
+  -Dznode.container.checkIntervalMs=500 org.apache.zookeeper.server.ZooKeeperServerMain {{folder}}/zoo.cfg
 client:
   program: >
     exec java -Xmx96m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC

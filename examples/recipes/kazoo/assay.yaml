@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../../../docs/schema/description.json
 name: kazoo
-version: PYTHONPATH={{set.kazoo}}:$PYTHONPATH python3 -c 'import kazoo.version as it; print("kazoo", it.__version__)'
+version: PYTHONPATH=lib/{{set.release}} python3 -c 'import kazoo.version as it; print("kazoo", it.__version__)'
 subject: client
 programs: [java, python3]
 settings:
-  kazoo: lib  # a folder with another release than the installed one
+  release: 2.10.0  # after ../prepare kazoo RELEASE; otherwise the installed one is used
   zookeeper: ../../../target/dist/servers/zookeeper  # the lib folder of a ZooKeeper release
 port: 2181
 files:
@@ -19,7 +19,7 @@ command: >
   exec java -Xmx128m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp {{set.zookeeper}}/'*'
   org.apache.zookeeper.server.ZooKeeperServerMain {{folder}}/zoo.cfg
 client:
-  program: PYTHONPATH=$ASSAY_SET_KAZOO:$PYTHONPATH exec python3 client.py
+  program: PYTHONPATH=lib/$ASSAY_SET_RELEASE exec python3 client.py
 claims: {lease: 2s, failover: none, recovery: 10s}
 defaults:
   nodes: 1

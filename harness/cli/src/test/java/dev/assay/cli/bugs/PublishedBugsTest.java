@@ -48,6 +48,12 @@ final class PublishedBugsTest {
   void everyScriptedScheduleIsStepwiseWithoutSimultaneousSteps() throws IOException {
     String page = Files.readString(Path.of("../../docs/published.md"));
     for (PublishedBug bug : PublishedBug.ALL) {
+      assertThat(page)
+          .containsPattern("%s .* %s .* %s ".formatted(bug.name(), bug.affected(), bug.fixed()));
+      if (bug.isOfLibrary()) {
+        assertThat(Path.of("../../examples/recipes", bug.field("library"), "assay.yaml")).exists();
+        continue;
+      }
       ScriptedRun run = bug.on(bug.affected(), 1, Path::of);
       assertThat(
               run.plan().stream()
@@ -61,8 +67,6 @@ final class PublishedBugsTest {
           .containsEntry(
               bug.isOfEtcd() ? "program" : "jars",
               bug.isOfEtcd() ? "etcd-" + bug.affected() + "/etcd" : bug.affected());
-      assertThat(page)
-          .containsPattern("%s .* %s .* %s ".formatted(bug.name(), bug.affected(), bug.fixed()));
     }
   }
 

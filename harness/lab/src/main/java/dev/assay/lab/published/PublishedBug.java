@@ -28,6 +28,7 @@ public final class PublishedBug {
   public static final List<PublishedBug> ALL = bundled();
 
   private static final int CLIENTS = 10;
+  private static final int LIBRARY_CLIENTS = 4;
   private static final String ETCD = "etcd";
 
   /** Stands for the fixed release of a bug whose fix cannot be tested. */
@@ -39,7 +40,7 @@ public final class PublishedBug {
 
   private PublishedBug(List<String> lines) {
     head = List.of(lines.getFirst().split(" "));
-    fields.putAll(Map.of("workload", "set", "nodes", "3", "rate", "50", "older", ""));
+    fields.putAll(Map.of("workload", "set", "nodes", "3", "rate", "50", "older", "", "library", ""));
     for (String option : head.subList(3, head.size())) {
       String[] pair = option.split("=", 2);
       (fields.containsKey(pair[0]) ? fields : settings).put(pair[0], pair[1]);
@@ -105,6 +106,21 @@ public final class PublishedBug {
     return name().startsWith(ETCD + "-");
   }
 
+  /** Whether it is a bug of a client library, which has a folder in {@code examples/recipes}. */
+  public boolean isOfLibrary() {
+    return !field("library").isEmpty();
+  }
+
+  /** Whether its plan is a whole schedule file, which runs on virtual time. */
+  boolean hasScheduleFile() {
+    return isOfEtcd() || isOfLibrary();
+  }
+
+  /** The folder of its library's example. */
+  Path recipe() {
+    return Path.of(System.getProperty("assay.home", ""), "examples", "recipes", field("library"));
+  }
+
   boolean hasFix() {
     return !fixed().equals(NO_RELEASE);
   }
@@ -148,11 +164,10 @@ public final class PublishedBug {
 
   /** The scripted run on one release; {@code jars} gives the folder of a release's files. */
   public ScriptedRun on(String release, long seed, Function<String, Path> jars) {
-    if (isOfEtcd()) {
+    if (hasScheduleFile()) {
       FaultSchedule schedule = FaultSchedule.parse(name(), field("plan"));
       RunSpec spec =
-          ofEtcd(release, seed, jars)
-              .withCluster("virtual")
+          onVirtualTime(release, seed, jars)
               .withWorkload(schedule.get("workload").orElseThrow())
               .withNodes(Integer.parseInt(schedule.get("nodes").orElseThrow()))
               .withConcurrency(Integer.parseInt(schedule.get("concurrency").orElseThrow()))
@@ -175,12 +190,17 @@ public final class PublishedBug {
     return new ScriptedRun(spec.withSeed(seed).withSettings(all), plan.stepwise());
   }
 
-  private RunSpec ofEtcd(String release, long seed, Function<String, Path> folders) {
+  private RunSpec onVirtualTime(String release, long seed, Function<String, Path> folders) {
+    RunSpec spec = RunRequest.DEFAULTS.withCluster("virtual").withSeed(seed);
+    if (isOfLibrary()) {
+      return spec.withSystem(field("library"))
+          .withOwn(RunSpec.Own.described(recipe().resolve("assay.yaml").toString()))
+          .withNodes(1)
+          .withConcurrency(LIBRARY_CLIENTS)
+          .withSettings(Map.of("release", release));
+    }
     String program = folders.apply(folder(release)).resolve(ETCD).toString();
-    return RunRequest.DEFAULTS
-        .withSystem(ETCD)
-        .withSeed(seed)
-        .withSettings(Map.of("program", program));
+    return spec.withSystem(ETCD).withSettings(Map.of("program", program));
   }
 
   /**
@@ -188,8 +208,8 @@ public final class PublishedBug {
    * behind the proxy it commits nothing after an election, for an unknown reason.
    */
   RunSpec unscripted(long seed, Function<String, Path> jars) {
-    if (isOfEtcd()) {
-      return ofEtcd(affected(), seed, jars).withCluster("virtual");
+    if (hasScheduleFile()) {
+      return onVirtualTime(affected(), seed, jars);
     }
     return RunRequest.DEFAULTS
         .withSystem("zookeeper")

@@ -44,27 +44,36 @@ import org.jspecify.annotations.Nullable;
 public record Reproducer(Releases releases, Path out, RunListener listener) {
   /**
    * Checks that this machine supports the bugs' faults, and fetches ZooKeeper's releases. Returns
-   * the bugs that can be run. One of etcd without its releases is an error only if it is {@code
+   * the bugs that can be run. One of etcd or of a library without its releases is an error only if it is {@code
    * named}.
    */
   public List<PublishedBug> prepare(List<PublishedBug> bugs, boolean named)
       throws IOException, InterruptedException {
     List<PublishedBug> ready = new ArrayList<>(bugs);
-    for (PublishedBug bug : bugs.stream().filter(PublishedBug::isOfEtcd).toList()) {
-      Optional<Path> missing =
-          bug.releases().stream()
-              .map(release -> releases.jars(release).resolve("etcd"))
-              .filter(program -> !Files.isExecutable(program))
-              .findFirst();
+    for (PublishedBug bug : bugs.stream().filter(PublishedBug::hasScheduleFile).toList()) {
+      Optional<String> missing = bug.releases().stream().flatMap(it -> lack(bug, it).stream()).findFirst();
       if (missing.isPresent()) {
-        String why = "%s needs that release's program at %s".formatted(bug.name(), missing.get());
+        String why = bug.name() + " needs " + missing.get();
         EnvironmentException.refuse(named, why + " (see docs/benchmarks/published.md)");
         listener.notice("skipped: " + why);
         ready.remove(bug);
       }
     }
-    prepareZooKeeper(bugs.stream().filter(bug -> !bug.isOfEtcd()).toList());
+    prepareZooKeeper(bugs.stream().filter(bug -> !bug.hasScheduleFile()).toList());
     return ready;
+  }
+
+  /** What the user must provide of a release; empty if it is there. */
+  private Optional<String> lack(PublishedBug bug, String release) {
+    if (bug.isOfLibrary()) {
+      Path folder = bug.recipe().resolve("lib").resolve(release);
+      return Optional.of(
+              "the library in %s: run examples/recipes/prepare %s %s"
+                  .formatted(folder, bug.field("library"), release))
+          .filter(_ -> !Files.isDirectory(folder));
+    }
+    Path program = releases.jars(release).resolve("etcd");
+    return Optional.of("that release's program at " + program).filter(_ -> !Files.isExecutable(program));
   }
 
   private void prepareZooKeeper(List<PublishedBug> bugs) throws IOException, InterruptedException {
@@ -106,7 +115,9 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
       PublishedBug bug, long seed, Trials trials, Parallelism parallelism, SearchListener progress)
       throws IOException, InterruptedException {
     Target target =
-        Target.preferringStates(bug.unscripted(seed, releases::jars), List.of(), List.of("all"));
+        bug.isOfLibrary()
+            ? Target.of(bug.unscripted(seed, releases::jars), List.of(), List.of())
+            : Target.preferringStates(bug.unscripted(seed, releases::jars), List.of(), List.of("all"));
     target = bug.isOfEtcd() ? target.withFreeSize() : target;
     Path folder =
         ResultFiles.folder(out.resolve(bug.name()), "explore", new Stopwatch().began(), seed);
@@ -157,7 +168,7 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
       return shown ? Outcome.SHOWN : Outcome.OTHER;
     }
     boolean carriedOut =
-        (bug.isOfEtcd() || judgement.faultsProven() == bug.schedule().steps().size())
+        (bug.hasScheduleFile() || judgement.faultsProven() == bug.schedule().steps().size())
             && (release.equals(bug.affected()) || bug.found("reached", outputs));
     return carriedOut && judgement.verdict() == Verdict.VALID ? Outcome.VALID : Outcome.UNKNOWN;
   }

@@ -156,7 +156,8 @@ final class LeaseTrialsTest {
         .extracting(job -> job.trial().workMillis())
         .isSorted()
         .startsWith(40_000L, 160_000L)
-        .endsWith(1_800_000L);
+        .endsWith(1_800_000L)
+        .hasSize(6);
   }
 
   @ParameterizedTest

@@ -62,7 +62,7 @@ final class ShippedSchedulesTest {
 
   @Test
   void noScheduleOfAPublishedBugGetsANotice() {
-    assertThat(PublishedBug.ALL.stream().filter(PublishedBug::isOfEtcd))
+    assertThat(PublishedBug.ALL.stream().filter(PublishedBug::hasScheduleFile))
         .isNotEmpty()
         .allSatisfy(bug -> assertThat(notices(bug.name(), bug.field("plan"))).isEmpty());
   }
