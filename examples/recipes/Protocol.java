@@ -62,7 +62,8 @@ final class Protocol {
       try {
         completion = handler.perform(request.field("f"), request);
       } catch (Exception e) {
-        completion = "\"type\":\"info\",\"error\":\"" + e.toString().replaceAll("[^\\w:./-]+", " ") + "\"";
+        completion =
+            "\"type\":\"info\",\"error\":\"" + e.toString().replaceAll("[^\\w:./-]+", " ") + "\"";
       }
       System.out.println("{\"id\":" + request.field("id") + "," + completion + "}");
     }

@@ -83,20 +83,25 @@ public final class CuratorRecipes {
       case "acquire-read" -> lock(new InterProcessReadWriteLock(zk, path).readLock(), request);
       case "acquire-write" -> lock(new InterProcessReadWriteLock(zk, path).writeLock(), request);
       case "acquire-permit" -> permit(path, request);
-      case "campaign" -> System.getenv("ASSAY_SET_ELECTOR").equals("latch") ? latch(path) : selector(path);
+      case "campaign" ->
+          System.getenv("ASSAY_SET_ELECTOR").equals("latch") ? latch(path) : selector(path);
       case "lead" -> turn.await(request.waitMillis()) ? Protocol.OK : Protocol.HELD;
       case "announce" -> announce(path + "/" + request.value());
       case "alive" -> valid.getAsBoolean() ? Protocol.OK : Protocol.EXPIRED;
       case "release", "resign", "withdraw" -> release();
       case "discover", "view" -> look(f, path);
       case "configure" -> configure(path, request.value());
-      default -> Protocol.fail(zk.blockUntilConnected(2_000, MILLISECONDS) ? "unsupported" : "no connection");
+      default ->
+          Protocol.fail(
+              zk.blockUntilConnected(2_000, MILLISECONDS) ? "unsupported" : "no connection");
     };
   }
 
   private String lock(InterProcessLock lock, Protocol.Request request) throws Exception {
     int lost = lostSessions.get();
-    return lock.acquire(request.waitMillis(), MILLISECONDS) ? holding(lock::release, lost) : Protocol.HELD;
+    return lock.acquire(request.waitMillis(), MILLISECONDS)
+        ? holding(lock::release, lost)
+        : Protocol.HELD;
   }
 
   private String permit(String path, Protocol.Request request) throws Exception {
@@ -156,7 +161,7 @@ public final class CuratorRecipes {
           public void takeLeadership(CuratorFramework client) throws InterruptedException {
             try {
               elected.countDown();
-              Thread.sleep(Long.MAX_VALUE);
+              new CountDownLatch(1).await();
             } finally {
               deposed.set(true);
             }
@@ -189,7 +194,8 @@ public final class CuratorRecipes {
       return Protocol.fail("the cache is not loaded");
     }
     if (f.equals("view")) {
-      return Protocol.ok(watched.cache.get(path).map(it -> new String(it.getData(), UTF_8)).orElse("null"));
+      return Protocol.ok(
+          watched.cache.get(path).map(it -> new String(it.getData(), UTF_8)).orElse("null"));
     }
     return Protocol.ok(
         watched.cache.stream()
@@ -200,7 +206,11 @@ public final class CuratorRecipes {
 
   private Watched watch(String path) {
     var watched = new Watched(CuratorCache.build(zk, path), new CountDownLatch(1));
-    watched.cache.listenable().addListener(CuratorCacheListener.builder().forInitialized(watched.loaded::countDown).build());
+    watched
+        .cache
+        .listenable()
+        .addListener(
+            CuratorCacheListener.builder().forInitialized(watched.loaded::countDown).build());
     watched.cache.start();
     return watched;
   }
@@ -219,7 +229,8 @@ public final class CuratorRecipes {
       }
     } catch (KeeperException.NoNodeException absent) {
       if (!value.equals("null")) {
-        plain.create(path, value.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        plain.create(
+            path, value.getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
       }
     }
     return Protocol.OK;

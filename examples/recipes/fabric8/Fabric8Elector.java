@@ -67,7 +67,8 @@ public final class Fabric8Elector {
             .withRenewDeadline(Duration.ofMillis(2_600))
             .withRetryPeriod(Duration.ofMillis(500))
             .withReleaseOnCancel()
-            .withLeaderCallbacks(new LeaderCallbacks(elected::countDown, deposed::countDown, leader -> {}))
+            .withLeaderCallbacks(
+                new LeaderCallbacks(elected::countDown, deposed::countDown, leader -> {}))
             .build();
     var running = client.leaderElector().withConfig(config).build().start();
     resign = () -> running.cancel(true);

@@ -30,7 +30,8 @@ public final class SpringLock {
     var scheduler = new ThreadPoolTaskScheduler();
     scheduler.initialize();
     var locks = new RedisLockRegistry(connections, "locks", 3_000);
-    locks.setRedisLockType(RedisLockRegistry.RedisLockType.valueOf(System.getenv("ASSAY_SET_TYPE")));
+    locks.setRedisLockType(
+        RedisLockRegistry.RedisLockType.valueOf(System.getenv("ASSAY_SET_TYPE")));
     locks.setRenewalTaskScheduler(scheduler);
     return locks;
   }

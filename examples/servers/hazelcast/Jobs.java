@@ -19,7 +19,8 @@ import java.util.concurrent.ScheduledExecutorService;
  */
 public final class Jobs {
   private static final long LEASE_MILLIS = 4_000;
-  private static final ScheduledExecutorService TIMER = Executors.newSingleThreadScheduledExecutor();
+  private static final ScheduledExecutorService TIMER =
+      Executors.newSingleThreadScheduledExecutor();
 
   private static HazelcastInstance client;
   private static Runnable release = () -> {};
@@ -53,7 +54,8 @@ public final class Jobs {
       case "acquire-permit" -> permit(client.getCPSubsystem().getSemaphore(key), request);
       // The client reports a lost session only when the lock is used again.
       case "campaign", "alive" -> Protocol.OK;
-      case "fence" -> fence(client.getCPSubsystem().getAtomicLong(key), Long.parseLong(request.value()));
+      case "fence" ->
+          fence(client.getCPSubsystem().getAtomicLong(key), Long.parseLong(request.value()));
       case "release", "resign", "withdraw" -> release();
       case "announce" -> announce(client.getMap(key), request.value());
       case "discover" -> Protocol.ok(client.getMap(key).keySet().stream().toList());
@@ -64,16 +66,18 @@ public final class Jobs {
   }
 
   private static String lock(FencedLock lock, long millis) {
-    release = () -> {
-      if (lock.isLockedByCurrentThread()) {
-        lock.unlock();
-      }
-    };
+    release =
+        () -> {
+          if (lock.isLockedByCurrentThread()) {
+            lock.unlock();
+          }
+        };
     long token = lock.tryLockAndGetFence(millis, MILLISECONDS);
     return token == FencedLock.INVALID_FENCE ? Protocol.HELD : Protocol.ok(token);
   }
 
-  private static String permit(ISemaphore semaphore, Protocol.Request request) throws InterruptedException {
+  private static String permit(ISemaphore semaphore, Protocol.Request request)
+      throws InterruptedException {
     semaphore.init(request.permits());
     if (!semaphore.tryAcquire(request.waitMillis(), MILLISECONDS)) {
       return Protocol.HELD;
@@ -107,10 +111,11 @@ public final class Jobs {
     var renewing =
         TIMER.scheduleWithFixedDelay(
             () -> members.setAsync(id, "", LEASE_MILLIS, MILLISECONDS), 1_000, 1_000, MILLISECONDS);
-    release = () -> {
-      renewing.cancel(false);
-      members.delete(id);
-    };
+    release =
+        () -> {
+          renewing.cancel(false);
+          members.delete(id);
+        };
     members.set(id, "", LEASE_MILLIS, MILLISECONDS);
     return Protocol.OK;
   }

@@ -23,16 +23,24 @@ final class CoordinationIT {
   @BeforeAll
   static void copyTheExamples() throws IOException, InterruptedException {
     assumeTrue(Backends.VIRTUAL.unavailable().isEmpty(), Backends.VIRTUAL.unavailable());
-    assumeTrue(Program.isThere("python3") && Program.isThere("redis-server"), "needs python3 and redis-server");
+    assumeTrue(
+        Program.isThere("python3") && Program.isThere("redis-server"),
+        "needs python3 and redis-server");
     var _ = Checkout.create(folder);
-    var _ = type(0, "cp -R \"$ROOT\"/examples/maelstrom .; assay init my-lock --description --kind lock");
+    var _ =
+        type(
+            0,
+            "cp -R \"$ROOT\"/examples/maelstrom .; assay init my-lock --description --kind lock");
   }
 
-  private static String type(int exitCode, String commands) throws IOException, InterruptedException {
+  private static String type(int exitCode, String commands)
+      throws IOException, InterruptedException {
     Map<String, String> variables =
         Map.of(
-            "ROOT", SourceTree.ofProject().root().toString(),
-            "PATH", folder + ":/usr/bin:" + System.getenv("PATH"));
+            "ROOT",
+            SourceTree.ofProject().root().toString(),
+            "PATH",
+            folder + ":/usr/bin:" + System.getenv("PATH"));
     Checkout.Said said = Checkout.type(folder, commands, variables);
     assertThat(said.exitCode()).as("%s%n%s", commands, said.text()).isEqualTo(exitCode);
     return said.text();
@@ -40,7 +48,11 @@ final class CoordinationIT {
 
   @Test
   void theTemplatesElectionNeedsNoFence() throws Exception {
-    assertThat(type(0, "assay run my-lock/assay.yaml --workload election --cluster virtual --seed 1 --time-limit 10s"))
+    assertThat(
+            type(
+                0,
+                "assay run my-lock/assay.yaml --workload election --cluster virtual --seed 1"
+                    + " --time-limit 10s"))
         .containsPattern("one-leader +valid")
         .containsPattern("fenced +untested");
   }
@@ -51,20 +63,24 @@ final class CoordinationIT {
     var _ =
         type(
             0,
-            "{ echo workload=lock; for at in 1 7 13 19 25; do echo client-pause ${at}000 2600 roles=holder; done; } >pauses; "
+            "{ echo workload=lock; for at in 1 7 13 19 25; do echo client-pause ${at}000 2600"
+                + " roles=holder; done; } >pauses; "
                 + run);
-    assertThat(type(1, run + " --set bug=blind-release")).containsPattern("mutual-exclusion +invalid");
+    assertThat(type(1, run + " --set bug=blind-release"))
+        .containsPattern("mutual-exclusion +invalid");
   }
 
   @Test
   void aWorkloadOfTreesNamesItsCounterpart() throws Exception {
-    assertThat(type(64, "assay run my-lock/assay.yaml --workload membership")).contains("it is called discovery");
+    assertThat(type(64, "assay run my-lock/assay.yaml --workload membership"))
+        .contains("it is called discovery");
   }
 
   @Tag("slow")
   @Test
   void theTemplatePassesASearch() throws Exception {
-    assertThat(type(0, "assay explore my-lock/assay.yaml --time-budget 1m --seed 1")).contains("No finding");
+    assertThat(type(0, "assay explore my-lock/assay.yaml --time-budget 1m --seed 1"))
+        .contains("No finding");
   }
 
   @ParameterizedTest
@@ -72,9 +88,11 @@ final class CoordinationIT {
   void aMaelstromNodeRunsAlthoughItsFollowersRefuseOrDropRequests(String workload, String guarantee)
       throws Exception {
     String run =
-        "assay run maelstrom/assay.yaml --cluster virtual --seed 1 --time-limit 4s --faults partition --workload "
+        "assay run maelstrom/assay.yaml --cluster virtual --seed 1 --time-limit 4s --faults"
+            + " partition --workload "
             + workload;
     assertThat(type(0, run)).containsPattern(guarantee + " +valid");
-    assertThat(type(1, run + " --set node='python3 node.py local'")).containsPattern(guarantee + " +invalid");
+    assertThat(type(1, run + " --set node='python3 node.py local'"))
+        .containsPattern(guarantee + " +invalid");
   }
 }

@@ -34,11 +34,14 @@ final class RecipesIT {
             """);
   }
 
-  private static String type(int exitCode, String commands) throws IOException, InterruptedException {
+  private static String type(int exitCode, String commands)
+      throws IOException, InterruptedException {
     Map<String, String> variables =
         Map.of(
-            "ROOT", SourceTree.ofProject().root().toString(),
-            "PATH", folder + ":/usr/bin:" + System.getenv("PATH") + ":" + folder + "/conda/bin");
+            "ROOT",
+            SourceTree.ofProject().root().toString(),
+            "PATH",
+            folder + ":/usr/bin:" + System.getenv("PATH") + ":" + folder + "/conda/bin");
     Checkout.Said said = Checkout.type(folder, commands, variables);
     assertThat(said.exitCode()).as("%s%n%s", commands, said.text()).isEqualTo(exitCode);
     return said.text();
@@ -62,7 +65,8 @@ final class RecipesIT {
     assertPasses(
         """
         examples/fetch-debian sid sid golang-etcd-server-dev
-        PATH=$PWD/conda/bin:$PATH GO111MODULE=off GOPATH=$PWD/sid/root/usr/share/gocode examples/recipes/prepare etcd
+        . sid/env
+        PATH=$PWD/conda/bin:$PATH examples/recipes/prepare etcd
         """,
         "recipes/etcd/assay.yaml",
         5);
@@ -86,7 +90,7 @@ final class RecipesIT {
         for release in 5.6.0 5.7.0; do examples/recipes/prepare curator $release; done
         examples/recipes/prepare kazoo 2.9.0
         examples/fetch-debian bookworm bookworm python3-kazoo
-        cp -R bookworm/root/usr/lib/python3/dist-packages examples/recipes/kazoo/lib/2.8.0
+        (. bookworm/env; cp -R "$PYTHONPATH" examples/recipes/kazoo/lib/2.8.0)
         assay bugs published CURATOR-696 kazoo-649
         """;
     assertThat(type(0, commands)).contains("absent from the fixed release: 2 of 2");

@@ -343,9 +343,7 @@ public final class OwnSystem implements SystemUnderTest {
       String workload, Function<String, String> address, String scope, long timeoutMillis) {
     Set<String> declared = server.operations();
     OwnCalls.SetUp setUp =
-        declared.contains(OperationClient.SET_UP)
-            ? new OwnCalls.SetUp(scope, workload)
-            : null;
+        declared.contains(OperationClient.SET_UP) ? new OwnCalls.SetUp(scope, workload) : null;
     return Optional.of((process, node) -> {
       String at = address.apply(node);
       return new OwnCalls(

@@ -51,7 +51,8 @@ interface WorkloadCalls {
         .orElse(BuiltInWorkload.Calls.UNCHANGED)) {
       case UNCHANGED -> new Unchanged(scope);
       case DATA -> new Data(scope, needs(workload).getFirst());
-      case LOCKS, SHARED_LOCKS -> new LockCalls(scope, process, needs(workload).stream().filter(declared).toList());
+      case LOCKS, SHARED_LOCKS ->
+          new LockCalls(scope, process, needs(workload).stream().filter(declared).toList());
       case TRANSACTIONS -> new Transactions(scope, needs(workload).getFirst());
       case BANK -> new BankCalls(scope, process);
       case LOG -> new LogCalls(scope);

@@ -26,6 +26,20 @@ final class GrantCheckerTest {
   }
 
   @Test
+  void aSemaphoreMustGrantAFreePermitButMayKeepWaitersWhileItIsFull() {
+    Object twoPermits = Map.of(LockStates.PERMITS, 2L);
+    LeaseHistory one = new LeaseHistory().with(twoPermits).holds(0, 0, 9_000).polls(2, 100, 9_000);
+    assertThat(one.check(new GrantChecker()).reason())
+        .contains("a permit", "fewer than 2 held one");
+    LeaseHistory full = new LeaseHistory().with(twoPermits).holds(0, 0, 9_000).polls(2, 100, 9_000);
+    assertThat(full.holds(1, 50, 9_000).check(new GrantChecker()).verdict())
+        .isEqualTo(Verdict.VALID);
+    LeaseHistory turns = new LeaseHistory().with(twoPermits).polls(2, 100, 9_000);
+    turns.holds(0, 4_000, 4_000).releases(0, 4_000);
+    assertThat(turns.check(new GrantChecker()).verdict()).isEqualTo(Verdict.VALID);
+  }
+
+  @Test
   void aFreeLockMustBeGrantedWithinTheLeasePlusTheRecoveryTime() {
     assertThat(assertValid(new LeaseHistory().ok(0, "acquire", 0, 7_000)).reason())
         .contains("within 7,000 ms");

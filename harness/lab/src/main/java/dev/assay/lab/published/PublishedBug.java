@@ -40,7 +40,8 @@ public final class PublishedBug {
 
   private PublishedBug(List<String> lines) {
     head = List.of(lines.getFirst().split(" "));
-    fields.putAll(Map.of("workload", "set", "nodes", "3", "rate", "50", "older", "", "library", ""));
+    fields.putAll(
+        Map.of("workload", "set", "nodes", "3", "rate", "50", "older", "", "library", ""));
     for (String option : head.subList(3, head.size())) {
       String[] pair = option.split("=", 2);
       (fields.containsKey(pair[0]) ? fields : settings).put(pair[0], pair[1]);

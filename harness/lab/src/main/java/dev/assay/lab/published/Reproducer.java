@@ -44,14 +44,15 @@ import org.jspecify.annotations.Nullable;
 public record Reproducer(Releases releases, Path out, RunListener listener) {
   /**
    * Checks that this machine supports the bugs' faults, and fetches ZooKeeper's releases. Returns
-   * the bugs that can be run. One of etcd or of a library without its releases is an error only if it is {@code
-   * named}.
+   * the bugs that can be run. One of etcd or of a library without its releases is an error only if
+   * it is {@code named}.
    */
   public List<PublishedBug> prepare(List<PublishedBug> bugs, boolean named)
       throws IOException, InterruptedException {
     List<PublishedBug> ready = new ArrayList<>(bugs);
     for (PublishedBug bug : bugs.stream().filter(PublishedBug::hasScheduleFile).toList()) {
-      Optional<String> missing = bug.releases().stream().flatMap(it -> lack(bug, it).stream()).findFirst();
+      Optional<String> missing =
+          bug.releases().stream().flatMap(it -> lack(bug, it).stream()).findFirst();
       if (missing.isPresent()) {
         String why = bug.name() + " needs " + missing.get();
         EnvironmentException.refuse(named, why + " (see docs/benchmarks/published.md)");
@@ -73,7 +74,8 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
           .filter(_ -> !Files.isDirectory(folder));
     }
     Path program = releases.jars(release).resolve("etcd");
-    return Optional.of("that release's program at " + program).filter(_ -> !Files.isExecutable(program));
+    return Optional.of("that release's program at " + program)
+        .filter(_ -> !Files.isExecutable(program));
   }
 
   private void prepareZooKeeper(List<PublishedBug> bugs) throws IOException, InterruptedException {
@@ -117,7 +119,8 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
     Target target =
         bug.isOfLibrary()
             ? Target.of(bug.unscripted(seed, releases::jars), List.of(), List.of())
-            : Target.preferringStates(bug.unscripted(seed, releases::jars), List.of(), List.of("all"));
+            : Target.preferringStates(
+                bug.unscripted(seed, releases::jars), List.of(), List.of("all"));
     target = bug.isOfEtcd() ? target.withFreeSize() : target;
     Path folder =
         ResultFiles.folder(out.resolve(bug.name()), "explore", new Stopwatch().began(), seed);

@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 /** The waits and holds of the clients of one lock or election. */
 final class ClientHolds {
   private static final Set<String> ANOMALIES =
-      Set.of("two-holders", "two-leaders", "no-grant", "lease-lost");
+      Set.of("two-holders", "two-leaders", "too-many-holders", "no-grant", "lease-lost");
   private static final int LONGEST_KEY = 40;
 
   private final Guarantee broken;
@@ -86,6 +86,7 @@ final class ClientHolds {
         holds.stream().filter(it -> evidence.contains(it.grant().returnIndex())).toList();
     return switch (broken.anomaly()) {
       case "no-grant" -> stall();
+      case "too-many-holders" -> named.isEmpty() ? Optional.empty() : crowd(named);
       case "lease-lost" -> named.stream().findFirst().map(this::loss);
       default -> named.size() < 2 ? Optional.empty() : overlap(named.get(0), named.get(1));
     };
@@ -112,6 +113,21 @@ final class ClientHolds {
     return Optional.of(new Violation(time, "overlap: " + length(time), caption));
   }
 
+  private Optional<Violation> crowd(List<Hold> all) {
+    long until = all.stream().mapToLong(this::until).min().orElseThrow();
+    Interval time = new Interval(all.getLast().fromNanos(), until);
+    String caption =
+        "%s got %s at %s while %d others held one, and all claimed theirs for %s."
+            .formatted(
+                Wording.capitalized(who(all.getLast())),
+                lock(),
+                Wording.at(time.from()),
+                all.size() - 1,
+                length(time));
+    return Optional.of(new Violation(time, "overlap: " + length(time), caption))
+        .filter(_ -> time.to() >= time.from());
+  }
+
   private Optional<Violation> stall() {
     if (!(broken.details().get("fromMillis") instanceof Number from
         && broken.details().get("untilMillis") instanceof Number until)) {
@@ -119,8 +135,12 @@ final class ClientHolds {
     }
     Interval time = new Interval(from.longValue() * 1_000_000, until.longValue() * 1_000_000);
     String caption =
-        "For %s from %s on, clients waited for %s, none held it, and no fault was active."
-            .formatted(length(time), Wording.at(time.from()), lock());
+        "For %s from %s on, clients waited for %s, %s, and no fault was active."
+            .formatted(
+                length(time),
+                Wording.at(time.from()),
+                lock(),
+                isSemaphore() ? "one was free" : "none held it");
     return Optional.of(new Violation(time, "stall: " + length(time), caption));
   }
 
@@ -138,10 +158,15 @@ final class ClientHolds {
   }
 
   private String lock() {
-    boolean election = broken.evidence().stream().noneMatch(line -> line.f().equals("acquire"));
-    String named = election ? " of " : " ";
-    return (election ? "the leadership" : "the lock")
-        + (key.isEmpty() ? "" : named + Wording.cut(key, LONGEST_KEY));
+    Set<String> kinds = broken.evidence().stream().map(Entry::f).collect(Collectors.toSet());
+    String other = kinds.contains("announce") ? "the membership" : "the leadership";
+    String what = isSemaphore() ? "a permit" : kinds.contains("acquire") ? "the lock" : other;
+    String named = what.equals("the lock") ? " " : " of ";
+    return what + (key.isEmpty() ? "" : named + Wording.cut(key, LONGEST_KEY));
+  }
+
+  private boolean isSemaphore() {
+    return broken.evidence().stream().anyMatch(line -> LockStates.permits(line) > 1);
   }
 
   /** The client, and its process if the counterexample has another number for it. */

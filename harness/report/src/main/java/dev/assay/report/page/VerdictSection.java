@@ -171,9 +171,6 @@ record VerdictSection(PageModel model) {
       case "unique-ids" -> "no id is generated twice";
       case "one-leader" -> "at most one node leads at any time";
       case "mutual-exclusion" -> "at most one client holds the lock at any time";
-      case "permits" -> "a semaphore never has more holders than permits";
-      case "discovery" -> "a list has the live members, and soon loses the dead ones";
-      case "cache" -> "a client's view never goes back, and catches up after the faults";
       case "fenced" -> "no write from an earlier epoch is accepted after one from a later epoch";
       case "configuration" ->
           "all clients see changes in one order, and none sees an older version after a newer one";
@@ -190,6 +187,17 @@ record VerdictSection(PageModel model) {
       case "unique-names" -> "the names of sequential znodes are unique and increasing";
       case "atomic" -> "either all changes of a transaction are visible, or none";
       case "replicas-agree" -> "all nodes hold the same data after the same transaction";
+      default -> meaningWithLeases(guarantee);
+    };
+  }
+
+  private static String meaningWithLeases(String guarantee) {
+    return switch (guarantee) {
+      case "permits" -> "a semaphore never has more holders than permits";
+      case "discovery" -> "a list has the live members, and soon loses the dead ones";
+      case "cache" -> "a client's view never goes back, and catches up after the faults";
+      case "lock-granted" -> "a free lock is granted to a client that waits for it";
+      case "lease-kept" -> "without a fault, a holder keeps its lease";
       default -> meaningWithRevisions(guarantee);
     };
   }

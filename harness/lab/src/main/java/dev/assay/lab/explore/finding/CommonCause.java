@@ -28,6 +28,7 @@ final class CommonCause {
   private enum Effect {
     EXIT("end a node"),
     OUTAGE("miss a deadline"),
+    WRONG_CACHE("leave a client's cache wrong"),
     WRONG_DATA("give clients wrong results");
 
     private final String words;
@@ -43,6 +44,7 @@ final class CommonCause {
     return switch (one.guarantee()) {
       case "survives" -> Effect.EXIT;
       case "recovers", "progress", "lock-granted" -> Effect.OUTAGE;
+      case "cache" -> Effect.WRONG_CACHE;
       default -> Effect.WRONG_DATA;
     };
   }
