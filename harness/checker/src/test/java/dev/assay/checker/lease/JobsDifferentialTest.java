@@ -80,10 +80,12 @@ final class JobsDifferentialTest {
     }
 
     /** Whether a whole calm deadline lies strictly between two times. */
-    boolean deadlinePassed(long from, long until) {
-      return LongStream.of(from, fault + 500)
+    boolean deadlinePassed(long first, long second) {
+      return LongStream.of(first, fault + 500)
           .anyMatch(at ->
-              at >= from && at + DEADLINE < until && (at >= fault + 500 || at + DEADLINE < fault));
+              at >= first
+                  && at + DEADLINE < second
+                  && (at >= fault + 500 || at + DEADLINE < fault));
     }
   }
 
