@@ -29,7 +29,8 @@ final class RecipesIT {
         type(
             0,
             """
-            tar -C "$ROOT" -c --exclude=lib docs/schedules examples/fetch-debian examples/recipes examples/servers | tar -x
+            tar -C "$ROOT" -c --exclude=lib examples/fetch-debian examples/recipes examples/servers |
+              tar -x
             micromamba create -y -q -p "$PWD/conda" -c conda-forge consul kubernetes-server go-nocgo
             """);
   }
