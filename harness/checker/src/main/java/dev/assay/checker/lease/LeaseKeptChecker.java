@@ -33,6 +33,9 @@ import java.util.Objects;
 public final class LeaseKeptChecker implements Checker {
   public static final String NAME = "lease-kept";
 
+  /** The field of a grant that arrived after its client had revoked the lease itself. */
+  public static final String REVOKED = "revoked";
+
   private static final String ANOMALY = "lease-lost";
 
   @Override
@@ -58,6 +61,7 @@ public final class LeaseKeptChecker implements Checker {
       }
       long end = hold.untilNanos();
       if (hold.end() == LockStates.End.LOST
+          && !Events.fields(hold.grant().lastEntry()).containsKey(REVOKED)
           && !trouble.overlaps(since, end)
           && !slow.getOrDefault(hold.client(), new Spans()).overlaps(end - 2 * lease, end)) {
         lost.add(hold);

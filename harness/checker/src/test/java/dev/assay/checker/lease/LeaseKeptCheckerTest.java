@@ -6,6 +6,7 @@ import dev.assay.checker.Limits;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The lease is 2 s and the recovery time 5 s, so a hold is calm 7 s after a fault. */
@@ -54,6 +55,13 @@ final class LeaseKeptCheckerTest {
     assertThat(assertValid(holding().info(1, "work", 21_000, 26_000))).contains("lasted 5.0 s");
     assertValid(holding().fail(1, "work", 26_000, 26_000, "unreachable"));
     assertValid(holding().ended(1, 26_000));
+  }
+
+  @Test
+  void aWaiterThatRevokedItsLeaseJustAsItWasGrantedTheLockHasLostNothing() {
+    LeaseHistory history = new LeaseHistory().holds(0, 0, 5_000).releases(0, 5_000);
+    history.with(Map.of(LeaseKeptChecker.REVOKED, true)).ok(1, "acquire", 20_000, 20_300);
+    assertValid(history.fail(1, "work", 20_310, 20_310, "fenced"));
   }
 
   @Test

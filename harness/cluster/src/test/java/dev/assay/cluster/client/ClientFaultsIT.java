@@ -325,6 +325,21 @@ final class ClientFaultsIT {
   }
 
   @Test
+  void sparedRepliesPassBeforeOneIsLost() throws Exception {
+    Resident client = start(Dialing.GIVEN_ADDRESS);
+    Map<String, Object> parameters =
+        Map.of("clients", List.of(0L), "waitMillis", LIMIT.toMillis(), FaultAction.SPARE, 2L);
+    var loss =
+        new FaultAction(ids.incrementAndGet(), CLIENT_LOST_REPLY, List.of(), List.of(), parameters);
+    CompletableFuture<Evidence> lost = begin(loss);
+    assertThat(client.ask("first")).isEqualTo("first");
+    assertThat(client.ask("second")).isEqualTo("second");
+    assertThat(client.ask("third")).isEqualTo("reset");
+    assertProven(lost);
+    heal(loss);
+  }
+
+  @Test
   void aClientInsideTheHarnessHasTheFaultsOfItsLink() throws Exception {
     var _ = start(Dialing.GIVEN_ADDRESS);
     int port = Integer.parseInt(faults.site(1).address("n1", usual(), false).split(":", 2)[1]);

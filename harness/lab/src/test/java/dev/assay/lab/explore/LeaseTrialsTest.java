@@ -150,6 +150,20 @@ final class LeaseTrialsTest {
   }
 
   @Test
+  void theCurrentLeaderIsOftenAwayForAnElectionAndALeaseWhileAClientIsHit() {
+    long pairs = 0;
+    for (List<PlannedFault> plan : plans(target("virtual", 3, true, LEASE))) {
+      pairs +=
+          plan.stream()
+              .filter(it -> FaultKind.named(it.kind()).hitsLeader())
+              .filter(it -> it.durationNanos() > 2 * LEASE.nanos())
+              .filter(it -> during(it, plan).stream().anyMatch(LeaseTrialsTest::hitsClient))
+              .count();
+    }
+    assertThat(pairs).isGreaterThan(12);
+  }
+
+  @Test
   void someTrialsHaveNoFaultAndGrowLonger() {
     assertThat(jobs(target("virtual", 3, true, LEASE)))
         .filteredOn(job -> job.trial().faults().isEmpty())

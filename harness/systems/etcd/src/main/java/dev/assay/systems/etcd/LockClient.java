@@ -1,6 +1,7 @@
 package dev.assay.systems.etcd;
 
 import dev.assay.checker.history.Events;
+import dev.assay.checker.lease.LeaseKeptChecker;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Coordination.Reply;
@@ -69,6 +70,9 @@ final class LockClient implements Client {
 
   /** The lease of the latest acquisition; 0 before the first. */
   private volatile long lastLease;
+
+  /** The lease that a waiter has last revoked. Lock may have succeeded just before that. */
+  private volatile long givenUp;
 
   private record Hold(long lease, ByteSequence key) {}
 
@@ -167,14 +171,18 @@ final class LockClient implements Client {
     hold = new Hold(lease, locked.key());
     return LockQueue.of(member.keys(), lock, ANSWER)
         .lastPlace(locked.key(), locked.revision())
-        .map(place -> acquired(place, value))
+        .map(place -> acquired(place, value, givenUp == lease))
         .orElseGet(() -> new Outcome.Info("the lock was granted, but its key was not found"));
   }
 
-  private static Outcome acquired(LockQueue.Place place, Map<?, ?> value) {
-    Map<String, Long> result =
-        Map.of("token", place.token(), "item", number(value, "item"), "ahead", place.ahead());
-    return new Outcome.Ok(new TreeMap<>(result), null);
+  private static Outcome acquired(LockQueue.Place place, Map<?, ?> value, boolean revoked) {
+    Map<String, Object> result =
+        new TreeMap<>(
+            Map.of("token", place.token(), "item", number(value, "item"), "ahead", place.ahead()));
+    if (revoked) {
+      result.put(LeaseKeptChecker.REVOKED, true);
+    }
+    return new Outcome.Ok(result, null);
   }
 
   /** Null if the lease has ended, and Lock has not succeeded. */
@@ -195,6 +203,7 @@ final class LockClient implements Client {
         }
       }
     }
+    givenUp = lease;
     revoke(lease, member);
     try {
       return AFTER_LEASE.await(locking);
