@@ -23,7 +23,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -38,8 +37,8 @@ import java.util.stream.Stream;
  */
 final class Disturbance extends Moves {
   /** Only these faults of clients let a lease expire, so they count twice. */
-  private static final Set<FaultKind> EXPIRING =
-      Set.of(FaultKind.CLIENT_CUT, FaultKind.CLIENT_PAUSE, FaultKind.CLIENT_KILL);
+  private static final List<FaultKind> EXPIRING =
+      List.of(FaultKind.CLIENT_CUT, FaultKind.CLIENT_PAUSE, FaultKind.CLIENT_KILL);
 
   private final Walks.Server server;
   private final boolean exact;

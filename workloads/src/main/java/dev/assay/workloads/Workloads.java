@@ -19,11 +19,6 @@ import java.util.stream.Stream;
 public final class Workloads {
   private static final Map<String, BuiltInWorkload> LOADED = new TreeMap<>();
 
-  /** The workloads of trees whose job other clients can do too. */
-  private static final Map<String, String> WITHOUT_TREE =
-      Map.of(
-          "membership", "discovery", "ephemeral", "discovery", "config", "cache", "watch", "cache");
-
   private Workloads() {}
 
   /** Sorted by name. Throws {@link IllegalArgumentException} if a list of services is broken. */
@@ -138,11 +133,9 @@ public final class Workloads {
               ? known.lacking(operations)
               : each.needs().stream().filter(f -> !operations.contains(f)).toList();
       if (each instanceof BuiltInWorkload ours && ours.calls == Calls.NONE) {
-        String other = WITHOUT_TREE.get(each.name());
         unsupported.put(
             each.name(),
-            "the workload needs a ZooKeeper-style tree of znodes"
-                + (other == null ? "" : " (for other clients, it is called " + other + ")"));
+            "the workload needs a ZooKeeper-style tree of znodes" + counterpart(each.name()));
       } else if (!missing.isEmpty()) {
         unsupported.put(
             each.name(),
@@ -150,6 +143,14 @@ public final class Workloads {
       }
     }
     return unsupported;
+  }
+
+  private static String counterpart(String ofTree) {
+    return switch (ofTree) {
+      case "membership", "ephemeral" -> " (for other clients, it is called discovery)";
+      case "config", "watch" -> " (for other clients, it is called cache)";
+      default -> "";
+    };
   }
 
   public static Optional<BuiltInWorkload> of(String name) {
