@@ -29,7 +29,7 @@ final class RecipesIT {
         type(
             0,
             """
-            tar -C "$ROOT" -c --exclude=lib examples/fetch-debian examples/recipes examples/servers |
+            tar -C "$ROOT" -c --exclude=lib examples |
               tar -x
             micromamba create -y -q -p "$PWD/conda" -c conda-forge consul kubernetes-server go-nocgo
             """);
