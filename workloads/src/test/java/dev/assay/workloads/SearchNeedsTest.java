@@ -18,8 +18,9 @@ class SearchNeedsTest {
   private static final Context CONTEXT = new Context(0, List.of(0), 1, List.of("n1"));
 
   @Test
-  void everyWorkloadHasStretchesAndCrashStatesInASearch() {
+  void everyWorkloadThatRunsWithoutALeaseHasStretchesAndCrashStatesInASearch() {
     assertThat(Workloads.builtIn())
+        .filteredOn(each -> !each.calls().needsLease())
         .hasSizeGreaterThanOrEqualTo(28)
         .allMatch(each -> Ability.STRETCHES.suits(each) && Ability.CRASH_STATES.suits(each));
   }

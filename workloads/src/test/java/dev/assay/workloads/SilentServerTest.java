@@ -25,8 +25,8 @@ class SilentServerTest {
   static Stream<Arguments> workloadsAndReplies() {
     return Workloads.all().stream()
         .filter(name -> !Workloads.transactional().contains(name))
-        // It has no client for a tree.
-        .filter(name -> !name.equals("etcd-lock"))
+        // These have no client for a tree.
+        .filter(name -> !name.equals("etcd-lock") && !Workloads.named(name).calls().needsLease())
         .flatMap(name ->
             Stream.of(new Reply.NotDone("throttled"), new Reply.Unknown("timed out"))
                 .map(reply -> Arguments.of(name, reply)));
