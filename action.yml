@@ -25,6 +25,9 @@ outputs:
   exit-code:
     description: Assay's exit code, which is 0 for valid, 1 for invalid and 2 for unknown.
     value: ${{ steps.test.outputs.exit-code }}
+  path:
+    description: A folder with the reports and their index, for publishing.
+    value: ${{ steps.collect.outputs.path }}
 runs:
   using: composite
   steps:
@@ -56,6 +59,15 @@ runs:
       with:
         path: ${{ steps.prepare.outputs.dist }}
         key: ${{ steps.prepare.outputs.build-key }}
+    - name: Restore the history
+      if: steps.prepare.outputs.state != ''
+      uses: actions/cache/restore@v6
+      with:
+        path: |
+          ${{ steps.prepare.outputs.out }}/suite-*
+          ${{ steps.prepare.outputs.out }}/explore-*/explore.*
+        key: ${{ steps.prepare.outputs.history-key }}${{ github.run_id }}-${{ github.run_attempt }}
+        restore-keys: ${{ steps.prepare.outputs.history-key }}
     - name: Restore the earlier search or the failed seeds
       if: steps.prepare.outputs.state != ''
       uses: actions/cache/restore@v6
@@ -81,6 +93,14 @@ runs:
       with:
         path: ${{ steps.prepare.outputs.state }}
         key: ${{ steps.prepare.outputs.state-key }}${{ github.run_id }}-${{ github.run_attempt }}
+    - name: Save the history
+      if: always() && steps.prepare.outputs.state != ''
+      uses: actions/cache/save@v6
+      with:
+        path: |
+          ${{ steps.prepare.outputs.out }}/suite-*
+          ${{ steps.prepare.outputs.out }}/explore-*/explore.*
+        key: ${{ steps.prepare.outputs.history-key }}${{ github.run_id }}-${{ github.run_attempt }}
     - name: Collect the reports
       id: collect
       if: always() && steps.prepare.outputs.out != ''

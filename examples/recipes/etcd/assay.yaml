@@ -14,7 +14,12 @@ command: >
   --auto-compaction-mode periodic --auto-compaction-retention 1s
 client:
   program: exec lib/client
-claims: {lease: 3s, failover: none, recovery: 20s}
+claims:
+  lease: 3s
+  # As etcd's manual says, a session may outlive its lease. Without this claim, a search shows how.
+  loss-noticed-within: never
+  failover: none
+  recovery: 20s
 defaults:
   nodes: 1
   concurrency: 4

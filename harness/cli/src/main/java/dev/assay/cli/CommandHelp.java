@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.ResourceBundle;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -32,10 +34,17 @@ final class CommandHelp implements IModelTransformer {
   static final String BUNDLE = "dev.assay.cli.help";
   static final int WIDTH = 80;
 
+  /** The most lines that {@code --help} prints. */
+  static final int SCREEN = 50;
+
+  static final String ALL = "--help-all";
+
   /** The column in which the descriptions of options and arguments start. */
   private static final int OPTION_COLUMN = 25;
 
   private static final int COMMAND_COLUMN = 14;
+  private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) (?=[A-Z\"])");
+  private static final Pattern DEFAULT = Pattern.compile("(Default: [^,;]*?)(?:[,;.] |\\.$)");
 
   @Override
   public CommandSpec transform(CommandSpec command) {
@@ -51,8 +60,15 @@ final class CommandHelp implements IModelTransformer {
         command.remove(option).addOption(completed.build());
       }
     }
+    if (command.findOption("--help") != null && command.findOption(ALL) == null) {
+      command.addOption(
+          OptionSpec.builder(ALL)
+              .usageHelp(true)
+              .description("Print all options and exit.")
+              .build());
+    }
     command.versionProvider(() -> new String[] {"assay " + Versions.build()});
-    command.usageMessage().sectionKeys(List.of("all")).sectionMap().put("all", CommandHelp::text);
+    command.usageMessage().sectionKeys(List.of("all")).sectionMap().put("all", CommandHelp::asked);
     command.subcommands().values().forEach(below -> transform(below.getCommandSpec()));
     return command;
   }
@@ -110,31 +126,59 @@ final class CommandHelp implements IModelTransformer {
     return texts.containsKey(key) ? texts.getString(key).lines().toList() : List.of();
   }
 
-  private static String text(Help help) {
+  private static String asked(Help help) {
     CommandSpec command = help.commandSpec();
+    OptionSpec all = command.findOption(ALL);
+    String whole = text(command, true);
+    return whole.lines().count() <= SCREEN || (all != null && Boolean.TRUE.equals(all.getValue()))
+        ? whole
+        : text(command, false);
+  }
+
+  /** Unless it is {@code whole}, only the first group of options is explained. */
+  static String text(CommandSpec command, boolean whole) {
     List<PositionalParamSpec> arguments =
         command.positionalParameters().stream().filter(each -> !each.hidden()).toList();
     StringBuilder text = new StringBuilder("Usage: " + command.qualifiedName() + " [OPTIONS]");
     arguments.forEach(each -> text.append(' ').append(name(each)));
     text.append(command.subcommands().isEmpty() ? "\n\n" : " [COMMAND]\n\n")
-        .append(wrapped(String.join("\n", command.usageMessage().description()), 0))
+        .append(wrapped(description(command, whole), 0))
         .append(section("Arguments", table(arguments)));
-    List<OptionSpec> rest = new ArrayList<>(command.options());
+    text.append(command.subcommands().isEmpty() ? "" : subcommands(command));
+    text.append(whole ? allOptions(command) : commonOptions(command));
+    // Examples are not wrapped, so that they can be pasted.
+    return text + section("Examples", String.join("\n", lines(command, "examples")).indent(2));
+  }
+
+  /** The short help has the summary and the next paragraph. */
+  private static String description(CommandSpec command, boolean whole) {
+    String all = String.join("\n", command.usageMessage().description());
+    return whole ? all : String.join("\n", all.lines().limit(2).toList());
+  }
+
+  private static String subcommands(CommandSpec command) {
+    StringBuilder text = new StringBuilder();
     groups(command)
+        .forEach((heading, names) ->
+            text.append(
+                lines(command, "brief").contains(heading)
+                    ? "\n" + heading + ": " + String.join(", ", names) + "\n"
+                    : section(heading, commands(command, names))));
+    return text.toString();
+  }
+
+  private static Map<String, List<String>> optionGroups(CommandSpec command) {
+    return command.subcommands().isEmpty() ? groups(command) : Map.of();
+  }
+
+  private static String allOptions(CommandSpec command) {
+    StringBuilder text = new StringBuilder();
+    List<OptionSpec> rest = new ArrayList<>(command.options());
+    optionGroups(command)
         .forEach((heading, names) -> {
-          if (command.subcommands().isEmpty()) {
-            List<OptionSpec> group = names.stream().map(command::findOption).toList();
-            rest.removeAll(group);
-            text.append(section(heading, table(group)));
-          } else if (lines(command, "brief").contains(heading)) {
-            text.append('\n')
-                .append(heading)
-                .append(": ")
-                .append(String.join(", ", names))
-                .append('\n');
-          } else {
-            text.append(section(heading, commands(command, names)));
-          }
+          List<OptionSpec> group = names.stream().map(command::findOption).toList();
+          rest.removeAll(group);
+          text.append(section(heading, table(group)));
         });
     List<String> rejected = rejected(command).stream().map("--"::concat).toList();
     rest.removeIf(each -> rejected.contains(each.longestName()));
@@ -142,11 +186,29 @@ final class CommandHelp implements IModelTransformer {
         Comparator.comparing((OptionSpec each) -> each.usageHelp() || each.versionHelp())
             .thenComparing(OptionSpec::longestName));
     boolean all = rest.size() == command.options().size();
-    // Examples are not wrapped, so that they can be pasted.
     return text
         + section(all ? "Options" : "Other options", table(rest))
-        + section("Not accepted here", wrapped(String.join(", ", rejected), 2))
-        + section("Examples", String.join("\n", lines(command, "examples")).indent(2));
+        + section("Not accepted here", wrapped(String.join(", ", rejected), 2));
+  }
+
+  /** The first group, each option with its first sentence and its default. */
+  private static String commonOptions(CommandSpec command) {
+    List<String> common = optionGroups(command).values().stream().findFirst().orElse(List.of());
+    StringBuilder rows = new StringBuilder();
+    for (String name : common) {
+      OptionSpec option = command.findOption(name);
+      rows.append(row(name(option), OPTION_COLUMN, brief(String.join(" ", option.description()))));
+    }
+    String more = "\"%s %s\" explains all options.".formatted(command.qualifiedName(), ALL);
+    return section("Common options", rows.toString()) + "\n" + wrapped(more, 0);
+  }
+
+  private static String brief(String description) {
+    Matcher usual = DEFAULT.matcher(description);
+    String first = SENTENCE_END.split(description, 2)[0];
+    return usual.find() && usual.start() >= first.length()
+        ? first + " " + usual.group(1) + "."
+        : first;
   }
 
   private static String name(ArgSpec argument) {

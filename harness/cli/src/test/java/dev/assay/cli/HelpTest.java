@@ -40,7 +40,7 @@ final class HelpTest {
       // Lists of commands show only the first line.
       assertThat(command.usageMessage().description()[0].split("\n", 2)[0]).as(name).endsWith(".");
       // A word that was broken at the end of a line would come back with a space in it.
-      String help = command.commandLine().getUsageMessage().replaceAll("\\s+", " ");
+      String help = CommandHelp.text(command, true).replaceAll("\\s+", " ");
       for (ArgSpec argument : command.args()) {
         boolean rejected =
             argument instanceof OptionSpec option
@@ -59,16 +59,39 @@ final class HelpTest {
 
   @Test
   void exploreNamesBothKindsOfBugAndOnlyListsTheOptionsThatItRejects() {
-    String help = Objects.requireNonNull(assay.getSubcommands().get("explore")).getUsageMessage();
+    String help = whole("explore");
     assertThat(help)
         .contains("crash bugs and protocol bugs", "--fault-command,")
         .doesNotContain("--fault-command=");
   }
 
+  private String whole(String name) {
+    return CommandHelp.text(
+        Objects.requireNonNull(assay.getSubcommands().get(name)).getCommandSpec(), true);
+  }
+
+  @Test
+  void everyHelpFitsOnAScreenAndLeadsToTheRest() throws ReflectiveOperationException {
+    for (CommandSpec command : all) {
+      String help = command.commandLine().getUsageMessage();
+      assertThat(help.lines())
+          .as(command.qualifiedName())
+          .hasSizeLessThanOrEqualTo(CommandHelp.SCREEN);
+      if (!help.equals(CommandHelp.text(command, true)) && command.subcommands().isEmpty()) {
+        assertThat(help).contains("Common options:", command.qualifiedName() + " --help-all");
+      }
+    }
+    assertThat(AssayCall.of("run", "--help").out())
+        .contains("--seed=N")
+        .doesNotContain("--stop-at");
+    assertThat(AssayCall.of("run", "--help-all").out()).isEqualTo(whole("run"));
+    assertThat(AssayCall.of("check", "--help-all").out()).isEqualTo(whole("check"));
+  }
+
   @Test
   void onlyExamplesAreWiderThanATerminal() {
     for (CommandSpec command : all) {
-      assertThat(command.commandLine().getUsageMessage().lines())
+      assertThat(CommandHelp.text(command, true).lines())
           .filteredOn(line -> !line.startsWith("  assay "))
           .allMatch(line -> line.length() <= CommandHelp.WIDTH);
     }
@@ -106,8 +129,10 @@ final class HelpTest {
               .toList();
       if (!command.subcommands().isEmpty()) {
         assertThat(grouped).containsExactlyInAnyOrderElementsOf(command.subcommands().keySet());
-      } else if (!grouped.isEmpty() || command.options().size() > 10) {
-        assertThat(Stream.concat(grouped.stream(), Stream.of("help", "version")).map("--"::concat))
+      } else if (!grouped.isEmpty() || command.options().size() > 11) {
+        assertThat(
+                Stream.concat(grouped.stream(), Stream.of("help", "help-all", "version"))
+                    .map("--"::concat))
             .as(command.qualifiedName())
             .containsExactlyInAnyOrderElementsOf(
                 command.options().stream().map(OptionSpec::longestName).toList());
@@ -133,7 +158,7 @@ final class HelpTest {
     assertThat(all.stream().flatMap(each -> each.options().stream()))
         .filteredOn(option -> option.arity().max() > 0)
         .allSatisfy(option -> assertThat(option.paramLabel()).matches("[A-Z].*"));
-    assertThat(Objects.requireNonNull(assay.getSubcommands().get("suite")).getUsageMessage())
+    assertThat(whole("suite"))
         .contains(
             "--seeds=N", "--time-limit=TIME", "--waivers=FILE", "--set=KEY=VALUE", "--out=DIR");
   }

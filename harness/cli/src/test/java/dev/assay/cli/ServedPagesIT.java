@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("runs")
 @Tag("slow")
 final class ServedPagesIT {
-  private static final Path SAMPLE = Path.of("../../results/sample");
+  private static final Path SAMPLE = Path.of("../../results/sample/run");
 
   @TempDir private Path folder = Path.of("");
 

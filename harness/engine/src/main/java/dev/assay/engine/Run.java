@@ -63,6 +63,7 @@ public final class Run {
     RunFiles files = folder(out, run, clock, reports);
     try (var _ = new DescriptionFiles(test, files, listener)) {
       RunSpecJson.write(files.run(), run);
+      listener.created(files);
       if (records || test.state() != null) {
         CrashState.prepareDisks(test.state(), files, run.spec().nodeNames(), clock);
       }

@@ -1,6 +1,7 @@
 package dev.assay.engine;
 
 import dev.assay.core.run.RunFiles;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -26,6 +27,9 @@ public interface RunListener {
 
   /** Directs the harness's log to this run's log file from now on. */
   default void logTo(Path file) {}
+
+  /** Called when a run's folder exists. */
+  default void created(RunFiles files) throws IOException {}
 
   /** How much of the nodes' data the run keeps. */
   default DataLimit dataLimit() {

@@ -22,10 +22,9 @@ import dev.assay.report.JUnitXml;
 import dev.assay.report.ReportWriter;
 import dev.assay.report.RunMarkdown;
 import dev.assay.report.TraceWriter;
-import dev.assay.report.history.Interval;
-import dev.assay.report.history.LogExcerpt;
 import dev.assay.report.history.NodeMessage;
 import dev.assay.report.history.ReportInput;
+import dev.assay.report.history.TimedLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.DateTimeException;
@@ -56,6 +55,9 @@ public record RunResult(
   /** Starts the reason for a fault kind that did not fit into the run. Stored in run.json. */
   static final String NO_TIME = "no time for it in ";
 
+  /** The characters that are left after a label on a terminal's line. */
+  private static final int LINE = 100;
+
   /** A run without stretches. */
   public RunResult(
       RunDescription description,
@@ -83,7 +85,7 @@ public record RunResult(
     kinds.putAll(LeftOutFaults.in(judgement.guarantees()));
     for (String kind : spec().faultPolicy().swarm()) {
       if (judgement.faults().stream().noneMatch(tally -> tally.kind().equals(kind))) {
-        kinds.put(kind, NO_TIME + "the stretches; another seed selects other fault kinds");
+        kinds.put(kind, NO_TIME + "the fault sequences; another seed selects other fault kinds");
       }
     }
     return kinds;
@@ -121,7 +123,7 @@ public record RunResult(
             command,
             versions(description.versions()),
             unavailable(),
-            logs(description.started(), history),
+            logs(),
             messages(),
             judgement.worth(),
             stillBroken());
@@ -184,23 +186,9 @@ public record RunResult(
     return versions;
   }
 
-  /** The nodes' logs around the violation. */
-  private List<LogExcerpt> logs(String runBegan, List<Entry> history) {
-    List<Entry> evidence = evidence(judgement);
-    if (evidence.isEmpty()) {
-      return List.of();
-    }
+  private List<TimedLog> logs() {
     try {
-      long from = evidence.getFirst().time();
-      long to = evidence.getLast().time();
-      long main =
-          Events.of(history, Events.PHASE)
-              .filter(phase -> "main".equals(phase.value()))
-              .mapToLong(Entry::time)
-              .findFirst()
-              .orElse(0);
-      Interval work = new Interval(main, history.getLast().time());
-      return LogExcerpt.around(files.folder(), Instant.parse(runBegan), from, to, work);
+      return TimedLog.all(files, Instant.parse(description.started()));
     } catch (DateTimeException unreadable) {
       return List.of();
     }
@@ -217,6 +205,14 @@ public record RunResult(
             && !hosting.supports(Backend.Feature.EXACT_REPLAY)
             && seeded;
     return again ? Optional.of(fromCommand()) : Optional.empty();
+  }
+
+  /** The command that repeats the run, or its replay if that command does not fit on a line. */
+  public String shortCommand() {
+    String usual = repeatCommand();
+    return usual.length() <= LINE || !rerun.isEmpty() || usual.length() <= fromCommand().length()
+        ? usual
+        : fromCommand();
   }
 
   /** The command that repeats the run from its folder. */

@@ -68,7 +68,8 @@ final class ClientJvm {
   private final Program program;
   private final Map<Long, CompletableFuture<Message>> awaited = new HashMap<>();
   private final Deque<byte[]> unsent = new ArrayDeque<>();
-  private final ErrorOutput errors = new ErrorOutput(line -> LOG.info("Java clients: {}", line));
+  private final ErrorOutput errors =
+      new ErrorOutput(line -> LOG.info("Java clients: {}", line), _ -> {});
   private @Nullable Process process;
   private String lost = "";
   private long lastId;

@@ -7,23 +7,26 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Drains a client program's standard error, and keeps only the start of its last line. */
+/** Drains a client program's standard error, passes its lines on, and keeps the last one. */
 final class ErrorOutput {
   /** What a program may write in all, besides its allowance for each operation. */
   static final long MOST_BYTES = 64 << 20;
 
   private static final long BYTES_PER_OPERATION = 64 << 10;
-  private static final int SHOWN_BYTES = 200;
+  private static final int SHOWN_LENGTH = 200;
+  private static final int KEPT_BYTES = 2_000;
   private static final int LOGGED_LINES = 20;
 
   private final AtomicLong allowance = new AtomicLong(MOST_BYTES);
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private final Consumer<String> log;
+  private final Consumer<String> everyLine;
   private int logged;
   private volatile String last = "";
 
-  /** {@code log} receives the first lines. */
-  ErrorOutput(Consumer<String> log) {
+  /** {@code log} receives the first lines. Both receive only the start of a long line. */
+  ErrorOutput(Consumer<String> log, Consumer<String> everyLine) {
+    this.everyLine = everyLine;
     this.log = log;
   }
 
@@ -43,7 +46,7 @@ final class ErrorOutput {
       for (int at = 0; at < count; at++) {
         if (bytes[at] == '\n') {
           endLine();
-        } else if (line.size() < SHOWN_BYTES) {
+        } else if (line.size() < KEPT_BYTES) {
           line.write(bytes[at]);
         }
       }
@@ -59,10 +62,11 @@ final class ErrorOutput {
     String text = line.toString(StandardCharsets.UTF_8);
     line.reset();
     if (!text.isBlank()) {
-      last = text;
+      everyLine.accept(text);
+      last = text.substring(0, Math.min(SHOWN_LENGTH, text.length()));
       if (logged < LOGGED_LINES) {
         logged++;
-        log.accept(text);
+        log.accept(last);
       }
     }
   }

@@ -3,6 +3,7 @@ package dev.assay.plugin;
 import dev.assay.checker.history.Events;
 import dev.assay.core.fault.ClientSite;
 import dev.assay.core.machine.Machine;
+import dev.assay.core.run.ClientLog;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.Padding;
 import dev.assay.core.runner.Breakable;
@@ -70,11 +71,11 @@ final class OwnCalls
       WorkloadCalls workload,
       @Nullable SetUp setUp) {
     this.notReady = notReady;
-    this.opener =
-        ClientSite.current()
-            .<Callable<OwnClient>>map(
-                site -> () -> ScopedValue.where(ClientSite.CURRENT, site).call(opener::call))
-            .orElse(opener);
+    Consumer<String> log = ClientLog.current();
+    ScopedValue.Carrier logging = ScopedValue.where(ClientLog.CURRENT, log);
+    ScopedValue.Carrier scope =
+        ClientSite.current().map(site -> logging.where(ClientSite.CURRENT, site)).orElse(logging);
+    this.opener = () -> scope.call(opener::call);
     this.workload = workload;
     this.setUp = setUp;
   }

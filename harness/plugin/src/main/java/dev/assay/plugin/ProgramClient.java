@@ -4,6 +4,7 @@ import dev.assay.checker.invariant.NodeState;
 import dev.assay.checker.judge.RefusedAnswers;
 import dev.assay.core.fault.ClientSite;
 import dev.assay.core.machine.Machine;
+import dev.assay.core.run.ClientLog;
 import dev.assay.core.run.HelperMark;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -106,7 +107,8 @@ public final class ProgramClient implements OwnClient, OperationClient {
     this.limitMillis = ClientSite.current().isPresent() ? RESIDENT_MILLIS : timeoutMillis;
     this.errorOutput =
         new ErrorOutput(
-            log ? line -> LOG.info("client program {}: {}", process.pid(), line) : _ -> {});
+            log ? line -> LOG.info("client program {}: {}", process.pid(), line) : _ -> {},
+            ClientLog.current());
   }
 
   /**

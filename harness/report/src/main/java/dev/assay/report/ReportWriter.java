@@ -2,9 +2,13 @@ package dev.assay.report;
 
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
+import dev.assay.core.run.TracedEvent;
 import dev.assay.report.cause.Cause;
 import dev.assay.report.history.NodeStory;
 import dev.assay.report.history.ReportInput;
+import dev.assay.report.logs.LogPack;
+import dev.assay.report.page.Breadcrumbs;
+import dev.assay.report.page.LogsSection;
 import dev.assay.report.page.MessageDiagram;
 import dev.assay.report.page.OperationPack;
 import dev.assay.report.page.Page;
@@ -18,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -29,6 +34,7 @@ public final class ReportWriter {
   private static final List<String> SCRIPTS =
       List.of(
           "helpers",
+          "copy",
           "theme",
           "operations",
           "window",
@@ -38,10 +44,11 @@ public final class ReportWriter {
           "filter",
           "pointer",
           "charts",
+          "logs",
           "message-diagram",
           "page");
   private static final List<String> STYLES =
-      List.of("base", "sections", "message-diagram", "print");
+      List.of("base", "sections", "picture", "logs", "message-diagram", "print");
 
   /** The files of a run that the page links to, if they exist. */
   private static final List<String> FILES =
@@ -58,6 +65,7 @@ public final class ReportWriter {
           "diagram.txt",
           "finding.zip",
           "assay.log",
+          "clients.log",
           "nodes/");
 
   private ReportWriter() {}
@@ -69,7 +77,8 @@ public final class ReportWriter {
    */
   public static void write(ReportInput input, Path reportHtml) throws IOException {
     RunFiles files = new RunFiles(reportHtml.resolveSibling(""));
-    PageModel bare = PageModel.of(input, List.of());
+    PageModel bare =
+        PageModel.of(input, input.recorded() ? List.of() : TracedEvent.read(files.states()));
     Optional<Cause> cause =
         Cause.of(input, bare.history(), bare.nodes().stream().map(NodeStory::name).toList(), files);
     if (cause.filter(Cause::traced).isPresent()) {
@@ -80,14 +89,31 @@ public final class ReportWriter {
     }
     PageModel model = bare.with(beside(reportHtml));
     OperationPack pack = OperationPack.of(model);
+    LogsSection logs = new LogsSection(logs(model, files));
+    Map<String, String> above = input.recorded() ? Map.of() : Breadcrumbs.above(reportHtml);
     Page page =
-        new Page(title(input), STYLES, body(model, cause))
+        new Page(title(input), STYLES, body(input, Section.all(model, cause, logs), above))
             .data("application/json", "data", Page.json(PageData.of(model, pack)))
             .data("text/plain", "operations", pack.columns())
             .data("text/plain", "dictionary", pack.dictionary());
     cause.ifPresent(
         it -> page.data("text/plain", MessageDiagram.ID, MessageDiagram.packed(model, it)));
+    logs.addData(page);
     page.script(SCRIPTS).write(reportHtml);
+  }
+
+  private static LogPack logs(PageModel model, RunFiles files) {
+    ReportInput input = model.input();
+    long focus =
+        input.broken().stream()
+            .filter(it -> !it.evidence().isEmpty())
+            .mapToLong(it -> it.evidence().getLast().time())
+            .findFirst()
+            .orElse(0);
+    // A file beside the report of another tool's history does not belong to that history.
+    return input.recorded()
+        ? LogPack.empty()
+        : LogPack.of(input.logs(), files.clientLog(), model.names(), focus);
   }
 
   private static List<String> beside(Path reportHtml) throws IOException {
@@ -114,10 +140,9 @@ public final class ReportWriter {
     return Wording.title(input.verdict()) + " · " + input.spec().workload() + where;
   }
 
-  private static String body(PageModel model, Optional<Cause> cause) {
+  private static String body(ReportInput input, List<Section> sections, Map<String, String> above) {
     Html html = new Html();
-    List<Section> sections = Section.all(model, cause);
-    header(html, model.input(), sections);
+    header(html, input, sections, above);
     html.open("main");
     for (Section section : sections) {
       html.open("section", "id", section.id());
@@ -132,13 +157,15 @@ public final class ReportWriter {
   }
 
   /** Writes the masthead: the report's subject and links to its sections. */
-  private static void header(Html html, ReportInput input, List<Section> sections) {
+  private static void header(
+      Html html, ReportInput input, List<Section> sections, Map<String, String> above) {
     RunSpec spec = input.spec();
     String nodes = spec.nodes() > 0 ? ", " + Wording.count(spec.nodes(), "node") : "";
     html.masthead(
         input.recorded()
             ? spec.system() + ", checked as " + spec.workload()
-            : spec.workload() + " on " + input.system().name() + nodes);
+            : spec.workload() + " on " + input.system().name() + nodes,
+        above);
     for (Section section : sections) {
       if (!section.title().isEmpty()) {
         html.leaf("a", section.title(), "href", "#" + section.id());

@@ -202,6 +202,19 @@ final class Browser implements AutoCloseable {
         .sum();
   }
 
+  /** The visible elements that reach beyond the screen, or hide a part of their content. */
+  List<String> clipped() {
+    String script =
+        """
+        [...document.querySelectorAll('body *:not(svg *, .lanes *, option, select, input)')]
+          .filter((it) => it.checkVisibility())
+          .filter((it) => it.getBoundingClientRect().right > document.documentElement.clientWidth + 1
+            || (it.scrollWidth > it.clientWidth + 1 && getComputedStyle(it).overflowX !== 'visible'))
+          .slice(0, 8).map((it) => it.outerHTML.slice(0, 120))
+        """;
+    return evaluate(script).valueStream().map(JsonNode::asString).toList();
+  }
+
   /** A picture of what is seen, as PNG in base64. */
   String screenshot() {
     return send("Page.captureScreenshot", Map.of("format", "png")).get("data").asString();

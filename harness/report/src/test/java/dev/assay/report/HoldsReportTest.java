@@ -50,9 +50,11 @@ final class HoldsReportTest {
     fault(1_500, 5_000, "client-clock-jump", Map.of("clients", List.of(0L)));
     fault(1_100, 1_200, "kill", Map.of("nodes", List.of("n2")));
     String page = page(new MutualExclusionChecker());
-    assertThat(page.indexOf(">Holders</h2>")).isBetween(0, page.indexOf(">What went wrong</h2>"));
+    assertThat(page)
+        .containsSubsequence(
+            "two clients held the same lock at once", "class=\"holders\"", ">The proof</h2>");
     assertThat(text(page))
-        .contains("Client 1 (process 41) got the lock l0 at 3.000 s while client 0 still held it,")
+        .contains("Client 1 got the lock l0 at 3.000 s while client 0 still held it,")
         .contains("both claimed it for 600 ms. Client 0 last confirmed its hold 400 ms after")
         .contains("|overlap: 600 ms|", "|client 1|2.700 s|3.000 s|waits|")
         .contains(
@@ -90,7 +92,7 @@ final class HoldsReportTest {
         .doesNotContain("client 2");
     assertThat(page)
         .contains("<span class=\"targets\">client 0</span>", "<td>client 0 ended: killed</td>")
-        .contains("Meanwhile: client-kill of client 0, from 500.0 ms");
+        .contains("Meanwhile: client-kill of client 0, from 0.5000 s");
   }
 
   @Test
@@ -164,7 +166,7 @@ final class HoldsReportTest {
 
   @Test
   void otherViolationsHaveNoFigure() throws IOException {
-    assertThat(written(Samples.invalid(200))).doesNotContain("id=\"holds\"");
+    assertThat(written(Samples.invalid(200))).doesNotContain("class=\"holders\"");
   }
 
   private void twoHolders() {
@@ -230,7 +232,7 @@ final class HoldsReportTest {
   }
 
   private static String section(String page) {
-    int from = page.indexOf("id=\"holds\"");
+    int from = page.indexOf("class=\"holders\"");
     return page.substring(from, page.indexOf("</section>", from));
   }
 

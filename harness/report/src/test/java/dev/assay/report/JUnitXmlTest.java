@@ -40,7 +40,7 @@ final class JUnitXmlTest {
   void includesTheCounterexampleOfAFailure() throws Exception {
     Document document = written(Samples.invalid(100));
     Element failure = (Element) document.getElementsByTagName("failure").item(0);
-    assertThat(failure.getAttribute("type")).isEqualTo("stale read");
+    assertThat(failure.getAttribute("type")).isEqualTo("stale-read");
     assertThat(failure.getTextContent()).contains("was told 3.").contains("repeat: ./assay run");
   }
 

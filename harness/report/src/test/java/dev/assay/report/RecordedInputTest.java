@@ -24,7 +24,7 @@ final class RecordedInputTest {
     String page = page("list-append", RecordedHistories.WRITE_SKEW);
     assertThat(page)
         .contains(
-            "recorded.edn, checked as list-append", "“strict-serializable” is violated (G2-item)")
+            "recorded.edn, checked as list-append", "transactions each missed another&#39;s write")
         .contains("class=\"config\"", "T1 of process 0 from line 1 to 3", ">rw on ")
         .contains("not recorded; the lines of the history are shown 1 ms apart")
         .contains("a contradiction.</li></ol>")
@@ -33,10 +33,13 @@ final class RecordedInputTest {
   }
 
   @Test
-  void ordersAreDrawnWithTheirStatesAndEnds() throws IOException {
+  void aStaleReadKeepsTheProcessesOfItsFile() throws IOException {
     String page = page("register", RecordedHistories.STALE_READ);
     assertThat(page)
-        .contains(">state 2<", ">✕ w1, w2<", "r3 (read of 1) is not possible in this state")
+        .contains(
+            "a node returned an old value after the cluster had acknowledged a write",
+            ">process 1: <",
+            "✕ not possible in state 2")
         .contains("Recorded over")
         .doesNotContain("shown 1 ms apart");
   }

@@ -66,7 +66,7 @@ final class ReportIT {
   void showsAValidRun() throws IOException {
     Browser browser = opened(Samples.valid(20_000));
     assertThat(text(browser, "#verdict h1")).startsWith("Valid all 4 checked guarantees");
-    assertThat(text(browser, "#verdict .reason")).contains("fits one order");
+    assertThat(text(browser, "#verdict .reason")).contains("10 clients completed");
   }
 
   @Test
@@ -76,11 +76,11 @@ final class ReportIT {
   }
 
   @Test
-  void showsAnInvalidRunAndGoesFromItsTableToTheOperationOnTheTimeline() throws IOException {
+  void showsAnInvalidRunAndGoesFromItsPictureToTheOperationOnTheTimeline() throws IOException {
     Browser browser = opened(Samples.invalid(20_000));
     assertThat(text(browser, ".story li:nth-child(4)")).contains("was told 3.");
     String whole = browser.evaluate(RANGE).asString();
-    browser.evaluate("document.querySelector('.operations tbody tr:last-child a').click()");
+    browser.evaluate("document.querySelector('.picture .culprit a').click()");
     browser.waitFor(RANGE + " !== '" + whole + "'");
     assertThat(browser.evaluate(RANGE).asString()).startsWith("16.5");
   }
@@ -108,7 +108,7 @@ final class ReportIT {
   void isNotHarmedByHostileText() throws IOException {
     Browser browser = opened(Samples.hostile());
     assertThat(browser.evaluate("document.querySelectorAll('img').length").asInt()).isZero();
-    assertThat(text(browser, "#repeat-command")).startsWith("</script><script>alert(1)");
+    assertThat(text(browser, "#run .repeat code")).startsWith("</script><script>alert(1)");
   }
 
   @Test
@@ -222,7 +222,7 @@ final class ReportIT {
   @Tag("slow")
   void goesToAnEventOfTheCounterexampleByItsLineAndByKey() throws IOException {
     Browser browser = opened(Samples.toldTwice());
-    browser.evaluate("document.querySelector('.operations a[href=\"#op=3\"]').click()");
+    browser.evaluate("document.querySelector('.picture a[href=\"#op=3\"]').click()");
     browser.waitFor(RANGE + " === '1.680 s – 2.320 s'");
     browser.evaluate("document.getElementById('timeline-canvas').focus()");
     browser.key("n");
@@ -237,7 +237,7 @@ final class ReportIT {
     double y = bottom - 6 - 18 * (SyntheticRun.CLIENTS - 1) + 9;
     browser.mouse("mouseMoved", x, y, Map.of());
     browser.waitFor("!document.getElementById('tip').hidden");
-    assertThat(text(browser, "#tip")).contains("process 1: changed").contains("counterexample");
+    assertThat(text(browser, "#tip")).contains("client 1: changed").contains("counterexample");
   }
 
   @Test
@@ -253,7 +253,7 @@ final class ReportIT {
     browser.waitFor(RANGE + " !== '" + before + "'");
     assertThat(text(browser, "#timeline-said"))
         .startsWith("1 of 4: write x 3")
-        .contains("process 2 on n1", "part of the counterexample");
+        .contains("client 2 on n1", "part of the counterexample");
     String box = "document.querySelector('#timeline .stage').getBoundingClientRect()";
     browser.waitFor(box + ".bottom > 0 && " + box + ".top < innerHeight");
   }

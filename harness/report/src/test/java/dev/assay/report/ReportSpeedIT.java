@@ -3,13 +3,20 @@ package dev.assay.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.core.run.RunFiles;
+import dev.assay.report.history.TimedLog;
 import dev.assay.report.results.ResultsPage;
 import dev.assay.report.results.ResultsScan;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +31,12 @@ final class ReportSpeedIT {
   private static final int ROUNDS = Integer.getInteger("assay.rounds", 1);
 
   private static final int DRAWS = 60;
+  private static final Path SAMPLE = Path.of("../../results/sample/run");
+
+  /** The time since the navigation, once a frame has been drawn. */
+  private static final String DRAWN =
+      "new Promise((done) => requestAnimationFrame(() => setTimeout(() =>"
+          + " done(performance.now()))))";
 
   @TempDir private Path folder;
 
@@ -50,25 +63,94 @@ final class ReportSpeedIT {
     assertLinearWork(figures.count());
   }
 
+  /** Each run has the files of the sample's run, which lasted 10 s. */
   @Test
-  void listsFiveHundredRunsWithLinearWork() throws Exception {
+  void listsTwoHundredBuildsWithFiveThousandRuns() throws Exception {
     Path results = Files.createDirectory(folder.resolve("results"));
-    for (int i = 0; i < 500; i++) {
-      SampleRuns.write(results, i, i % 4 == 0 ? "invalid" : "valid", i % 2 == 0 ? "set" : "bank");
+    for (int build = 0; build < 200; build++) {
+      Map<String, Character> tests = new TreeMap<>();
+      for (int test = 0; test < 25; test++) {
+        tests.put("test" + test, (build + test) % 13 == 0 ? 'F' : 'P');
+        Path run =
+            Files.createDirectories(
+                results.resolve("test" + test + "-mixed-reference/seed-" + build));
+        for (String name : List.of("run.json", "verdict.json", "history.jsonl", "report.html")) {
+          Path first = results.resolve(name);
+          Files.createLink(
+              run.resolve(name),
+              Files.exists(first) ? first : Files.copy(SAMPLE.resolve(name), first));
+        }
+      }
+      SampleRuns.suite(results, build, tests);
     }
+    List<Double> written = new ArrayList<>();
     List<Double> ready = new ArrayList<>();
     for (int round = 0; round < ROUNDS; round++) {
+      long began = System.nanoTime();
       ResultsPage.write(new ResultsScan(results, run -> false).look(), results);
+      written.add((System.nanoTime() - began) / 1e6);
       try (Browser browser = browser()) {
         browser.open(results.resolve("index.html"), 1280, 900);
-        ready.add(browser.evaluate("performance.now()").asDouble());
+        ready.add(browser.evaluate(DRAWN).asDouble());
       }
     }
-    System.out.printf("500 runs: listed in %.0f ms (target: 1000 ms)%n", median(ready));
+    System.out.printf(
+        "5000 runs: written in %s ms (target: 5000), open in %.0f ms (target: 1000)%n",
+        written, median(ready));
     try (Browser browser = counting(results.resolve("index.html"))) {
-      assertWork("steps to list", browser.steps(), 500 * 30);
-      assertWork("elements", elements(browser), 500 * 30);
+      assertWork("steps to list", browser.steps(), 5_000 * 30);
+      assertWork(
+          "rows shown",
+          browser.evaluate("document.querySelectorAll('#list tr:not([hidden])').length").asLong(),
+          30);
     }
+  }
+
+  @Test
+  void searchesAHundredMegabytesOfLogs() throws Exception {
+    RunFiles run = new RunFiles(folder);
+    Random random = new Random(1);
+    for (String node : List.of("n1", "n2", "n3")) {
+      Files.createDirectories(run.nodes().resolve(node));
+      try (Writer log = Files.newBufferedWriter(run.nodeLog(node))) {
+        for (int line = 0; line < 300_000; line++) {
+          log.write(
+              "2026-11-20T10:00:%02d.%03dZ INFO [worker-%d] raft - session 0x%016x appended entry %d of %d bytes%n"
+                  .formatted(
+                      line / 10_000,
+                      line / 10 % 1_000,
+                      random.nextInt(16),
+                      random.nextLong(),
+                      1_000_000_000 + line,
+                      10_000 + random.nextInt(90_000)));
+        }
+      }
+    }
+    List<TimedLog> logs = TimedLog.all(run, Instant.parse("2026-11-20T10:00:00Z"));
+    assertThat(3 * Files.size(run.nodeLog("n1"))).isGreaterThan(100_000_000);
+    long began = System.nanoTime();
+    ReportWriter.write(Samples.with(Samples.invalid(2_000), logs, List.of()), run.report());
+    long written = (System.nanoTime() - began) / 1_000_000;
+    try (Browser browser = browser()) {
+      browser.open(run.report(), 1280, 900);
+      double ready = browser.evaluate(DRAWN).asDouble();
+      double searched = searchMillis(browser, "entry 1000299999 ");
+      System.out.printf(
+          "100 MB of logs: %d bytes, written in %d ms, open in %.0f ms, searched in %.0f ms%n",
+          Files.size(run.report()), written, ready, searched);
+      assertThat(browser.evaluate("document.querySelectorAll('.log-line').length").asInt())
+          .isEqualTo(3);
+    }
+  }
+
+  private static double searchMillis(Browser browser, String text) {
+    double began = browser.evaluate("performance.now()").asDouble();
+    browser.evaluate(
+        "{ const form = document.getElementById('log-filters'); form.elements.text.value = '%s';"
+                .formatted(text)
+            + " form.dispatchEvent(new Event('input')); }");
+    browser.waitFor("document.getElementById('log-frame').ariaBusy === 'false'");
+    return browser.evaluate("performance.now()").asDouble() - began;
   }
 
   private Browser counting(Path page) throws Exception {

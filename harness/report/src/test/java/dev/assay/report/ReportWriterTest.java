@@ -8,10 +8,11 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.report.history.LogExcerpt;
-import dev.assay.report.history.LogExcerpt.Timing;
+import dev.assay.core.run.TracedEvent;
 import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.RunHistory;
+import dev.assay.report.results.ResultsPage;
+import dev.assay.report.results.ResultsScan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -33,13 +33,16 @@ final class ReportWriterTest {
   @TempDir private Path folder;
 
   @Test
-  void opensWithTheVerdictTheReasonAndTheCommand() throws IOException {
+  void opensWithWhatHappenedThenItsPictureAndThenTheProof() throws IOException {
     String page = written(Samples.invalid(2_000));
     assertThat(page.indexOf(">Invalid</strong>")).isPositive();
-    assertThat(page).contains("“linearizable” is violated (stale read)");
+    assertThat(page).contains("n1 returned an old value after it had acknowledged a write");
     assertThat(page).contains("./assay run <span class=\"option\">--workload</span> register");
-    assertThat(page.indexOf(">Invalid</strong>")).isLessThan(page.indexOf(">What went wrong</h2>"));
-    assertThat(page.indexOf(">What went wrong</h2>")).isLessThan(page.indexOf(">Guarantees</h2>"));
+    assertThat(page)
+        .containsSubsequence(
+            ">Invalid</strong>", "class=\"picture\"", ">The proof</h2>", ">Guarantees</h2>")
+        .containsOnlyOnce("class=\"picture\"")
+        .containsOnlyOnce("and was told 3.");
   }
 
   @Test
@@ -58,20 +61,19 @@ final class ReportWriterTest {
         Samples.input(
             sample.spec(), history, Verdict.INVALID, "A gap.", List.of(gap), "", Map.of());
     assertThat(written(input))
-        .contains(">1000002</text>", "\"row\":-1,\"node\":1,")
-        .containsPattern("class=\"evidence\">.{0,200}process 1000002: watch-response 7");
+        .contains("\"row\":-1,\"node\":1,")
+        .containsPattern("class=\"operation culprit\">.{0,200}client 1000002: watch-response 7");
   }
 
   @Test
-  void eachOfTwoCounterexamplesHasAHeading() throws IOException {
+  void aSecondViolationIsFolded() throws IOException {
     ReportInput one = Samples.invalid(50);
     List<Guarantee> both = new ArrayList<>(one.guarantees());
     both.add(Guarantee.invalid("durable", "lost", "A write is lost.", List.of("Lost."), List.of()));
     ReportInput two =
         Samples.input(one.spec(), one.history(), one.verdict(), one.reason(), both, "", Map.of());
-    assertThat(written(one)).doesNotContain("<h3>“linearizable” is violated");
-    assertThat(written(two))
-        .contains("<h3>“linearizable” is violated", "<h3>“durable” is violated");
+    assertThat(written(one)).doesNotContain("<summary>Also:");
+    assertThat(written(two)).contains("<summary>Also: a node lost an acknowledged write</summary>");
   }
 
   @Test
@@ -111,10 +113,13 @@ final class ReportWriterTest {
   void showsTheCounterexampleOfAViolatedGuaranteeWithItsOperations() throws IOException {
     String page = written(Samples.invalid(2_000));
     assertThat(page).contains("Client 4 asked for x at 16.532 s, after all that, and was told 3.");
-    assertThat(page).contains("<svg viewBox").contains("read x → 3").contains("cas x [4, 1] ?");
     assertThat(page)
-        .contains(
-            ">Known state</th>", "<div class=\"broken\">✕ x cannot be 3</div>", ">x is 4</text>");
+        .containsSubsequence(
+            ">x is 4</span>",
+            "cas x [4, 1]</bdi> has an unknown outcome",
+            "client 4 on n1: ",
+            "read x</bdi> returned ",
+            ">✕ x cannot be 3</span>");
   }
 
   @Test
@@ -129,9 +134,9 @@ final class ReportWriterTest {
 
   @Test
   void showsNoCounterexampleWhenNothingIsBroken() throws IOException {
-    assertThat(written(Samples.valid(2_000))).doesNotContain("What went wrong");
+    assertThat(written(Samples.valid(2_000))).doesNotContain("The proof");
     assertThat(written(Samples.unknown(2_000)))
-        .doesNotContain("What went wrong")
+        .doesNotContain("The proof")
         .contains("no violation was found");
   }
 
@@ -181,36 +186,49 @@ final class ReportWriterTest {
   }
 
   @Test
-  void showsLogsAsTextAndOnlyWhereThereAreSome() throws IOException {
-    assertThat(written(Samples.invalid(500))).doesNotContain("Logs around the violation");
-    LogExcerpt log =
-        new LogExcerpt(
-            "nodes/n1/server.log",
-            List.of(
-                new LogExcerpt.Line(
-                    7, 16_400_000_000L, Timing.ARRIVED, "looking <b>0x0</b> " + Samples.HOSTILE),
-                new LogExcerpt.Line(9, 16_500_000_000L, Timing.AT_THE_LATEST, "following 0x1"),
-                new LogExcerpt.Line(10, 16_500_000_000L, Timing.NONE, "no time")));
-    String page = written(Samples.with(Samples.invalid(500), List.of(log), List.of()));
-    assertThat(page)
-        .contains("<a href=\"nodes/n1/server.log\">nodes/n1/server.log</a>")
-        .contains("  16.400 s  looking &lt;b&gt;0x0&lt;/b&gt; &lt;/script&gt;")
-        .contains("\n…\n ≤16.500 s  following 0x1\n            no time")
-        .doesNotContain("<img", "\u202e", "\u0000");
+  void linksUpToItsSuiteAndItsIndexButNotToAnUnrelatedPage() throws IOException {
+    Path run = Files.createDirectories(folder.resolve("kind/run"));
+    Files.createDirectory(folder.resolve("suite-1"));
+    Files.writeString(run.resolve("suite.txt"), "suite-1\n");
+    Files.writeString(folder.resolve("index.html"), "<title>My site</title>");
+    ReportWriter.write(Samples.valid(10), run.resolve("report.html"));
+    assertThat(Files.readString(run.resolve("report.html")))
+        .contains("href=\"../../suite-1/suite.html\"")
+        .doesNotContain("index.html");
+
+    ResultsPage.write(new ResultsScan(folder, _ -> false).look(), folder);
+    Files.writeString(run.resolve("suite.txt"), "javascript:alert(1)\n");
+    ReportWriter.write(Samples.valid(10), run.resolve("report.html"));
+    assertThat(Files.readString(run.resolve("report.html")))
+        .contains("href=\"../../index.html\"")
+        .doesNotContain("suite.html", "javascript:");
   }
 
   @Test
-  void theLogsOfManyNodesFitTooInAMegabyte() throws IOException {
-    List<LogExcerpt.Line> lines =
-        Collections.nCopies(20, new LogExcerpt.Line(1, 0, Timing.ARRIVED, "x".repeat(401)));
-    Path page = folder.resolve("report.html");
-    ReportInput input =
-        Samples.with(
-            Samples.invalid(110_000),
-            Collections.nCopies(9, new LogExcerpt("nodes/n1/server.log", lines)),
-            List.of());
-    ReportWriter.write(input, page);
-    assertThat(Files.size(page)).isLessThan(1_000_000);
+  void aValidReportBeginsWithWhatWasTestedAndItsLatency() throws IOException {
+    assertThat(
+            written(Samples.worth(Samples.valid(2_000), new Worth(9_000, OptionalInt.of(7), 10))))
+        .containsSubsequence(
+            "10 clients completed ",
+            " on 3 nodes, under ",
+            "Held: ",
+            "latency-canvas",
+            "Repeat this run",
+            "is enough to find 7");
+  }
+
+  @Test
+  void aDeposedLeaderThatStillClaimsToLeadIsNamedAndDrawn() throws IOException {
+    TracedEvent.write(
+        List.of(
+            TracedEvent.of(1_000_000_000L, TracedEvent.Kind.STATE, "n1", "leader", ""),
+            TracedEvent.of(16_000_000_000L, TracedEvent.Kind.STATE, "n2", "leader", ""),
+            TracedEvent.of(17_000_000_000L, TracedEvent.Kind.STATE, "n1", "follower", "")),
+        folder.resolve("states.jsonl"));
+
+    assertThat(written(Samples.invalid(2_000)))
+        .contains("n1 still claimed to lead, although n2 had become leader at 16.000 s.")
+        .contains("n1 claims to lead from 1.000 s to", "n2 claims to lead");
   }
 
   @Test

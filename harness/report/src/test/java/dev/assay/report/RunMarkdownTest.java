@@ -22,7 +22,7 @@ final class RunMarkdownTest {
         .contains("seed 4815162342", "To repeat: <code>./assay run --workload register")
         .contains("| ✕ invalid | linearizable | Client 4 read")
         .containsPattern("\\| \\d+ \\| process 4 \\| read x 3 \\| ✕ x cannot be 3 \\|")
-        .contains("### linearizable&#58; stale read\n\n- Client 2 wrote x = 3")
+        .contains("### linearizable&#58; stale-read\n\n- Client 2 wrote x = 3")
         .containsPattern("Operations&#58; [\\d,]+ ok, [\\d,]+ failed, [\\d,]+ unknown. Faults")
         .contains("proven.");
     assertThat(RunMarkdown.of(Samples.valid(500))).contains("run: VALID").doesNotContain("###");

@@ -3,11 +3,15 @@ package dev.assay.report;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.report.page.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Small folders of runs, with what a list of runs needs of them. */
 public final class SampleRuns {
@@ -26,7 +30,7 @@ public final class SampleRuns {
         new RunDescription(
             spec,
             List.of("mixed"),
-            "2026-11-20T%02d:%02d:00Z".formatted(seed / 60, seed % 60),
+            Instant.parse("2026-11-20T00:00:00Z").plusSeconds(60L * seed).toString(),
             Map.of("assay", "1"),
             List.of(),
             Map.of()));
@@ -34,6 +38,63 @@ public final class SampleRuns {
       judge(folder, verdict);
     }
     return folder;
+  }
+
+  /**
+   * The suite of build {@code number}, an hour after the previous one. Each test has a letter: P
+   * passed, F failed, C failed with a crash, U is unknown, and W is waived.
+   */
+  public static Path suite(Path results, int number, Map<String, Character> tests)
+      throws IOException {
+    Instant began = Instant.parse("2026-11-20T00:00:00Z").plusSeconds(3_600L * number);
+    Path folder =
+        Files.createDirectories(
+            results.resolve("suite-" + began.toString().replaceAll("[-:]", "") + "-" + number));
+    List<Object> runs = new ArrayList<>();
+    tests.forEach((test, letter) -> {
+      String status =
+          List.of("valid", "invalid", "invalid", "unknown", "waived").get("PFCUW".indexOf(letter));
+      Map<String, String> checked =
+          Map.of(
+              "name",
+              letter == 'C' ? "survives" : "durable",
+              "anomaly",
+              letter == 'C' ? "unprovoked-death" : "lost",
+              "verdict",
+              letter == 'W' ? "invalid" : status);
+      String run = "elsewhere/" + test + "-mixed-reference/seed-" + number;
+      runs.add(Map.of("name", test, "status", status, "run", run, "guarantees", List.of(checked)));
+    });
+    String verdict = tests.containsValue('F') || tests.containsValue('C') ? "invalid" : "valid";
+    Map<String, Object> json =
+        Map.of(
+            "verdict",
+            verdict,
+            "began",
+            "" + began,
+            "profile",
+            "quick",
+            "cluster",
+            "process",
+            "systems",
+            List.of(Map.of("name", "etcd")),
+            "commit",
+            "c0ffee" + number,
+            "runs",
+            runs);
+    Files.writeString(folder.resolve("suite.json"), Page.json(json));
+    return folder;
+  }
+
+  /** One suite for each letter of the tests' histories, which must be equally long. */
+  public static void suites(Path results, Map<String, String> histories) throws IOException {
+    for (int build = 0; build < histories.values().iterator().next().length(); build++) {
+      Map<String, Character> tests = new TreeMap<>();
+      for (Map.Entry<String, String> each : histories.entrySet()) {
+        tests.put(each.getKey(), each.getValue().charAt(build));
+      }
+      var _ = suite(results, build, tests);
+    }
   }
 
   public static void judge(Path folder, String verdict) throws IOException {

@@ -8,9 +8,9 @@ import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.KnownThen;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
-import dev.assay.report.history.LogExcerpt;
 import dev.assay.report.history.NodeMessage;
 import dev.assay.report.history.ReportInput;
+import dev.assay.report.history.TimedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,7 @@ public final class Samples {
         0,
         Guarantee.invalid(
                 "linearizable",
-                "stale read",
+                "stale-read",
                 "Client 4 read x = 3 although x = 4 had been acknowledged 61 ms before it asked.",
                 List.of(
                     "Client 2 wrote x = 3, and the write was acknowledged at 16.412 s.",
@@ -162,7 +162,7 @@ public final class Samples {
 
   /** The same, with what stood in the logs and what nodes told each other. */
   public static ReportInput with(
-      ReportInput input, List<LogExcerpt> logs, List<NodeMessage> messages) {
+      ReportInput input, List<TimedLog> logs, List<NodeMessage> messages) {
     return new ReportInput(
         input.spec(),
         input.history(),

@@ -21,10 +21,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The published schemas, held against the files of the run in {@code results/sample}. */
+/** The published schemas, held against the files of the run in {@code results/sample/run}. */
 final class SchemaTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().resolve("../..").normalize();
-  private static final Path SAMPLE = ROOT.resolve("results/sample");
+  private static final Path SAMPLE = ROOT.resolve("results/sample/run");
 
   @ParameterizedTest
   @CsvSource({"run.json, run.json", "verdict.json, verdict.json"})

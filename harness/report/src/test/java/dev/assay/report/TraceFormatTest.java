@@ -29,12 +29,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The rules of the trace event format, as viewers read it, held against the run in {@code
- * results/sample}: microseconds, numbers for processes and threads, names by metadata, spans that
- * are complete by themselves.
+ * results/sample/run}: microseconds, numbers for processes and threads, names by metadata, spans
+ * that are complete by themselves.
  */
 final class TraceFormatTest {
   private static final Path SAMPLE =
-      Path.of("").toAbsolutePath().resolve("../../results/sample").normalize();
+      Path.of("").toAbsolutePath().resolve("../../results/sample/run").normalize();
 
   @TempDir private Path folder;
 

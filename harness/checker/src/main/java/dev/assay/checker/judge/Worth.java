@@ -85,7 +85,7 @@ public record Worth(
                 + " (deliberate bugs in the reference server, not counting simulator-only ones),"
                 + " given the right workload and faults for each bug.")
             .formatted(thin() ? "Thin run: " : "", operations, found.getAsInt(), bugs)
-        + (stretches ? " Unlike this run, the measured runs had no stretches." : "");
+        + (stretches ? " Unlike this run, the measured runs had no fault sequences." : "");
   }
 
   /** The form stored in {@code verdict.json}. */

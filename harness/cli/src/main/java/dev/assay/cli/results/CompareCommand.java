@@ -4,6 +4,7 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.core.run.OutputException;
 import dev.assay.engine.NoInputException;
+import dev.assay.engine.UsageException;
 import dev.assay.report.results.ComparePage;
 import dev.assay.report.results.Comparison;
 import java.io.IOException;
@@ -14,13 +15,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Compares two runs. */
+/** Compares two runs, suites or searches. */
 @Command(name = "compare")
 public final class CompareCommand extends Subcommand.WithJson {
-  @Parameters(index = "0", paramLabel = "RUN", descriptionKey = "first")
+  @Parameters(index = "0", paramLabel = "FIRST", descriptionKey = "first")
   private Path first = Path.of("");
 
-  @Parameters(index = "1", paramLabel = "RUN", descriptionKey = "second")
+  @Parameters(index = "1", paramLabel = "SECOND", descriptionKey = "second")
   private Path second = Path.of("");
 
   @Option(names = "--out")
@@ -33,6 +34,8 @@ public final class CompareCommand extends Subcommand.WithJson {
       comparison = Comparison.read(run(first), run(second));
     } catch (IOException unreadable) {
       throw NoInputException.of(unreadable);
+    } catch (IllegalArgumentException unlike) {
+      throw new UsageException(String.valueOf(unlike.getMessage()));
     }
     String name = name(comparison.first().folder()) + "--" + name(comparison.second().folder());
     Path page = out == null ? Path.of("results", "compare", name + ".html") : out;

@@ -4,11 +4,13 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.ExploreProgress;
 import dev.assay.cli.output.RunLog;
 import dev.assay.cli.output.Subcommand;
+import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StartDate;
 import dev.assay.engine.Interruption;
+import dev.assay.engine.ResultsIndex;
 import dev.assay.engine.Stopwatch;
 import dev.assay.engine.TimeSpan;
 import dev.assay.engine.UsageException;
@@ -126,7 +128,16 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
             ? ResultFiles.folder(part(asked).folder(), "explore", new Stopwatch().began(), from)
             : resume;
     notice("explore " + folder + ", seed " + from);
-    return explore(asked, choice, folder, begun, waivers);
+    try (RunRecord _ = RunRecord.open(folder)) {
+      if (resume == null) {
+        refreshIndex(part(asked).folder());
+      } else {
+        ResultsIndex.refreshAround(folder, System.err::println);
+      }
+      return explore(asked, choice, folder, begun, waivers);
+    } finally {
+      ResultsIndex.refreshAround(folder, System.err::println);
+    }
   }
 
   private Parallelism parallelism(Hostings explored) {
@@ -314,10 +325,12 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     text.printf("%n%s: %s%n", table.overall(), table.reason());
     for (SearchSummary.Finding each : table.findings()) {
       printJson(json(each));
-      text.printf("%n%s%n", TerminalText.line(each.title()));
+      text.printf("%n%s%n", TerminalText.line(each.title() + table.distinction(each)));
       evidence(each, "  ");
       for (SearchSummary.Related other : each.related()) {
-        text.printf("%n  %s%n", TerminalText.line(other.finding().title()));
+        text.printf(
+            "%n  %s%n",
+            TerminalText.line(other.finding().title() + table.distinction(other.finding())));
         text.printf(
             "    probably the same cause as finding %d, because %s%n",
             each.number(), TerminalText.line(other.why()));

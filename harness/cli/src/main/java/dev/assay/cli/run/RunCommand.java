@@ -9,6 +9,7 @@ import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.FaultSchedule;
+import dev.assay.engine.ResultsIndex;
 import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.TestDefinition;
@@ -123,6 +124,7 @@ public final class RunCommand extends Subcommand.WithNodeData {
       if (codes.isEmpty()) {
         waivers.expiredNotes(waiverFile).forEach(System.err::println);
       }
+      ResultsIndex.create(out, System.err::println);
       RunResult checked = each.test().run(out, listener);
       refreshIndex(out);
       VerdictText.print(checked, json);

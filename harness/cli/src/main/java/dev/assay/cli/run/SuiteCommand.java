@@ -2,9 +2,9 @@ package dev.assay.cli.run;
 
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
-import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StartDate;
@@ -12,7 +12,6 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.NotStartedException;
-import dev.assay.engine.RunListener;
 import dev.assay.engine.RunResult;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.backend.Backends;
@@ -97,8 +96,6 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
   @Option(names = "--shard", paramLabel = "I/N")
   private @Nullable Shard shard;
 
-  private int done;
-
   @Override
   public Integer call() throws IOException, InterruptedException {
     DataLimit dataLimit = dataLimit();
@@ -115,19 +112,19 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
             ? Waivers.NONE
             : Waivers.read(waiverFile, WorkloadCatalog.of(request.base().own().plugin()).names());
     notes.addAll(waivers.expiredNotes(waiverFile));
-    notes.forEach(System.err::println);
     String again = again(request).option("--waivers", waiverFile).toString();
     Suite suite = new Suite(request, waivers, out, shard, again);
     System.err.printf("suite %s: %d runs, seed %d%n", suite.folder(), suite.size(), from);
+    notes.forEach(System.err::println);
+    int printed = notes.size();
     Trials trials = new Trials(atOnce, budget());
     suite.shortage(trials).ifPresent(System.err::println);
     Duration startup = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
-    RunListener listener = atOnce == 1 ? new TerminalListener(dataLimit) : new OneOfMany(dataLimit);
+    SuiteProgress progress = new SuiteProgress(dataLimit, suite.size(), trials);
     try (Interruption _ = trials.cancelOnInterrupt()) {
-      SuiteSummary summary =
-          suite.run(new Overtime(trials, startup), listener, run -> progress(run, suite));
+      SuiteSummary summary = run(suite, new Overtime(trials, startup), progress);
       summary.unusedWaivers().forEach(waiver -> notes.add(unused(waiver)));
-      finish(suite, summary, notes);
+      finish(suite, summary, notes, printed);
       if (keepRuns != null || keepDays != null) {
         var keep =
             new OldRunPruning.Keep(keepRuns, keepDays == null ? null : Duration.ofDays(keepDays));
@@ -192,7 +189,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
         .option("--system", String.join(",", systems), RunRequest.DEFAULTS.system())
         .words(target.own().options())
         .option("--nodes", target.nodes, target.own().file().isEmpty() ? "3" : "")
-        .option("--profile", profile)
+        .option("--profile", profile, Profile.QUICK.word())
         .option("--workload", String.join(",", workloads))
         .option("--faults", String.join(",", faults))
         .option("--fault-duration", target.times().duration())
@@ -208,51 +205,50 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
         .option("--seed", request.base().seed());
   }
 
-  private void progress(SuiteRun run, Suite suite) {
-    System.err.printf(
-        "%4d/%d %s: %s%n", ++done, suite.size(), title(run), TerminalText.line(run.reason()));
-    if (!run.isUndone()) {
-      printJson(run.json());
+  /** The index shows the suite as running for as long as its folder has a record. */
+  private SuiteSummary run(Suite suite, Overtime time, SuiteProgress progress)
+      throws IOException, InterruptedException {
+    try (RunRecord _ = RunRecord.open(suite.folder())) {
+      refreshIndex(suite.results());
+      return suite.run(
+          time,
+          progress,
+          run -> {
+            progress.ended(run);
+            if (!run.isUndone()) {
+              printJson(run.json());
+            }
+          });
     }
   }
 
-  private void finish(Suite suite, SuiteSummary summary, List<String> notes) {
+  private void finish(Suite suite, SuiteSummary summary, List<String> notes, int printed) {
     summary.runs().stream().filter(SuiteRun::isUndone).forEach(run -> printJson(run.json()));
     SuiteTable table = suite.write(summary, budget(), notes);
     GitHubActions gitHub = new GitHubActions(System.getenv());
     gitHub.summarize(SuiteMarkdown.of(table));
     PrintStream text = text();
-    text.println();
     summary.runs().stream()
-        .filter(run -> !run.isUndone())
+        .filter(run -> !run.isUndone() && run.status() != Status.VALID)
         .forEach(run -> print(run, summary.waivers(), text));
     summary.notRunLines().forEach(text::println);
     gitHub.annotations(table).forEach(text::println);
     String reason = TerminalText.line(summary.reason());
     text.printf("%n%s: %s%n%.0f s%n", summary.verdict(), reason, table.millis() / 1e3);
-    notes.forEach(text::println);
+    notes.stream().skip(printed).forEach(text::println);
     text.printf("report: %s%nagain:  %s%n", suite.page(), table.command());
     suite.unhealed().forEach(run -> VerdictText.stillBroken(run.stillBroken(), text));
   }
 
-  private static String title(SuiteRun run) {
-    String faults = String.join("+", run.planned().faultWords());
-    return "%-8s %-16s %s"
-        .formatted(SuiteRun.word(run.status(), " "), run.planned().spec().workload(), faults);
-  }
-
   private static void print(SuiteRun run, Waivers waivers, PrintStream text) {
-    text.println(title(run));
-    if (run.status() != Status.VALID) {
-      text.println("         why:   " + TerminalText.line(run.why()));
-      RunResult checked = run.checked();
-      if (checked != null) {
-        text.printf(
-            "         run:   %s%n         again: %s%n", checked.files().folder(), run.again());
-        waivers
-            .linesFor(checked.spec(), checked.judgement())
-            .forEach(line -> text.println("         waive: " + line));
-      }
+    text.printf("%n%s%n", SuiteProgress.title(run));
+    text.println("  why:   " + TerminalText.line(run.why()));
+    RunResult checked = run.checked();
+    if (checked != null) {
+      text.printf("  run:   %s%n  again: %s%n", checked.files().folder(), checked.shortCommand());
+      waivers
+          .linesFor(checked.spec(), checked.judgement())
+          .forEach(line -> text.println("  waive: " + line));
     }
   }
 
@@ -274,15 +270,5 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
       }
     }
     return ExitCode.gravest(codes);
-  }
-
-  /** Shows no status, because the lines of parallel runs would be interleaved. */
-  private static final class OneOfMany extends TerminalListener {
-    OneOfMany(DataLimit dataLimit) {
-      super(dataLimit);
-    }
-
-    @Override
-    public synchronized void status(String line) {}
   }
 }

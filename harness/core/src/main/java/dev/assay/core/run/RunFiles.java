@@ -264,6 +264,16 @@ public record RunFiles(Path folder) {
     return nodes().resolve(node).resolve("server.log");
   }
 
+  /** Exists only if a client program wrote to its standard error: {@link ClientLog}. */
+  public Path clientLog() {
+    return folder.resolve("clients.log");
+  }
+
+  /** Exists only in a suite's run: the name of the suite's folder, for the report's link. */
+  public Path suite() {
+    return folder.resolve("suite.txt");
+  }
+
   /** When the nodes' output arrived: {@link LogTimes}. */
   public Path logTimes() {
     return folder.resolve("log-times.tsv");

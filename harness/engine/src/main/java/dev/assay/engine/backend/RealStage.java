@@ -9,6 +9,7 @@ import dev.assay.cluster.node.RealCluster;
 import dev.assay.core.fault.ClientSite;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.recording.LogTimesRecorder;
+import dev.assay.core.run.ClientLog;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.OutputException;
@@ -59,6 +60,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -101,6 +103,7 @@ final class RealStage implements Stage {
   private final RealTimeDriver driver;
   private final RealCluster cluster;
   private final SystemDefinition system;
+  private final ClientLog clientLog;
   private @Nullable LogTimesRecorder logTimes;
   private final String scope;
 
@@ -115,6 +118,7 @@ final class RealStage implements Stage {
     this.scope = scope();
     this.driver =
         new RealTimeDriver(recording.clock().beganNanos(), crashed::completeExceptionally);
+    this.clientLog = clientLog(recording, driver::now);
     this.progress = new ProgressLines(listener, driver::now);
     try {
       this.cluster = backend.open(test, files, listener);
@@ -145,7 +149,8 @@ final class RealStage implements Stage {
   @Override
   public Parts parts() {
     Workload workload = test.workload();
-    Client.Factory clients = openClients.tracking(clients(test, cluster::address, scope));
+    Client.Factory clients =
+        openClients.tracking(clients(test, cluster::address, scope, clientLog));
     Cluster faulty =
         Sharding.of(system).map(shards -> shards.around(cluster, driver)).orElse(cluster);
     return new Parts(
@@ -153,7 +158,8 @@ final class RealStage implements Stage {
   }
 
   /** The clients of a test. Each resident one reaches the nodes through its own site. */
-  static Client.Factory clients(TestDefinition test, UnaryOperator<String> address, String scope) {
+  static Client.Factory clients(
+      TestDefinition test, UnaryOperator<String> address, String scope, ClientLog log) {
     Clients clients = test.system().clients();
     LeaseClaims lease = test.system().server().lease();
     long millis = lease.builtIn() ? lease.millis() : SESSION_MILLIS;
@@ -167,9 +173,17 @@ final class RealStage implements Stage {
                 scope,
                 millis);
     return (process, node) ->
-        bySite
-            .computeIfAbsent(ClientSite.current().orElse(ClientSite.PLAIN), own)
-            .open(process, node);
+        ScopedValue.where(ClientLog.CURRENT, log.of(process))
+            .call(() ->
+                bySite
+                    .computeIfAbsent(ClientSite.current().orElse(ClientSite.PLAIN), own)
+                    .open(process, node));
+  }
+
+  static ClientLog clientLog(Recording recording, LongSupplier clock) {
+    TestDefinition test = recording.test();
+    return new ClientLog(
+        recording.files().clientLog(), clock, test.spec().concurrency(), test.secrets());
   }
 
   /** Each injection or heal may take {@code faultTime} longer than usual. */
@@ -309,6 +323,7 @@ final class RealStage implements Stage {
   public void close() {
     try (interruption;
         driver;
+        clientLog;
         LogTimesRecorder _ = logTimes;
         cluster) {
       openClients.close();

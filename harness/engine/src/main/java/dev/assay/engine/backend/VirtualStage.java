@@ -5,6 +5,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.recording.LogTimesRecorder;
+import dev.assay.core.run.ClientLog;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.HistoryWriter;
@@ -64,6 +65,7 @@ final class VirtualStage implements Stage {
   private final VirtualMachine machine;
   private final VirtualCluster cluster;
   private final ProgressLines progress;
+  private final ClientLog clientLog;
   private final CostMeter meter;
   private final BooleanSupplier cancelled;
   private final Rules rules;
@@ -84,6 +86,7 @@ final class VirtualStage implements Stage {
       Rules rules,
       BooleanSupplier cancelled)
       throws IOException {
+    this.clientLog = RealStage.clientLog(recording, machine.timeline::now);
     // Other workloads need all their operations: an omitted release would fake two holders.
     boolean omits = recording.test().workload().abilities().contains(Workload.Ability.STRETCHES);
     this.variation = omits ? variation : variation.sending(null);
@@ -185,7 +188,7 @@ final class VirtualStage implements Stage {
   @Override
   public Parts parts() {
     TestDefinition test = recording.test();
-    Client.Factory clients = RealStage.clients(test, cluster::address, "run");
+    Client.Factory clients = RealStage.clients(test, cluster::address, "run", clientLog);
     UsageException.refuse(
         Sharding.of(test.system()).isPresent(), "a ring needs --cluster process or sim");
     return new Parts(
@@ -337,6 +340,8 @@ final class VirtualStage implements Stage {
 
   @Override
   public void close() {
-    cluster.close();
+    try (clientLog) {
+      cluster.close();
+    }
   }
 }

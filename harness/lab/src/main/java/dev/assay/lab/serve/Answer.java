@@ -28,7 +28,7 @@ record Answer(int status, String type, boolean connects, String location, long l
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final String JSON = "application/json";
   private static final Set<String> PAGES =
-      Set.of("report.html", "suite.html", "hunt.html", "index.html");
+      Set.of("report.html", "suite.html", "explore.html", "merged.html", "hunt.html", "index.html");
   private static final int MOST_LISTED = 2_000;
 
   /** The Content-Security-Policy of an Assay page ends within this many bytes. */

@@ -10,6 +10,7 @@ import dev.assay.cluster.reaper.Reaper;
 import dev.assay.engine.JsonText;
 import dev.assay.engine.Stopwatch;
 import dev.assay.report.history.RunProgress;
+import dev.assay.report.results.Build;
 import dev.assay.report.results.ComparePage;
 import dev.assay.report.results.Comparison;
 import dev.assay.report.results.ResultsPage;
@@ -153,7 +154,7 @@ public final class ResultsServer implements AutoCloseable {
       runs.getLast().keySet().removeAll(Set.of("turning", "silent"));
     }
     int judged = results.runs().size() - running.size();
-    String listed = judged + " " + results.suites().size() + " " + results.hunts().size();
+    String listed = judged + " " + results.builds().stream().map(Build::standing).toList();
     return JSON.writeValueAsString(Map.of("runs", runs, "listed", listed));
   }
 
@@ -170,7 +171,7 @@ public final class ResultsServer implements AutoCloseable {
     try {
       Comparison comparison = Comparison.read(first.get(), second.get());
       return Answer.page(ComparePage.text(comparison, this::relative), false);
-    } catch (IOException | HistoryException unreadable) {
+    } catch (IOException | HistoryException | IllegalArgumentException unreadable) {
       return Answer.refusal(404, "Cannot read one of the runs: " + unreadable.getMessage());
     }
   }

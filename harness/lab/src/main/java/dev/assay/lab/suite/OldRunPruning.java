@@ -3,6 +3,8 @@ package dev.assay.lab.suite;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.report.results.PrunedRuns;
+import dev.assay.report.results.ResultsScan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -24,7 +26,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * Deletes old runs: valid, then unknown, then invalid ones, each oldest first. Only finished runs
  * are deleted: never a folder without a readable {@code run.json}, with a {@code run.pid}, or
- * without a verdict and less than a day old. Symbolic links are not followed.
+ * without a verdict and less than a day old. Symbolic links are not followed. Suites and searches
+ * stay whole, and the index keeps an entry for each deleted run.
  */
 public final class OldRunPruning {
   /** Invalid runs are kept this many times as long as others. */
@@ -56,7 +59,7 @@ public final class OldRunPruning {
     }
     List<Old> found = new ArrayList<>();
     for (Path kind : folders(results.toRealPath())) {
-      for (Path folder : folders(kind)) {
+      for (Path folder : ResultsScan.isBuild(kind) ? List.<Path>of() : folders(kind)) {
         run(folder, now).ifPresent(found::add);
       }
     }
@@ -67,9 +70,12 @@ public final class OldRunPruning {
     for (Old run : found) {
       boolean tooMany = keep.runs() != null && found.size() - gone.size() > keep.runs();
       if (!stay.contains(run.folder()) && (tooMany || tooOld(run, keep.age(), now))) {
-        delete(run.folder());
         gone.add(run.folder());
       }
+    }
+    PrunedRuns.remember(results.toRealPath(), gone);
+    for (Path folder : gone) {
+      delete(folder);
     }
     return List.copyOf(gone);
   }

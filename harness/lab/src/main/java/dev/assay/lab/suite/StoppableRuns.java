@@ -1,7 +1,10 @@
 package dev.assay.lab.suite;
 
+import dev.assay.core.run.RunFiles;
 import dev.assay.engine.DataLimit;
 import dev.assay.engine.RunListener;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,9 +13,11 @@ import java.util.List;
 /** The listener of a suite's runs, through which the suite can interrupt them. Thread-safe. */
 final class StoppableRuns implements RunListener {
   private final RunListener outer;
+  private final Path suite;
   private final List<Runnable> interrupts = new ArrayList<>();
 
-  StoppableRuns(RunListener outer) {
+  StoppableRuns(RunListener outer, Path suite) {
+    this.suite = suite;
     this.outer = outer;
   }
 
@@ -25,6 +30,11 @@ final class StoppableRuns implements RunListener {
   @Override
   public synchronized void offerInterruption(Runnable interrupt) {
     interrupts.add(interrupt);
+  }
+
+  @Override
+  public void created(RunFiles files) throws IOException {
+    Files.writeString(files.suite(), suite.getFileName() + "\n");
   }
 
   @Override

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -121,7 +122,7 @@ public final class Suite {
           writePart(ended, Part.UNFINISHED);
           progress.accept(run);
         };
-    StoppableRuns stoppable = new StoppableRuns(listener);
+    StoppableRuns stoppable = new StoppableRuns(listener, folder);
     SuiteRunner runner = new SuiteRunner(time, request.sizing(), stoppable::stop);
     List<SuiteRun> runs = runner.run(planned, each -> attempt(each, stoppable), keep);
     Path memory = results().resolve(FailedSeeds.FILE);
@@ -212,6 +213,7 @@ public final class Suite {
     json.put("systems", request.systems());
     json.put("seed", table.seed());
     json.put("began", table.began());
+    json.put("commit", commit(System.getenv()));
     json.put("millis", table.millis());
     json.put("budget", table.budget());
     json.put("command", table.command());
@@ -226,6 +228,15 @@ public final class Suite {
     json.put("versions", Versions.all());
     json.put("runs", summary.runs().stream().map(SuiteRun::json).toList());
     return json;
+  }
+
+  /** The commit that a job of GitHub Actions, GitLab CI or Jenkins tests; else empty. */
+  private static String commit(Map<String, String> variables) {
+    return Stream.of("GITHUB_SHA", "CI_COMMIT_SHA", "GIT_COMMIT")
+        .map(name -> variables.getOrDefault(name, ""))
+        .filter(value -> value.matches("[0-9a-f]{7,64}"))
+        .findFirst()
+        .orElse("");
   }
 
   private static Map<String, Object> json(SuiteTable.Kind kind) {

@@ -114,7 +114,8 @@ public record SuiteRun(
         again(),
         checked == null ? "" : link.apply(checked.files().report()),
         checked == null ? 0 : checked.millis(),
-        checked == null ? 0 : checked.judgement().operationsInAll().ok());
+        checked == null ? 0 : checked.judgement().operationsInAll().ok(),
+        spec.concurrency());
   }
 
   /** The object that {@code assay run} prints, plus the run's place in the suite. */

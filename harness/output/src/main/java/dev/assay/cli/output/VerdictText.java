@@ -104,9 +104,9 @@ public final class VerdictText {
     gaps(checked.judgement(), out);
     out.println("  report: " + checked.files().report());
     out.println(
-        "  again:  " + TerminalText.line(checked.replayCommand().orElse(checked.repeatCommand())));
-    if (checked.replayCommand().isPresent()) {
-      out.println("  or:     " + TerminalText.line(checked.repeatCommand()));
+        "  again:  " + TerminalText.line(checked.replayCommand().orElse(checked.shortCommand())));
+    if (checked.replayCommand().filter(it -> !it.equals(checked.shortCommand())).isPresent()) {
+      out.println("  or:     " + TerminalText.line(checked.shortCommand()));
     }
     stillBroken(checked.stillBroken(), out);
   }

@@ -1,7 +1,6 @@
 package dev.assay.report.cause;
 
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.checker.verdict.Guarantee;
@@ -10,6 +9,7 @@ import dev.assay.core.run.TracedEvent;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.RunHistory;
+import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  *
  * @param rows those of the diagram, in order
  * @param focus the time at which the diagram opens
- * @param steps the few rows that tell the story: faults, elections and the counterexample
  * @param trail sentences on the write that is followed; empty if there is none
  * @param valid the steps of the nearest valid run, from its branch on
  * @param traced whether the rows include the nodes' messages and disk calls
@@ -35,7 +34,6 @@ import java.util.stream.Stream;
 public record Cause(
     List<Row> rows,
     long focus,
-    List<Row> steps,
     List<String> trail,
     Optional<DecidingMoment> moment,
     List<Row> valid,
@@ -46,12 +44,9 @@ public record Cause(
   /** The same for a run without traced events, whose timeline already shows more. */
   private static final int MOST_UNTRACED_OPERATIONS = 300;
 
-  private static final int MOST_STEPS = 12;
+  private static final int MOST_STEPS = 6;
   private static final int MOST_TEXT_ROWS = 2_000;
   private static final int MOST_EXCERPT_ROWS = 3_000;
-
-  /** A history does not say which operations read, so these are the built-in names. */
-  private static final List<String> READS = List.of("read", "elements", "count", "list");
 
   /** Empty unless the run has a violation or traced events. Throws if a file is malformed. */
   public static Optional<Cause> of(
@@ -62,10 +57,10 @@ public record Cause(
       return Optional.empty();
     }
     List<Entry> evidence = evidence(input);
-    Rows rows = new Rows(evidence);
+    Rows rows = new Rows(evidence, input.names());
     List<Operation> flagged = history.operations().stream().filter(rows::isEvidence).toList();
     Optional<Operation> write =
-        events.isEmpty() ? Optional.empty() : WritePattern.suspect(flagged, READS);
+        events.isEmpty() ? Optional.empty() : WritePattern.suspect(flagged, Operation.READS);
     Optional<WritePattern> pattern =
         write.flatMap(it -> WritePattern.of(it, history.operations(), events));
     Optional<DecidingMoment> moment = DecidingMoment.read(files.moment());
@@ -88,10 +83,11 @@ public record Cause(
         new Cause(
             all,
             focus,
-            steps(all, evidence),
             write.map(it -> WriteTrail.sentences(it, pattern, nodes, events)).orElse(List.of()),
             moment,
-            moment.isEmpty() ? List.of() : validSteps(files.nearestValid(), moment.get(), evidence),
+            moment.isEmpty()
+                ? List.of()
+                : validSteps(files.nearestValid(), moment.get(), evidence, input.names()),
             !events.isEmpty()));
   }
 
@@ -153,37 +149,19 @@ public record Cause(
         || (row.kind() == Row.Kind.NODE && row.text().matches("(?s)(is seen as|exits|crash).*"));
   }
 
-  /** If there are many, the counterexample's and those nearest to its start and its end. */
-  private static List<Row> steps(List<Row> rows, List<Entry> evidence) {
-    List<Entry> seen = evidence.stream().filter(it -> it.type() != EntryType.INFO).toList();
-    if (seen.isEmpty()) {
-      return List.of();
-    }
-    long from = seen.getFirst().time();
-    long to = seen.getLast().time();
-    return rows.stream()
-        .filter(row -> isStep(row) && row.time() <= to)
-        .sorted(
-            Comparator.comparing((Row row) -> !(row.is(Row.EVIDENCE) && row.time() == to))
-                .thenComparingLong(row -> Math.min(Math.abs(row.time() - from), to - row.time())))
-        .limit(MOST_STEPS)
-        .sorted(Comparator.comparingLong(Row::time))
-        .toList();
-  }
-
-  private static List<Row> validSteps(RunFiles valid, DecidingMoment moment, List<Entry> evidence)
-      throws IOException {
+  private static List<Row> validSteps(
+      RunFiles valid, DecidingMoment moment, List<Entry> evidence, Names names) throws IOException {
     if (Files.notExists(valid.history())) {
       return List.of();
     }
     RunHistory history = RunHistory.of(History.read(valid.history()).entries());
-    Rows rows = new Rows(evidence.stream().map(line -> line.withIndex(-1)).toList());
+    Rows rows = new Rows(evidence.stream().map(line -> line.withIndex(-1)).toList(), names);
     rows.addFaultsAndEvents(history);
     history.operations().forEach(rows::add);
     return rows.sorted().stream()
         .filter(row -> row.time() > moment.nearestValid())
         .filter(row -> isStep(row) || (row.kind() == Row.Kind.RESPONSE && !row.is(Row.UNRELATED)))
-        .limit(MOST_STEPS / 2)
+        .limit(MOST_STEPS)
         .toList();
   }
 
@@ -256,6 +234,6 @@ public record Cause(
                 : " (+" + Wording.lasting(row.ends().getFirst() - row.time()) + ")";
     String mark = row.is(Row.EVIDENCE) ? "!" : row.is(Row.MARKED) ? "*" : " ";
     return String.format(
-        Locale.ROOT, "%11.6f %s %-9s %s%s", row.time() / 1e9, mark, row.who(), row.text(), fate);
+        Locale.ROOT, "%11.6f %s %-13s %s%s", row.time() / 1e9, mark, row.who(), row.text(), fate);
   }
 }

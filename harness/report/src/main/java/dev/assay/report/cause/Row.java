@@ -61,8 +61,8 @@ public record Row(
     return switch (kind) {
       case MESSAGE -> node + " → " + peer;
       case LATE -> node + " ← " + peer;
-      case REQUEST -> "c" + peer + " → " + node;
-      case RESPONSE -> "c" + peer + " ← " + node;
+      case REQUEST -> "client " + peer + " → " + node;
+      case RESPONSE -> "client " + peer + " ← " + node;
       default -> node;
     };
   }

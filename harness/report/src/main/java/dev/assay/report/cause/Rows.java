@@ -15,6 +15,7 @@ import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.NodeMessage;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.RunHistory;
+import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -35,8 +36,10 @@ final class Rows {
   private final List<Row> rows = new ArrayList<>();
   private final Set<Long> flagged;
   private final Set<String> keys;
+  private final Names names;
 
-  Rows(List<Entry> evidence) {
+  Rows(List<Entry> evidence, Names names) {
+    this.names = names;
     flagged = evidence.stream().map(Entry::index).collect(Collectors.toSet());
     keys = evidence.stream().map(Entry::key).filter(Objects::nonNull).collect(Collectors.toSet());
   }
@@ -55,7 +58,7 @@ final class Rows {
     boolean related = keys.isEmpty() || asked.key() == null || keys.contains(asked.key());
     int flags = isEvidence(operation) ? Row.EVIDENCE : related ? 0 : Row.UNRELATED;
     String node = Objects.toString(operation.node(), Objects.toString(asked.node(), ""));
-    String client = "" + operation.process();
+    String client = "" + names.client(operation.process());
     String text = Wording.asked(asked);
     rows.add(new Row(asked.time(), Kind.REQUEST, node, client, text, "", 0, List.of(), flags));
     Entry end = operation.completion();
@@ -100,7 +103,7 @@ final class Rows {
   void addClientEvents(List<Entry> evidence) {
     for (Entry event : evidence) {
       if (event.type() == EntryType.EVENT && event.actor() instanceof Actor.Client) {
-        String text = Wording.actor(event.actor()) + ": " + Wording.asked(event);
+        String text = names.of(event.actor()) + ": " + Wording.asked(event);
         String node = Objects.toString(event.node(), "");
         rows.add(Row.of(event.time(), Kind.NODE, node, text, Row.EVIDENCE));
       }

@@ -8,11 +8,11 @@ import java.util.Locale;
 final class Svg {
   private Svg() {}
 
-  /** Opens a scrolling figure with a drawing in it; the caller closes three elements. */
+  /** Opens a figure whose drawing shrinks to fit; the caller closes three elements. */
   static void openFigure(Html html, int width, int height, String label) {
-    html.open("figure", "class", "diagram").open("div", "class", "scroll");
+    html.open("figure", "class", "diagram").open("div");
     html.open("svg", "viewBox", "0 0 " + width + " " + height)
-        .with("style", "width:" + width + "px;max-width:none", "role", "img", "aria-label", label);
+        .with("style", "width:" + width + "px;max-width:100%", "role", "img", "aria-label", label);
   }
 
   static void line(Html html, String style, double x1, double y1, double x2, double y2) {

@@ -1,9 +1,8 @@
 package dev.assay.report.history;
 
 /**
- * Counts how common the templates of log lines are in a run. A template is the first words of a
- * line without those that hold a digit, such as times, ids and addresses. Memory is fixed:
- * templates are counted by their hash, so a collision can make a rare one look common.
+ * The template of a log line is its first words without those that hold a digit, such as times, ids
+ * and addresses.
  */
 final class LogTemplates {
   private static final int BITS = 18;
@@ -11,8 +10,9 @@ final class LogTemplates {
   /** Enough to reach the message of a JSON line; what follows it tends to vary. */
   private static final int WORDS = 20;
 
-  private final long[] counts = new long[1 << BITS];
+  private LogTemplates() {}
 
+  /** A hash of the template. */
   static int of(String line) {
     long hash = 0;
     int word = 0;
@@ -30,13 +30,5 @@ final class LogTemplates {
       }
     }
     return (int) (hash >>> (Long.SIZE - BITS));
-  }
-
-  void add(String line, int weight) {
-    counts[of(line)] += weight;
-  }
-
-  long count(int template) {
-    return counts[template];
   }
 }

@@ -3,12 +3,15 @@ package dev.assay.report.history;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.core.run.TracedEvent;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeStory(String name, String group, List<Reign> reigns, List<Down> downs) {
 
-  /** From when a leader was first seen until another was, or until it died. */
+  /** A period in which the node was seen as leader, or claimed to lead. */
   public record Reign(long from, long to, String epoch) {}
 
   /** From a node's death until it was started again. */
@@ -41,6 +44,58 @@ public record NodeStory(String name, String group, List<Reign> reigns, List<Down
     }
     history.faults().forEach(fault -> fault.nodes().forEach(narrator::node));
     return narrator.nodes.values().stream().sorted(Comparator.comparing(NodeStory::group)).toList();
+  }
+
+  /**
+   * The same, but each node leads for as long as its own {@code states} say so. The history's
+   * events name only the newest leader, and so hide a deposed one that still claims to lead.
+   */
+  public static List<NodeStory> of(RunHistory history, List<TracedEvent> states) {
+    return of(history).stream().map(node -> node.claiming(states, history.end())).toList();
+  }
+
+  private NodeStory claiming(List<TracedEvent> states, long runEnd) {
+    List<TracedEvent> own = states.stream().filter(it -> it.node().equals(name)).toList();
+    if (own.stream().noneMatch(NodeStory::leads)) {
+      return this;
+    }
+    // A long run keeps only its latest states.
+    long known = own.getFirst().time();
+    List<Reign> claims = new ArrayList<>();
+    reigns.stream()
+        .filter(it -> it.from < known)
+        .forEach(it -> claims.add(new Reign(it.from, Math.min(it.to, known), it.epoch)));
+    for (int at = 0; at < own.size(); at++) {
+      if (leads(own.get(at))) {
+        long from = own.get(at).time();
+        long death =
+            downs.stream().mapToLong(Down::from).filter(it -> it >= from).min().orElse(runEnd);
+        while (at + 1 < own.size() && leads(own.get(at + 1)) && own.get(at + 1).time() < death) {
+          at++;
+        }
+        long to =
+            Math.max(from, Math.min(death, at + 1 < own.size() ? own.get(at + 1).time() : runEnd));
+        claims.add(new Reign(from, to, epochs(from, to)));
+      }
+    }
+    return new NodeStory(name, group, claims, downs);
+  }
+
+  private static boolean leads(TracedEvent state) {
+    return state.subject().equals("leader") || state.subject().equals("standalone");
+  }
+
+  private String epochs(long from, long to) {
+    return reigns.stream()
+        .filter(it -> it.from < to && it.to > from && !it.epoch.isEmpty())
+        .map(Reign::epoch)
+        .distinct()
+        .collect(Collectors.joining(", "));
+  }
+
+  /** The reign at that time. */
+  public Optional<Reign> reignAt(long nanos) {
+    return reigns.stream().filter(it -> it.from <= nanos && nanos < it.to).findFirst();
   }
 
   /** Builds the timelines from the events, in order. */

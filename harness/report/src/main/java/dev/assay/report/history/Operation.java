@@ -13,6 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /** An invocation (or an event) and its completion, which is null if the history ends first. */
 public record Operation(Entry invocation, @Nullable Entry completion) {
+  /** A history does not say which operations read, so these are the built-in names. */
+  public static final List<String> READS = List.of("read", "elements", "count", "list");
+
+  private static final Set<String> OTHER_READS = Set.of("get", "exists", "observe", "drain");
+
+  public boolean reads() {
+    return READS.contains(invocation.f()) || OTHER_READS.contains(invocation.f());
+  }
+
   /** Its outcome; unknown when it was never completed. */
   public EntryType outcome() {
     if (invocation.type() == EntryType.EVENT) {
@@ -33,7 +42,9 @@ public record Operation(Entry invocation, @Nullable Entry completion) {
 
   /** Its error or result, as {@link Wording#answered} words it. */
   public String answer() {
-    return Wording.answered(invocation, completion);
+    boolean nil =
+        reads() && outcome() == EntryType.OK && completion != null && completion.value() == null;
+    return nil ? "nil" : Wording.answered(invocation, completion);
   }
 
   /** The known-state notes attached to either of the operation's lines. */

@@ -10,6 +10,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StillBroken;
 import dev.assay.core.run.SystemLabel;
+import dev.assay.report.text.Names;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * @param versions by name: {@code assay}, {@code java}, the system under test, ..., and {@link
  *     #JUDGE} if another version of the harness checked the run
  * @param unavailable the fault kinds that a group requested but were impossible, with the reasons
- * @param logs the nodes' logs around a violation
+ * @param logs the nodes' logs
  * @param messages the messages between nodes around a violation
  * @param worth the evidential strength of a valid run, if known
  * @param stillBroken the faults that the run left in a running cluster
@@ -39,7 +40,7 @@ public record ReportInput(
     String repeatCommand,
     Map<String, String> versions,
     Map<String, String> unavailable,
-    List<LogExcerpt> logs,
+    List<TimedLog> logs,
     List<NodeMessage> messages,
     Optional<Worth> worth,
     List<StillBroken> stillBroken) {
@@ -85,6 +86,10 @@ public record ReportInput(
   /** The violated guarantees. */
   public List<Guarantee> broken() {
     return guarantees.stream().filter(guarantee -> guarantee.verdict() == Verdict.INVALID).toList();
+  }
+
+  public Names names() {
+    return new Names(recorded() ? 0 : Math.max(1, spec.concurrency()));
   }
 
   public boolean recorded() {

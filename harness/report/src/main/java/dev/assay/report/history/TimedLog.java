@@ -3,13 +3,7 @@ package dev.assay.report.history;
 import dev.assay.core.run.HostClock;
 import dev.assay.core.run.LogTimes;
 import dev.assay.core.run.RunFiles;
-import dev.assay.report.history.LogExcerpt.Line;
-import dev.assay.report.history.LogExcerpt.Timing;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -18,12 +12,15 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * its timestamp states.
  */
 public record TimedLog(Path file, Optional<LogTimes> arrivals, Instant started) {
-  private static final int LONGEST_LINE = 400;
+  /** The time of a line if neither it nor any earlier line has one. */
+  public static final long UNTIMED = Long.MIN_VALUE / 2;
 
-  /** A character has four bytes at most. */
-  private static final int LONGEST_BYTES = 4 * (LONGEST_LINE + 1);
+  private static final int MOST_NODES = 100;
 
   /** An arrival that is known less precisely is only an upper bound. */
   private static final long PRECISION_NANOS = 100_000_000;
@@ -44,61 +41,94 @@ public record TimedLog(Path file, Optional<LogTimes> arrivals, Instant started) 
     return new TimedLog(run.nodeLog(node), LogTimes.read(run, node), started);
   }
 
-  /** Passes on each line, truncated since it may have any length. An unreadable log has none. */
+  /** The logs of a run's nodes, in the order of the nodes' names. */
+  public static List<TimedLog> all(RunFiles run, Instant started) {
+    try (Stream<Path> nodes = Files.list(run.nodes())) {
+      return nodes
+          .map(node -> node.getFileName().toString())
+          .filter(node -> Files.isRegularFile(run.nodeLog(node)))
+          .sorted(Comparator.comparingInt(String::length).thenComparing(name -> name))
+          .limit(MOST_NODES)
+          .map(node -> of(run, node, started))
+          .toList();
+    } catch (IOException _) {
+      return List.of();
+    }
+  }
+
+  /** A log line. {@code nanos} counts from the run's start. */
+  public record Line(long nanos, Timing timing, String text) {}
+
+  /** What a line's time means. */
+  public enum Timing {
+    /** The line arrived then. */
+    ARRIVED,
+    /** It arrived then or earlier, by more than a tenth of a second. */
+    AT_THE_LATEST,
+    /** Its own timestamp says so, in a run that did not record when lines arrived. */
+    STATED,
+    /** It has no time. The previous line's gives it a place, and must not be shown. */
+    NONE
+  }
+
+  public String node() {
+    return file.resolveSibling("").getFileName().toString();
+  }
+
+  /** Passes on each line. */
   public void scan(Consumer<Line> each) {
-    LogClock clock =
-        new LogClock(started.plusMillis(HostClock.aheadMillis(file.resolveSibling(""))));
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-      Line line = new Line(0, LogExcerpt.UNTIMED, Timing.NONE, "");
-      long end = 0;
-      for (long length = read(in, bytes); length > 0; length = read(in, bytes)) {
-        end += length;
-        line =
-            timed(new Line(line.number() + 1, line.nanos(), Timing.NONE, text(bytes)), end, clock);
+    try (Cursor lines = new Cursor(this)) {
+      for (Line line = lines.next(); line != null; line = lines.next()) {
         each.accept(line);
       }
-    } catch (IOException _) {
-      // Results rest on the history, not on logs.
+    }
+  }
+
+  /** Reads a log's lines one by one, as {@link LineCursor} does. */
+  public static final class Cursor implements AutoCloseable {
+    private final TimedLog log;
+    private final LineCursor lines;
+    private final LogClock clock;
+    private long nanos = UNTIMED;
+
+    public Cursor(TimedLog log) {
+      this.log = log;
+      lines = new LineCursor(log.file);
+      clock =
+          new LogClock(log.started.plusMillis(HostClock.aheadMillis(log.file.resolveSibling(""))));
+    }
+
+    /** Null at the end. */
+    public @Nullable Line next() {
+      String text = lines.next();
+      if (text == null) {
+        return null;
+      }
+      Line line = log.timed(new Line(nanos, Timing.NONE, text), lines.offset(), clock);
+      nanos = line.nanos();
+      return line;
+    }
+
+    @Override
+    public void close() {
+      lines.close();
     }
   }
 
   private Line timed(Line line, long end, LogClock clock) {
     if (arrivals.isEmpty()) {
       OptionalLong stated = clock.at(line.text());
-      return stated.isEmpty()
-          ? line
-          : new Line(line.number(), stated.getAsLong(), Timing.STATED, line.text());
+      return stated.isEmpty() ? line : new Line(stated.getAsLong(), Timing.STATED, line.text());
     }
     return arrivals
         .get()
         .reached(end)
-        .map(arrival -> new Line(line.number(), arrival.by(), timing(arrival), line.text()))
+        .map(arrival -> new Line(arrival.by(), timing(arrival), line.text()))
         .orElse(line);
   }
 
   private static Timing timing(LogTimes.Arrival arrival) {
     return arrival.by() - arrival.after() > PRECISION_NANOS ? Timing.AT_THE_LATEST : Timing.ARRIVED;
-  }
-
-  /** Keeps the start of the next line, and returns its whole length in bytes; 0 at the end. */
-  private static long read(InputStream in, ByteArrayOutputStream line) throws IOException {
-    line.reset();
-    long length = 0;
-    for (int next = in.read(); next >= 0; next = in.read()) {
-      length++;
-      if (next == '\n') {
-        break;
-      } else if (length <= LONGEST_BYTES) {
-        line.write(next);
-      }
-    }
-    return length;
-  }
-
-  private static String text(ByteArrayOutputStream bytes) {
-    String text = bytes.toString(StandardCharsets.UTF_8);
-    return text.length() <= LONGEST_LINE ? text : text.substring(0, LONGEST_LINE) + "…";
   }
 
   /**

@@ -169,11 +169,8 @@ final class ClientHolds {
     return broken.evidence().stream().anyMatch(line -> LockStates.permits(line) > 1);
   }
 
-  /** The client, and its process if the counterexample has another number for it. */
   private static String who(Hold hold) {
-    Actor actor = hold.grant().invoke().actor();
-    boolean same = actor.equals(new Actor.Client(hold.client()));
-    return name(hold.client()) + (same ? "" : " (" + Wording.actor(actor) + ")");
+    return name(hold.client());
   }
 
   private static String name(int client) {

@@ -8,10 +8,7 @@ import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
 import java.util.List;
 
-/**
- * The few steps before a violation, the message diagram, the followed write and the deciding
- * moment.
- */
+/** The message diagram, the followed write and the deciding moment. */
 record CauseSection(PageModel model, Cause cause) {
   private static final int LONGEST_STEP = 90;
 
@@ -20,7 +17,6 @@ record CauseSection(PageModel model, Cause cause) {
     if (!decision.isEmpty()) {
       html.leaf("p", decision.getFirst(), "class", "decision");
     }
-    steps(html, cause.steps(), "steps");
     MessageDiagram.frame(html, MessageDiagram.ID);
     if (!cause.trail().isEmpty()) {
       html.leaf("h3", "The write").leaf("p", cause.trail().getFirst(), "class", "trail");
@@ -31,17 +27,12 @@ record CauseSection(PageModel model, Cause cause) {
     cause.moment().filter(_ -> decision.size() > 1).ifPresent(it -> moment(html, it, decision));
   }
 
-  private static void steps(Html html, List<Row> steps, String style) {
-    html.open("ol", "class", style);
+  private static void steps(Html html, List<Row> steps) {
+    html.open("ol", "class", "other-steps");
     for (Row step : steps) {
       // A fault's proof follows the colon.
       String text = step.kind() == Row.Kind.FAULT ? step.text().split(": ", 2)[0] : step.text();
-      html.open("li", "class", step.is(Row.EVIDENCE) ? "evidence" : "");
-      if (style.equals("steps")) {
-        html.leaf("a", Wording.at(step.time()), "href", "#at=" + step.time());
-      } else {
-        html.leaf("span", Wording.at(step.time()));
-      }
+      html.open("li").leaf("span", Wording.at(step.time()));
       html.text(" " + Wording.cut((step.who() + " " + text).strip(), LONGEST_STEP)).close();
     }
     html.close();
@@ -60,7 +51,7 @@ record CauseSection(PageModel model, Cause cause) {
           .open("p")
           .leaf("a", "The nearest run without the violation", "href", "nearest-valid/report.html");
       html.text(" is the same until " + Wording.at(moment.nearestValid()) + ". Then:").close();
-      steps(html, cause.valid(), "other-steps");
+      steps(html, cause.valid());
       html.close();
     }
     html.close();

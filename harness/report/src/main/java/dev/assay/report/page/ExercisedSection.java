@@ -3,6 +3,7 @@ package dev.assay.report.page;
 import dev.assay.checker.exercise.MetGap;
 import dev.assay.checker.judge.OperationTally;
 import dev.assay.checker.judge.OperationTally.Outcomes;
+import dev.assay.checker.judge.Worth;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.NodeStory;
 import dev.assay.report.text.Html;
@@ -10,13 +11,12 @@ import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Operations by kind and outcome, inside and outside of faults; leaders; faults by kind. */
 record ExercisedSection(PageModel model) {
-  private static final List<String> HEADINGS =
-      List.of("No fault", "During an unproven fault", "During a proven fault");
-
   void write(Html html) {
     html.open("div", "class", "columns");
     operations(html);
@@ -27,6 +27,10 @@ record ExercisedSection(PageModel model) {
       html.close();
     }
     html.close();
+    model.input().paceText().ifPresent(html::note);
+    // The first screen already has the warning of a thin run.
+    Optional<String> warning = model.input().worth().flatMap(Worth::warning);
+    model.input().worthText().filter(it -> !warning.equals(Optional.of(it))).ifPresent(html::note);
     gaps(html, MetGap.all(model.input().history()));
   }
 
@@ -47,17 +51,13 @@ record ExercisedSection(PageModel model) {
 
   private void operations(Html html) {
     html.open("div", "class", "scroll").open("table", "class", "tally");
-    html.leaf("caption", "Operations by kind and outcome");
-    html.open("thead").open("tr");
-    html.leaf("th", "", "rowspan", "2").leaf("th", "All", "rowspan", "2");
-    for (String heading : HEADINGS) {
-      html.leaf("th", heading, "colspan", "3", "class", "group");
-    }
-    html.close().open("tr");
-    for (int i = 0; i < HEADINGS.size(); i++) {
-      html.leaf("th", "✓ ok", "class", "group").leaf("th", "✕ fail").leaf("th", "? unknown");
-    }
-    html.close(2).open("tbody");
+    html.leaf("caption", "Operations by kind and outcome: ✓ ok, ✕ fail, ? unknown");
+    html.headings(
+        "",
+        "All",
+        "No fault",
+        "While a fault began, healed or was unproven",
+        "During a proven fault");
     model.exercised().forEach(tally -> row(html, tally));
     html.close().open("tfoot");
     row(html, model.exercised().stream().reduce(OperationTally.none("all"), OperationTally::plus));
@@ -75,9 +75,15 @@ record ExercisedSection(PageModel model) {
   }
 
   private static void outcomes(Html html, Outcomes outcomes) {
-    number(html, outcomes.ok(), " group");
-    number(html, outcomes.fail(), "");
-    number(html, outcomes.info(), "");
+    html.open("td", "class", "outcomes");
+    outcome(html, "✓", outcomes.ok());
+    outcome(html, "✕", outcomes.fail());
+    outcome(html, "?", outcomes.info());
+    html.close();
+  }
+
+  private static void outcome(Html html, String mark, long number) {
+    html.leaf("span", Wording.count(number) + " " + mark, "class", number == 0 ? "zero" : "");
   }
 
   private static void number(Html html, long number, String style) {
@@ -131,8 +137,13 @@ record ExercisedSection(PageModel model) {
   }
 
   private static String reigns(NodeStory node) {
-    List<String> epochs = node.reigns().stream().map(NodeStory.Reign::epoch).distinct().toList();
-    if (epochs.stream().allMatch(String::isEmpty)) {
+    List<String> epochs =
+        node.reigns().stream()
+            .flatMap(it -> Stream.of(it.epoch().split(", ", -1)))
+            .filter(it -> !it.isEmpty())
+            .distinct()
+            .toList();
+    if (epochs.isEmpty()) {
       return node.name();
     }
     return node.name()

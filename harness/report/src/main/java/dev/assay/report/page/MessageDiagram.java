@@ -120,7 +120,8 @@ public record MessageDiagram(
     filter(html.open("label", "class", "traced"), "log", "log lines");
     filter(html.open("label"), "state", "states");
     html.single("input", "type", "search", "class", "lanes-find");
-    html.with("placeholder", "Find, then Enter", "aria-label", "Find").close();
+    html.with("placeholder", "Find, then Enter", "aria-label", "Find");
+    html.leaf("span", "", "role", "status").close();
   }
 
   private static void filter(Html label, String name, String text) {

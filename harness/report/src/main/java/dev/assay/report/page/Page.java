@@ -18,6 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A self-contained HTML page whose Content-Security-Policy allows only its own script. */
 public final class Page {
+  /** The scripts of a page that needs only its Copy buttons. */
+  public static final List<String> COPYING = List.of("copy", "ready");
+
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   private final String title;

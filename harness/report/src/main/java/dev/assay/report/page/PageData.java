@@ -8,6 +8,7 @@ import dev.assay.report.history.NodeStory;
 import dev.assay.report.history.NodeStory.Down;
 import dev.assay.report.history.NodeStory.Reign;
 import dev.assay.report.history.Operation;
+import dev.assay.report.history.RunHistory;
 import dev.assay.report.history.TimeBins;
 import dev.assay.report.history.TimeBins.Bin;
 import dev.assay.report.text.Wording;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
  * The data that the page's script draws, apart from the operations themselves. Times are
  * microseconds since the run began; all strings are safe to display.
  *
+ * @param begin when the first operation or fault began
+ * @param processes whether an operation names its process, and not its client
  * @param operations how to decode the packed operations
  * @param rows the names of the clients' rows
  * @param faultRows the kind of fault in each row
@@ -32,7 +35,9 @@ import java.util.stream.Stream;
  * @param marks evidence that belongs to no client operation
  */
 public record PageData(
+    long begin,
     long end,
+    boolean processes,
     TimelineLayout layout,
     Operations operations,
     List<String> rows,
@@ -80,7 +85,9 @@ public record PageData(
   public static PageData of(PageModel model, OperationPack pack) {
     FaultRows faultRows = new FaultRows(model.history());
     return new PageData(
+        micros(begin(model.history())),
         micros(model.history().end()),
+        model.input().recorded(),
         TimelineLayout.of(model),
         new Operations(pack.count(), pack.kinds(), pack.flagged()),
         rows(model),
@@ -89,6 +96,15 @@ public record PageData(
         model.nodes().stream().map(PageData::node).toList(),
         marks(model),
         bins(model.bins()));
+  }
+
+  private static long begin(RunHistory history) {
+    return Stream.concat(
+            history.operations().stream().limit(1),
+            history.faults().stream().limit(1).map(FaultEpisode::begin))
+        .mapToLong(Operation::start)
+        .min()
+        .orElse(0);
   }
 
   /** The names of the clients' rows, with the node if a row used only one. */
@@ -104,7 +120,7 @@ public record PageData(
     for (int i = 0; i < nodes.size(); i++) {
       Set<String> seen = nodes.get(i);
       String node = seen.size() == 1 ? " · " + seen.iterator().next() : "";
-      names.add(Wording.visible("client " + i + node));
+      names.add(Wording.visible(model.names().of(new Actor.Client(i)) + node));
     }
     return names;
   }
@@ -148,7 +164,7 @@ public record PageData(
                 .map(NodeStory::name)
                 .toList()
                 .indexOf(Objects.toString(line.node(), ""));
-    String words = Wording.actor(line.actor()) + ": " + Wording.asked(line);
+    String words = model.names().of(line.actor()) + ": " + Wording.asked(line);
     return new Mark(
         line.index(),
         node < 0 ? row : -1,

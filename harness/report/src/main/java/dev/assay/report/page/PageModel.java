@@ -2,6 +2,8 @@ package dev.assay.report.page;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.OperationTally;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.core.run.TracedEvent;
 import dev.assay.report.history.Interval;
 import dev.assay.report.history.NodeStory;
 import dev.assay.report.history.Operation;
@@ -9,6 +11,7 @@ import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.RunHistory;
 import dev.assay.report.history.TimeBins;
 import dev.assay.report.text.Html;
+import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -16,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -38,20 +42,21 @@ public record PageModel(
     List<Entry> marks,
     List<String> files) {
 
-  public static PageModel of(ReportInput input, List<String> files) {
+  /** {@code states} are the nodes' own reports of their roles. */
+  public static PageModel of(ReportInput input, List<TracedEvent> states) {
     RunHistory history = RunHistory.of(input.history());
     Set<Long> flagged = new HashSet<>();
     evidence(input).stream().map(Entry::index).forEach(flagged::add);
     return new PageModel(
         input,
         history,
-        NodeStory.of(history),
+        NodeStory.of(history, states),
         history.tallies(input.history()),
         TimeBins.of(history),
         Math.max(1, input.spec().concurrency()),
         Set.copyOf(flagged),
         marks(input.history(), history, flagged),
-        files);
+        List.of());
   }
 
   public PageModel with(List<String> otherFiles) {
@@ -65,6 +70,15 @@ public record PageModel(
     Set<Long> left = new HashSet<>(flagged);
     history.operations().forEach(operation -> operation.removeFrom(left));
     return lines.stream().filter(line -> left.contains(line.index())).toList();
+  }
+
+  public Names names() {
+    return input.names();
+  }
+
+  /** Renames things in a result's sentences, unless they quote a server, whose words must stay. */
+  UnaryOperator<String> wording(Guarantee result) {
+    return Set.of("survives", "assertions").contains(result.name()) ? names()::times : names()::in;
   }
 
   /** A selector for the items nearest to the evidence of the violations. */

@@ -1,25 +1,19 @@
 package dev.assay.report.page;
 
 import dev.assay.checker.exercise.FaultStrike;
-import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
-import dev.assay.checker.history.Overrun;
-import dev.assay.checker.history.Voters;
-import dev.assay.checker.invariant.NodeState;
 import dev.assay.checker.invariant.Positions;
-import dev.assay.checker.invariant.RoleAnswer;
-import dev.assay.checker.lease.LockStates;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunSpec;
 import dev.assay.report.cause.Cause;
 import dev.assay.report.drawing.PositionChart;
+import dev.assay.report.history.EventWords;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.Interval;
-import dev.assay.report.history.LogExcerpt;
 import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.TimeBins;
 import dev.assay.report.history.TimeBins.Bin;
@@ -46,23 +40,25 @@ import org.jspecify.annotations.Nullable;
  */
 public record Section(String id, String title, Consumer<Html> content) {
   /** The sections of a run's page, in reading order. */
-  public static List<Section> all(PageModel run, Optional<Cause> cause) {
+  public static List<Section> all(PageModel run, Optional<Cause> cause, LogsSection logs) {
     boolean recorded = run.input().recorded();
+    boolean violated = !run.input().broken().isEmpty();
     List<Section> all = new ArrayList<>();
     all.add(new Section("verdict", "", new VerdictSection(run)::write));
-    if (!run.input().broken().isEmpty()) {
-      all.add(
-          new Section("counterexample", "What went wrong", new CounterexampleSection(run)::write));
+    if (violated) {
+      all.add(new Section("counterexample", "The proof", new CounterexampleSection(run)::write));
     }
-    // With messages, the diagram says more than the counterexample, and comes first.
+    all.add(new Section("run", "", new VerdictSection(run)::writeFacts));
+    Section guarantees = new Section("guarantees", "Guarantees", new GuaranteesSection(run)::write);
+    String title = logs.isEmpty() ? "Timeline" : "Timeline and logs";
+    all.add(new Section("timeline", title, new TimelineSection(run, logs)::write));
+    // With messages, the diagram says more than the timeline, and comes first.
     cause.ifPresent(it ->
         all.add(
-            it.traced() || !run.input().messages().isEmpty() ? 1 : all.size(),
+            all.size() - (it.traced() || !run.input().messages().isEmpty() ? 1 : 0),
             new Section("nodes", "What the nodes did", new CauseSection(run, it)::write)));
-    HoldsSection.of(run).ifPresent(it -> all.add(1, it));
-    all.add(new Section("guarantees", "Guarantees", new GuaranteesSection(run)::write));
+    all.add(violated ? all.size() : 2, guarantees);
     all.add(new Section("exercised", "What was exercised", new ExercisedSection(run)::write));
-    all.add(new Section("timeline", "Timeline", new TimelineSection(run)::write));
     Positions.in(run.input().history())
         .map(positions -> new PositionsSection(run, positions))
         .ifPresent(it -> all.add(new Section("positions", "The nodes' positions", it::write)));
@@ -72,9 +68,6 @@ public record Section(String id, String title, Consumer<Html> content) {
     }
     if (!recorded || !run.history().events().isEmpty()) {
       all.add(new Section("events", "Cluster events", new EventsSection(run)::write));
-    }
-    if (!run.input().logs().isEmpty()) {
-      all.add(new Section("logs", "Logs around the violation", new LogsSection(run)::write));
     }
     all.add(new Section("details", "Run details", new DetailsSection(run)::write));
     return List.copyOf(all);
@@ -88,16 +81,18 @@ public record Section(String id, String title, Consumer<Html> content) {
         html.note("No guarantee was checked.");
         return;
       }
-      html.open("div", "class", "scroll").open("table", "class", "guarantees");
+      html.open("div").open("table", "class", "guarantees stacked");
       html.headings("Guarantee", "Verdict", "Result");
       worstFirst.forEach(guarantee -> row(html, guarantee));
       html.close(3);
     }
 
-    private static void row(Html html, Guarantee guarantee) {
+    private void row(Html html, Guarantee guarantee) {
       html.open("tr").leaf("th", guarantee.name(), "scope", "row").open("td");
       VerdictBadge.small(html, guarantee);
-      html.close().open("td").text(Wording.shortened(guarantee.reason(), 1000));
+      html.close()
+          .open("td")
+          .text(Wording.shortened(model.wording(guarantee).apply(guarantee.reason()), 1000));
       if (!guarantee.details().isEmpty()) {
         html.open("details").leaf("summary", "Figures").open("dl", "class", "figures");
         for (Map.Entry<String, Object> detail : guarantee.details().entrySet()) {
@@ -120,53 +115,6 @@ public record Section(String id, String title, Consumer<Html> content) {
           ("The last value of “%s” that each node reported while it served. Faults are shaded."
                   + " The reported values are spaced evenly, whatever their differences.")
               .formatted(positions.name()));
-    }
-  }
-
-  /** The nodes' logs around the violation. */
-  record LogsSection(PageModel model) {
-    private static final String ARRIVED =
-        "A time says when the line arrived in the log, which is later than it was written if the"
-            + " node buffers its output; ≤ marks an upper bound. If the lines have no times, the"
-            + " excerpt is drawn from the whole log.";
-    private static final String STATED =
-        "This run did not record when lines arrived, so the times are read from their timestamps,"
-            + " by each node's own clock. A line without a time may have been logged at any time.";
-
-    private boolean isStated() {
-      return model.input().logs().stream()
-          .flatMap(excerpt -> excerpt.lines().stream())
-          .anyMatch(line -> line.timing() == LogExcerpt.Timing.STATED);
-    }
-
-    void write(Html html) {
-      html.note(
-          "Each excerpt shows the most unusual lines that the node logged around the violation"
-              + " (those whose text occurs least often in the logs), and the lines logged closest"
-              + " to the violation's start and end. "
-              + (isStated() ? STATED : ARRIVED));
-      for (LogExcerpt excerpt : model.input().logs()) {
-        html.open("h3").leaf("a", excerpt.file(), "href", excerpt.file()).close();
-        html.open("div", "class", "scroll").leaf("pre", text(excerpt.lines()), "class", "log");
-        html.close();
-      }
-    }
-
-    private static String text(List<LogExcerpt.Line> lines) {
-      StringBuilder text = new StringBuilder();
-      int next = lines.getFirst().number();
-      for (LogExcerpt.Line line : lines) {
-        text.append(line.number() == next ? "" : "…\n");
-        String time =
-            switch (line.timing()) {
-              case ARRIVED, STATED -> Wording.at(line.nanos());
-              case AT_THE_LATEST -> "≤" + Wording.at(line.nanos());
-              case NONE -> "";
-            };
-        text.append("%10s  %s%n".formatted(time, line.text().stripTrailing()));
-        next = line.number() + 1;
-      }
-      return text.toString();
     }
   }
 
@@ -249,8 +197,7 @@ public record Section(String id, String title, Consumer<Html> content) {
         html.note("The history has no cluster events.");
       } else {
         // Stretches cause hundreds of elections and restarts.
-        boolean folded =
-            model.hasStretches() && events.stream().noneMatch(EventsSection::unprovoked);
+        boolean folded = model.hasStretches() && events.stream().noneMatch(EventWords::unprovoked);
         if (folded) {
           html.open("details")
               .leaf("summary", "Show " + Wording.count(Math.min(SHOWN, events.size()), "event"));
@@ -267,69 +214,21 @@ public record Section(String id, String title, Consumer<Html> content) {
       }
     }
 
-    private static void table(Html html, List<Entry> events) {
+    private void table(Html html, List<Entry> events) {
       html.open("div", "class", "scroll").open("table", "class", "events");
       html.headings("Time", "Source", "Event");
       for (Entry event : events) {
-        html.open("tr", "class", unprovoked(event) ? "alarm" : "");
+        html.open("tr", "class", EventWords.unprovoked(event) ? "alarm" : "");
         html.open("td", "class", "number");
         html.leaf("a", Wording.at(event.time()), "href", "#t=" + event.time() / 1000).close();
         html.leaf("td", who(event.actor()));
-        html.leaf("td", words(event)).close();
+        html.leaf("td", EventWords.of(event)).close();
       }
       html.close(3);
     }
 
-    private static String who(Actor actor) {
-      return actor instanceof Actor.Nemesis ? "harness" : Wording.actor(actor);
-    }
-
-    private static boolean unprovoked(Entry event) {
-      return event.f().equals("died")
-          && Boolean.FALSE.equals(FaultEpisode.field(event, "provoked"));
-    }
-
-    private static String words(Entry event) {
-      String detail = Wording.value(FaultEpisode.field(event, "detail"));
-      String after = detail.isEmpty() ? "" : ": " + detail;
-      return switch (event.f()) {
-        case "leader" -> "observed as leader" + epoch(event);
-        case "died" -> (unprovoked(event) ? "died unexpectedly" : "died") + after;
-        case Events.STATE -> NodeState.of(event).words();
-        case Events.ROLE -> RoleAnswer.of(event).words();
-        case LockStates.CLIENT_ENDED -> Wording.endedClient(event);
-        case "started" -> "started" + after;
-        case Overrun.EVENT, Events.REPLAY_DIFFERS -> detail;
-        case Events.NOT_STARTED -> "the cluster did not start" + after;
-        case Events.VOTERS -> "the voters are " + String.join(", ", Voters.after(event));
-        case "healed" -> "all faults healed";
-        case "serving" -> "serving again" + lasting(event, " after ");
-        case Events.NOT_SERVING ->
-            "still not serving at the recovery deadline: " + Wording.value(event.value());
-        case "phase" -> "phase “" + Wording.value(event.value()) + "” begins";
-        case "late" -> "the harness stalled" + lasting(event, " for ");
-        case Events.PROBE_ERRORS ->
-            "errors of the recovery probes: " + Wording.value(event.value());
-        case Events.PACE -> StretchPace.of(event).text();
-        case Events.STALL ->
-            Boolean.TRUE.equals(event.value())
-                ? "Assay waits for the majority to serve"
-                : "the wait for the majority ends";
-        case "end" -> "run ends";
-        case "interrupted" -> "run interrupted";
-        default -> event.f() + " " + Wording.value(event.value());
-      };
-    }
-
-    private static String epoch(Entry event) {
-      String epoch = Events.epoch(event);
-      return epoch.isEmpty() ? "" : " in epoch " + Wording.shortened(epoch, 40);
-    }
-
-    private static String lasting(Entry event, String before) {
-      return FaultEpisode.field(event, "millis") instanceof Number millis
-          ? before + Wording.lasting(millis.longValue() * 1_000_000)
-          : "";
+    private String who(Actor actor) {
+      return actor instanceof Actor.Nemesis ? "Assay" : model.names().of(actor);
     }
   }
 
@@ -446,10 +345,17 @@ public record Section(String id, String title, Consumer<Html> content) {
   /** Latency and throughput over time, drawn by the script, and as tables. */
   record LatencySection(PageModel model) {
     void write(Html html) {
-      chart(html, "latency", 230, "Latency of successful operations");
+      if (!model.input().broken().isEmpty()) {
+        latency(html);
+      }
       chart(html, "throughput", 170, "Operations per second, by outcome");
       byKind(html);
       overTime(html);
+    }
+
+    /** A report without a violation begins with this chart. */
+    static void latency(Html html) {
+      chart(html, "latency", 230, "Latency of successful operations; faults are shaded");
     }
 
     private static void chart(Html html, String name, int height, String title) {

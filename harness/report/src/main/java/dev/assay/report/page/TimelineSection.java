@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Clients, nodes and faults on one time axis; drawn by the script. */
-record TimelineSection(PageModel model) {
+/** Clients, nodes and faults on one time axis, and the logs below them; drawn by the script. */
+record TimelineSection(PageModel model, LogsSection logs) {
   /** The number of keys suggested in the filter; any other can be typed. */
   private static final int MOST_KEYS = 200;
 
@@ -29,13 +29,17 @@ record TimelineSection(PageModel model) {
     stage(html);
     html.leaf("div", "", "id", "tip", "class", "tip", "hidden", "hidden", "role", "status");
     legend(html);
+    if (!logs.isEmpty()) {
+      logs.write(html);
+    }
+    keys(html);
     table(html);
     html.open("noscript");
     html.leaf("p", "The timeline and the charts need JavaScript. The tables do not.");
     html.close();
   }
 
-  /** The canvas and, below it, a description of the operation selected with n or p. */
+  /** The canvas and, below it, a description of what is selected. */
   private void stage(Html html) {
     html.open(
         "div", "class", "stage", "style", "height:" + TimelineLayout.of(model).height() + "px");
@@ -44,9 +48,7 @@ record TimelineSection(PageModel model) {
     html.open("canvas", "id", "timeline-canvas", "tabindex", "0", "role", "img")
         .with("aria-label", label)
         .close(2);
-    if (!model.flagged().isEmpty()) {
-      html.leaf("p", "", "id", "timeline-said", "class", "note said", "aria-live", "polite");
-    }
+    html.leaf("p", "", "id", "timeline-said", "class", "note said", "aria-live", "polite");
   }
 
   private void filters(Html html) {
@@ -71,9 +73,9 @@ record TimelineSection(PageModel model) {
   private static void table(Html html) {
     html.open("details", "id", "timeline-table");
     html.leaf("summary", "The operations in the visible time range, as a table");
-    html.open("div", "class", "scroll").open("table", "class", "operations");
+    html.open("div", "class", "scroll").open("table", "class", "operations stacked");
     html.leaf("caption", "The operations in view");
-    html.headings("Line", "Process", "Operation", "Outcome", "Sent", "Took", "Node").close(4);
+    html.headings("Line", "Client", "Operation", "Outcome", "Sent", "Took", "Node").close(4);
   }
 
   private static void button(Html html, String action, String text, String title) {
@@ -98,10 +100,13 @@ record TimelineSection(PageModel model) {
       key(html, "fault", "fault, proven");
       key(html, "hatched", "fault that may be active (starting, healing or unproven)");
     }
-    key(html, "leader", "leader");
+    key(html, "leader", "claims to lead");
     key(html, "down", "node down");
     html.close();
-    html.open("p", "class", "note");
+  }
+
+  private static void keys(Html html) {
+    html.open("p", "class", "note").text("Select an operation or a fault to see the logs there. ");
     html.text("Drag or press ").leaf("kbd", "← →").text(" to pan. To zoom, pinch, press ");
     html.leaf("kbd", "+ −").text(", or click the timeline and scroll. ").leaf("kbd", "0");
     html.text(" shows the whole run. ").leaf("kbd", "n").text(" and ").leaf("kbd", "p");

@@ -1,11 +1,16 @@
 package dev.assay.report.page;
 
 import dev.assay.checker.invariant.CatchesUp;
+import dev.assay.checker.judge.OperationTally;
+import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.checker.verdict.Words;
+import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StillBroken;
 import dev.assay.core.run.SystemLabel;
 import dev.assay.report.history.FaultEpisode;
+import dev.assay.report.history.PlainWords;
 import dev.assay.report.history.RecordedInput;
 import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.RunHistory;
@@ -13,35 +18,88 @@ import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 
-/** The verdict in words, how sure it is, and the command that repeats the run. */
+/** The report's first screen: what happened with its picture, or else what was tested. */
 record VerdictSection(PageModel model) {
   void write(Html html) {
     stillBroken(html);
-    Verdict verdict = model.input().verdict();
-    boolean thin = model.input().thin();
-    html.open("div", "class", "verdict " + verdict.word() + (thin ? " thin" : ""));
+    ReportInput input = model.input();
+    Verdict verdict = input.verdict();
+    html.open("div", "class", "verdict " + verdict.word() + (input.thin() ? " thin" : ""));
     VerdictBadge.large(html, verdict);
-    html.open("div", "class", "verdict-words");
-    html.open("h1");
+    html.open("div", "class", "verdict-words").open("h1");
     html.leaf("strong", Wording.title(verdict), "id", "verdict-word");
-    html.text(" ").leaf("span", (thin ? "but coverage is thin; " : "") + headline(verdict)).close();
-    html.leaf("p", model.input().reason(), "class", "reason");
-    model.input().worthText().ifPresent(text -> html.leaf("p", text, "class", "worth"));
-    if (verdict == Verdict.INVALID) {
-      guarantees(html);
-    }
-    model.input().paceText().ifPresent(text -> html.leaf("p", text, "class", "pace"));
-    CatchesUp.remark(model.input().history())
-        .ifPresent(text -> html.leaf("p", text, "class", "worth"));
-    String bug = model.input().spec().bug();
-    if (!bug.isEmpty()) {
-      html.leaf("p", "The seeded bug “" + bug + "” was enabled.", "class", "seeded");
+    html.text(" ")
+        .leaf("span", (input.thin() ? "but coverage is thin; " : "") + headline(verdict))
+        .close();
+    Optional<Violation> first =
+        input.broken().stream().findFirst().map(it -> new Violation(model, it));
+    first.ifPresentOrElse(it -> it.explain(html), () -> tested(html));
+    CatchesUp.remark(input.history())
+        .ifPresent(text -> html.leaf("p", model.names().in(text), "class", "worth"));
+    if (!input.spec().bug().isEmpty()) {
+      html.leaf("p", "The seeded bug “" + input.spec().bug() + "” was enabled.", "class", "seeded");
     }
     html.close(2);
+    first.ifPresentOrElse(it -> it.draw(html), () -> Section.LatencySection.latency(html));
+  }
+
+  private void tested(Html html) {
+    ReportInput input = model.input();
+    if (input.verdict() != Verdict.VALID) {
+      html.leaf("p", model.names().in(input.reason()), "class", "reason");
+    }
+    html.leaf("p", work() + faults() + ".", "class", "reason");
+    List<String> held =
+        input.guarantees().stream()
+            .filter(it -> it.verdict() == Verdict.VALID && !it.untested())
+            .map(Guarantee::name)
+            .distinct()
+            .toList();
+    if (!held.isEmpty()) {
+      html.leaf("p", "Held: " + String.join(", ", held) + ".", "class", "promise");
+    }
+    input.worth().flatMap(Worth::warning).ifPresent(text -> html.leaf("p", text, "class", "worth"));
+  }
+
+  private String work() {
+    RunSpec spec = model.input().spec();
+    long ok = model.exercised().stream().mapToLong(kind -> kind.total().ok()).sum();
+    List<String> kinds =
+        model.exercised().stream()
+            .filter(it -> it.total().ok() > 0)
+            .map(OperationTally::f)
+            .toList();
+    String done =
+        Wording.count(ok, "operation")
+            + (kinds.isEmpty() ? "" : " (" + Wording.cut(Words.list(kinds), 120) + ")");
+    return model.input().recorded()
+        ? done + " succeeded"
+        : "%s completed %s on %s"
+            .formatted(
+                Wording.count(model.rows(), "client"), done, Wording.count(spec.nodes(), "node"));
+  }
+
+  private String faults() {
+    List<String> kinds =
+        model.history().faults().stream()
+            .filter(FaultEpisode::proven)
+            .map(FaultEpisode::kind)
+            .toList();
+    if (kinds.isEmpty()) {
+      return model.input().recorded() ? "" : ", without any proven fault";
+    }
+    return ", under %s: %s"
+        .formatted(
+            Wording.count(kinds.size(), "proven fault"),
+            Words.list(kinds.stream().distinct().sorted().toList()));
+  }
+
+  /** The run's figures, and the command that repeats it. */
+  void writeFacts(Html html) {
     facts(html);
-    repeat(html);
+    html.repeat("Repeat this run", model.input().repeatCommand());
   }
 
   private void stillBroken(Html html) {
@@ -52,21 +110,14 @@ record VerdictSection(PageModel model) {
     }
   }
 
-  /** Explains each violated guarantee, since its name alone may mean little to the reader. */
-  private void guarantees(Html html) {
-    for (String name : model.input().broken().stream().map(Guarantee::name).distinct().toList()) {
-      String words = meaning(name);
-      if (!words.isEmpty()) {
-        html.open("p", "class", "promise").leaf("b", "Guarantee “" + name + "”:");
-        html.text(" " + words + ".").close();
-      }
-    }
-  }
-
   private String headline(Verdict verdict) {
     return switch (verdict) {
       case VALID -> held(model.input().guarantees());
-      case INVALID -> broken(model.input().broken());
+      case INVALID ->
+          model.input().broken().stream()
+              .findFirst()
+              .map(it -> PlainWords.of(it, model.names()))
+              .orElse("a guarantee is violated");
       case UNKNOWN -> "no violation was found, but the run is inconclusive";
     };
   }
@@ -81,23 +132,6 @@ record VerdictSection(PageModel model) {
     return held == 1
         ? "the only checked guarantee held"
         : "all " + held + " checked guarantees held";
-  }
-
-  private static String broken(List<Guarantee> broken) {
-    if (broken.isEmpty()) {
-      return "a guarantee is violated";
-    }
-    List<String> names =
-        broken.stream().map(guarantee -> "“" + guarantee.name() + "”").distinct().toList();
-    String anomalies =
-        broken.stream()
-            .map(Guarantee::anomaly)
-            .filter(anomaly -> !anomaly.isEmpty())
-            .distinct()
-            .collect(Collectors.joining(", "));
-    return String.join(", ", names)
-        + (names.size() == 1 ? " is violated" : " are violated")
-        + (anomalies.isEmpty() ? "" : " (" + anomalies + ")");
   }
 
   private void facts(Html html) {
@@ -141,92 +175,5 @@ record VerdictSection(PageModel model) {
     if (version != null) {
       html.fact(said, version);
     }
-  }
-
-  private void repeat(Html html) {
-    html.open("div", "class", "repeat");
-    html.leaf("span", "Repeat this run", "class", "repeat-title");
-    html.command(model.input().repeatCommand(), "id", "repeat-command", "tabindex", "0");
-    html.leaf("button", "Copy", "type", "button", "id", "repeat-copy", "class", "waiting");
-    html.close();
-  }
-
-  /** Explains a guarantee in a sentence without its full stop; empty for an unknown one. */
-  private static String meaning(String guarantee) {
-    return switch (guarantee) {
-      case "linearizable" ->
-          "the operations on each key take effect in a single order that respects real time";
-      case "sequential" ->
-          "each key's operations take effect in a single order that respects each session's order";
-      case "session-order" ->
-          "a session sees its own writes in order, and never sees an older state than before";
-      case "durable" ->
-          "every acknowledged write is present at the end, on every node, exactly once";
-      case "append" ->
-          "every acknowledged append is in the list, and all reads agree on the list's order";
-      case "counter" -> "every increment is applied exactly once";
-      case "queue" -> "every element is dequeued once, in order, and none is lost";
-      case "converges" -> "reads may lag, but every acknowledged change is eventually visible";
-      case "at-least-once" -> "every acknowledged element is delivered, perhaps repeatedly";
-      case "unique-ids" -> "no id is generated twice";
-      case "one-leader" -> "at most one node leads at any time";
-      case "mutual-exclusion" -> "at most one client holds the lock at any time";
-      case "fenced" -> "no write from an earlier epoch is accepted after one from a later epoch";
-      case "configuration" ->
-          "all clients see changes in one order, and none sees an older version after a newer one";
-      case "watches" ->
-          "a watcher is notified once of the next change, before it sees any later change";
-      case "persistent-watches" ->
-          "a connected session is notified once, and in order, of each change that it watches";
-      case "lock-owned" -> "a client is granted a lock only if its key has owned the lock";
-      case "ephemerals" -> "an ephemeral znode exists exactly as long as its session";
-      case "membership" -> "a group lists only its live members";
-      case "access" -> "a client can access or watch data only if the data's ACL allows it";
-      case "barrier" -> "no client passes the barrier before all clients have reached it";
-      case "ordered-log" -> "each sent message has one offset, and is polled in order";
-      case "unique-names" -> "the names of sequential znodes are unique and increasing";
-      case "atomic" -> "either all changes of a transaction are visible, or none";
-      case "replicas-agree" -> "all nodes hold the same data after the same transaction";
-      default -> meaningWithLeases(guarantee);
-    };
-  }
-
-  private static String meaningWithLeases(String guarantee) {
-    return switch (guarantee) {
-      case "permits" -> "a semaphore never has more holders than permits";
-      case "discovery" -> "a list has the live members, and soon loses the dead ones";
-      case "cache" -> "a client's view never goes back, and catches up after the faults";
-      case "lock-granted" -> "a free lock is granted to a client that waits for it";
-      case "lease-kept" -> "without a fault, a holder keeps its lease";
-      default -> meaningWithRevisions(guarantee);
-    };
-  }
-
-  private static String meaningWithRevisions(String guarantee) {
-    return switch (guarantee) {
-      case "revisions" -> "revisions respect real time, and each read shows its revision's state";
-      case "failed-writes" -> "a write that failed takes effect on no node";
-      case "watch-range" ->
-          "a watch receives only its own keys, and nothing before its start or after its end";
-      case "watch-ordered" -> "a watch receives each event once, in the order of the revisions";
-      case "watch-gapless" -> "a watch skips no change of its keys";
-      case "watch-atomic" -> "all events of a revision arrive in one message";
-      case "watch-resumable" -> "a watch can start at any revision that is still kept";
-      case "watch-progress" -> "a progress notice follows all events that it covers";
-      default -> meaningInEveryRun(guarantee);
-    };
-  }
-
-  private static String meaningInEveryRun(String guarantee) {
-    return switch (guarantee) {
-      case "invariants" -> "the values that the nodes report obey the rules that the server claims";
-      case "assertions" -> "no assertion in the server's own code fails";
-      case "survives" -> "no node exits unless a fault causes it";
-      case "recovers" -> "the system serves again soon after all faults are healed";
-      case "progress" -> "a healthy majority keeps serving";
-      case "exercised" ->
-          "every operation type succeeded and every fault kind was proven to take effect";
-      default -> "";
-    };
   }
 }

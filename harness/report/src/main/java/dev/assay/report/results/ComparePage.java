@@ -1,5 +1,6 @@
 package dev.assay.report.results;
 
+import dev.assay.report.page.Breadcrumbs;
 import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.results.Comparison.Row;
@@ -8,9 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
-/** The page of two runs side by side; it opens from disk and needs no script. */
+/** The page of a {@link Comparison}; it opens from disk and needs no script. */
 public record ComparePage(Comparison comparison, Function<Path, String> links, Html html) {
   private static final List<String> STYLES =
       List.of("base", "sections", "results", "compare", "print");
@@ -24,20 +26,24 @@ public record ComparePage(Comparison comparison, Function<Path, String> links, H
     Files.createDirectories(folder);
     Function<Path, String> links =
         run -> folder.relativize(run.toAbsolutePath().normalize()).toString();
-    page(comparison, links).write(file);
+    page(comparison, links, Breadcrumbs.above(file)).write(file);
   }
 
   /** The page as text; {@code links} maps a run's folder to its path from the page. */
   public static String text(Comparison comparison, Function<Path, String> links) {
-    return page(comparison, links).text();
+    return page(comparison, links, Map.of("All results", "./")).text();
   }
 
-  private static Page page(Comparison runs, Function<Path, String> links) {
-    return new Page("Two runs compared", STYLES, new ComparePage(runs, links, new Html()).body());
+  private static Page page(
+      Comparison runs, Function<Path, String> links, Map<String, String> above) {
+    return new Page(
+        "Two " + runs.things() + " compared",
+        STYLES,
+        new ComparePage(runs, links, new Html()).body(above));
   }
 
-  private String body() {
-    html.masthead("two runs compared");
+  private String body(Map<String, String> above) {
+    html.masthead("two " + comparison.things() + " compared", above);
     List<String> groups = comparison.rows().stream().map(Row::group).distinct().toList();
     groups.forEach(group -> html.leaf("a", group, "href", "#" + group));
     html.close(2).open("main");
@@ -46,20 +52,19 @@ public record ComparePage(Comparison comparison, Function<Path, String> links, H
     run("Second", comparison.second());
     html.close();
     html.note(
-        "● marks a row in which the runs differ. A factor is the second run's value divided by the"
-            + " first run's.");
+        "● marks a row in which they differ. A factor is the second value divided by the first.");
     html.close();
     groups.forEach(this::group);
     return html.close().finished();
   }
 
-  private void run(String which, RunSummary run) {
+  private void run(String which, Comparison.Side run) {
     String folder = Page.link(links.apply(run.folder()).replace('\\', '/'));
     html.open("article").leaf("h2", which);
     html.open("p");
-    VerdictBadge.word(html, run.standing().word());
-    html.text(" ").leaf("a", "report", "href", folder + "/report.html").close();
-    html.leaf("p", run.findings().reason(), "class", "reason");
+    VerdictBadge.word(html, run.verdict());
+    html.text(" ").leaf("a", "open", "href", folder + "/" + run.page()).close();
+    html.leaf("p", run.reason(), "class", "reason");
     html.leaf("code", run.folder().toString()).close();
   }
 

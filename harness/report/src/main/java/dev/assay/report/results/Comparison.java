@@ -1,15 +1,10 @@
 package dev.assay.report.results;
 
-import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.History;
-import dev.assay.checker.judge.OperationTally.Outcomes;
-import dev.assay.report.history.FaultEpisode;
-import dev.assay.report.history.RunHistory;
-import dev.assay.report.history.TimeBins;
-import dev.assay.report.results.RunSummary.Standing;
 import dev.assay.report.text.TerminalText;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,29 +12,29 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/** Compares two runs, with a row for each property that both have. */
-public final class Comparison {
-  private final RunFigures first;
-  private final RunFigures second;
-  private final List<Row> rows = new ArrayList<>();
+/**
+ * Two runs, suites or searches side by side.
+ *
+ * @param things which of these, in the plural
+ */
+public record Comparison(String things, Side first, Side second, List<Row> rows) {
+  /** {@code page} is the name of its page in its folder. */
+  public record Side(Path folder, String page, String verdict, String reason) {}
 
   /** How a value is formatted. */
-  enum Unit {
+  public enum Unit {
     TEXT,
     COUNT,
     MICROS
   }
 
-  /** One property. Each value is a string or a {@link Long}; -1 is a missing number. */
-  record Row(String group, String name, Object first, Object second, Unit unit) {
+  /**
+   * One property. Each value is a string or a {@link Long}; -1 is a missing number. {@code state}
+   * says how a test or a finding has changed, or is empty.
+   */
+  public record Row(
+      String group, String name, Object first, Object second, Unit unit, String state) {
     boolean differs() {
       return !first.equals(second);
     }
@@ -65,133 +60,37 @@ public final class Comparison {
             ? ""
             : String.format(Locale.ROOT, "× %.2f", (double) b / a);
       }
-      return differs() ? "differs" : "";
+      return state.isEmpty() && differs() ? "differs" : state;
     }
-  }
-
-  private Comparison(RunFigures first, RunFigures second) {
-    this.first = first;
-    this.second = second;
-    verdicts();
-    setup();
-    operations();
-    latencies();
-    faults();
   }
 
   /**
-   * Reads two runs. Throws {@code IOException} for an unreadable file, with its name and the
-   * reason, and {@code HistoryException} for a malformed history line.
+   * Reads two folders. Throws {@code IOException} for an unreadable file, with its name and the
+   * reason, {@code HistoryException} for a malformed history line, and {@code
+   * IllegalArgumentException} for folders of different kinds.
    */
   public static Comparison read(Path first, Path second) throws IOException {
-    return new Comparison(RunFigures.read(first), RunFigures.read(second));
-  }
-
-  public RunSummary first() {
-    return first.run();
-  }
-
-  public RunSummary second() {
-    return second.run();
-  }
-
-  List<Row> rows() {
-    return List.copyOf(rows);
-  }
-
-  private void verdicts() {
-    text("verdict", "verdict", run -> run.standing().word());
-    for (String name : names(figures -> figures.run().findings().guarantees())) {
-      text("verdict", name, run -> run.findings().guarantees().getOrDefault(name, "–"));
+    for (Path folder : List.of(first, second)) {
+      if (!Files.exists(folder)) {
+        throw new NoSuchFileException(folder.toString());
+      }
     }
-    text("verdict", "anomalies", run -> String.join(", ", run.findings().anomalies()));
-  }
-
-  private void setup() {
-    text("set-up", "system", run -> run.setup().system());
-    text("set-up", "cluster", run -> run.setup().cluster());
-    number("set-up", "nodes", figures -> figures.run().setup().nodes());
-    text("set-up", "workload", run -> run.setup().workload());
-    text("set-up", "faults", run -> String.join(", ", run.setup().faultWords()));
-    number("set-up", "clients", figures -> figures.run().setup().concurrency());
-    text("set-up", "time limit", run -> Wording.lasting(run.setup().timeLimitMillis() * 1_000_000));
-    text("set-up", "seed", run -> Long.toString(run.setup().seed()));
-    text("set-up", "seeded bug", run -> run.setup().bug());
-    for (String name : names(figures -> figures.run().setup().settings())) {
-      text("set-up", name, run -> run.setup().settings().getOrDefault(name, ""));
+    Optional<Build.Kind> kind = BuildFiles.kind(first);
+    if (!kind.equals(BuildFiles.kind(second)) || kind.equals(Optional.of(Build.Kind.HUNT))) {
+      throw new IllegalArgumentException(
+          "cannot compare %s with %s: give two runs, two suites or two searches"
+              .formatted(first, second));
     }
-    for (String name : names(figures -> figures.run().setup().versions())) {
-      text("set-up", "version of " + name, run -> run.setup().versions().getOrDefault(name, ""));
-    }
-  }
-
-  private void operations() {
-    number("operations", "ok per second", figures -> Math.round(figures.run().okPerSecond()));
-    for (String kind : names(RunFigures::operations)) {
-      number("operations", kind + " ok", of(kind, Outcomes::ok));
-      number("operations", kind + " failed", of(kind, Outcomes::fail));
-      number("operations", kind + " unknown", of(kind, Outcomes::info));
-    }
-  }
-
-  private static ToLongFunction<RunFigures> of(String kind, ToLongFunction<Outcomes> number) {
-    return figures -> number.applyAsLong(figures.operations().getOrDefault(kind, Outcomes.NONE));
-  }
-
-  private void latencies() {
-    for (String kind : names(RunFigures::latency)) {
-      latency(kind + " p50", kind, TimeBins.Quantiles::p50);
-      latency(kind + " p95", kind, TimeBins.Quantiles::p95);
-      latency(kind + " p99", kind, TimeBins.Quantiles::p99);
-      latency(kind + " max", kind, TimeBins.Quantiles::max);
-    }
-  }
-
-  private void latency(String name, String kind, Function<TimeBins.Quantiles, Long> quantile) {
-    Function<RunFigures, Object> micros =
-        figures -> Optional.ofNullable(figures.latency().get(kind)).map(quantile).orElse(-1L);
-    add("latency", name, Unit.MICROS, micros);
-  }
-
-  private void faults() {
-    number("faults", "leaders seen, once per epoch", figures -> figures.run().findings().leaders());
-    for (String kind : names(RunFigures::faults)) {
-      add("faults", kind, Unit.TEXT, figures -> tally(figures.faults().get(kind)));
-    }
-  }
-
-  private static String tally(@Nullable List<FaultEpisode> faults) {
-    if (faults == null) {
-      return "–";
-    }
-    long proven = faults.stream().filter(FaultEpisode::proven).count();
-    long healed = faults.stream().filter(FaultEpisode::healed).count();
-    return "%d requested, %d proven, %d healed".formatted(faults.size(), proven, healed);
-  }
-
-  private Set<String> names(Function<RunFigures, Map<String, ?>> map) {
-    Set<String> names = new TreeSet<>(map.apply(first).keySet());
-    names.addAll(map.apply(second).keySet());
-    return names;
-  }
-
-  private void text(String group, String name, Function<RunSummary, String> of) {
-    add(group, name, Unit.TEXT, figures -> of.apply(figures.run()));
-  }
-
-  private void number(String group, String name, ToLongFunction<RunFigures> of) {
-    add(group, name, Unit.COUNT, of::applyAsLong);
-  }
-
-  private void add(String group, String name, Unit unit, Function<RunFigures, Object> value) {
-    rows.add(new Row(group, name, value.apply(first), value.apply(second), unit));
+    return kind.isEmpty()
+        ? RunComparison.read(first, second)
+        : BuildComparison.read(first, second, kind.get());
   }
 
   /** The comparison as JSON values. Latencies are in microseconds. */
   public Map<String, Object> toMap() {
     Map<String, Object> json = new LinkedHashMap<>();
-    json.put("first", first.run().folder().toString());
-    json.put("second", second.run().folder().toString());
+    json.put("first", first.folder.toString());
+    json.put("second", second.folder.toString());
     json.put("rows", rows.stream().map(Comparison::toMap).toList());
     return json;
   }
@@ -204,13 +103,17 @@ public final class Comparison {
     fields.put("second", row.second());
     fields.put("unit", row.unit().name().toLowerCase(Locale.ROOT));
     fields.put("differs", row.differs());
+    if (!row.state.isEmpty()) {
+      fields.put("state", row.state);
+    }
     return fields;
   }
 
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
-    lines.add("first:  " + first.run().folder());
-    lines.add("second: " + second.run().folder());
+    lines.add("first:  " + first.folder);
+    lines.add("second: " + second.folder);
+    int width = Math.clamp(rows.stream().mapToInt(it -> it.name.length()).max().orElse(0), 28, 60);
     String group = "";
     for (Row row : rows) {
       if (row.blank()) {
@@ -222,7 +125,7 @@ public final class Comparison {
         lines.add(group);
       }
       String line =
-          "%s %-28s %-28s %-28s %s"
+          ("%s %-" + width + "s %-28s %-28s %s")
               .formatted(
                   row.differs() ? "*" : " ",
                   TerminalText.line(row.name()),
@@ -232,27 +135,5 @@ public final class Comparison {
       lines.add(line.stripTrailing());
     }
     return lines;
-  }
-
-  /**
-   * The figures that are compared: a run's summary and, by kind, its outcomes, latencies of ok
-   * operations in microseconds, and faults.
-   */
-  record RunFigures(
-      RunSummary run,
-      Map<String, Outcomes> operations,
-      Map<String, TimeBins.Quantiles> latency,
-      Map<String, List<FaultEpisode>> faults) {
-
-    /** Reads a run's folder; throws as {@code Comparison.read} does. */
-    static RunFigures read(Path folder) throws IOException {
-      RunSummary run = RunSummary.read(folder, Standing.OPEN);
-      List<Entry> lines = History.read(folder.resolve("history.jsonl")).entries();
-      RunHistory history = RunHistory.of(lines);
-      var faults = history.faults().stream().collect(Collectors.groupingBy(FaultEpisode::kind));
-      Map<String, Outcomes> operations = new TreeMap<>();
-      history.tallies(lines).forEach(tally -> operations.put(tally.f(), tally.total()));
-      return new RunFigures(run, operations, TimeBins.of(history).byKind(), faults);
-    }
   }
 }

@@ -1,8 +1,6 @@
 package dev.assay.report.results;
 
-import dev.assay.report.results.ResultsScan.Results.Batch;
 import dev.assay.report.results.RunSummary.Standing;
-import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -16,23 +14,32 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Scans a results folder: runs are two levels deep; suites, seeded-bug searches and the sample run
- * are one. Follows no symbolic links, and rereads a finished run only if its files changed. Used by
- * one thread at a time.
+ * Scans a results folder: runs are one or two levels deep, and suites and searches one. Follows no
+ * symbolic links, and rereads a finished one only if its files changed. Used by one thread at a
+ * time.
  */
 public final class ResultsScan {
   private final Path results;
   private final Predicate<Path> lives;
-  private Map<Path, Known> known = new HashMap<>();
+  private Map<Path, Known> known = Map.of();
+  private Map<Path, KnownBuild> knownBuilds = Map.of();
 
   /** A cached summary and the file state that it was read from. */
   private record Known(String stamp, RunSummary run) {}
 
-  /** {@code lives} tests, by its folder, whether a run without a verdict is still running. */
+  private record KnownBuild(String stamp, Build build) {}
+
+  /**
+   * {@code lives} tests, by its folder, whether a run, a suite or a search is still running. Any
+   * thread may call it.
+   */
   public ResultsScan(Path results, Predicate<Path> lives) {
     this.results = results;
     this.lives = lives;
@@ -40,37 +47,56 @@ public final class ResultsScan {
 
   /** Lists an unreadable run with the reason. Throws only if the results folder is unreadable. */
   public Results look() throws IOException {
-    Map<Path, Known> seen = new HashMap<>();
-    List<Batch> suites = new ArrayList<>();
-    List<Batch> hunts = new ArrayList<>();
-    for (Path kind : folders(results)) {
-      String name = kind.getFileName().toString();
-      if (name.startsWith("suite-")) {
-        batch(kind, "suite", suites);
-      } else if (name.startsWith("hunt-")) {
-        batch(kind, "hunt", hunts);
-      } else if (regular(kind.resolve("run.json"))) {
-        seen.put(kind, run(kind));
+    List<Path> folders = new ArrayList<>();
+    Map<Path, Build.Kind> kinds = new HashMap<>();
+    for (Path child : folders(results)) {
+      Optional<Build.Kind> kind = BuildFiles.kind(child);
+      if (kind.isPresent()) {
+        kinds.put(child, kind.get());
       } else {
-        for (Path folder : subfolders(kind)) {
-          if (regular(folder.resolve("run.json"))) {
-            seen.put(folder, run(folder));
-          }
-        }
+        folders.addAll(regular(child.resolve("run.json")) ? List.of(child) : subfolders(child));
       }
     }
-    known = seen;
-    Comparator<RunSummary> byTime =
-        Comparator.comparing((RunSummary run) -> run.setup().started())
-            .thenComparing(RunSummary::folder);
+    known =
+        folders.parallelStream()
+            .filter(folder -> regular(folder.resolve("run.json")))
+            .collect(Collectors.toMap(folder -> folder, this::run));
+    knownBuilds =
+        kinds.entrySet().parallelStream()
+            .collect(Collectors.toMap(Map.Entry::getKey, it -> build(it.getKey(), it.getValue())));
+    Map<Path, RunSummary> runs = new HashMap<>();
+    PrunedRuns.read(results).forEach(run -> runs.put(run.folder(), run));
+    known.forEach((folder, each) -> runs.put(folder, each.run));
     return new Results(
-        seen.values().stream().map(Known::run).sorted(byTime.reversed()).toList(),
-        newestFirst(suites),
-        newestFirst(hunts));
+        runs.values().stream()
+            .sorted(newestFirst((RunSummary run) -> run.setup().started(), RunSummary::folder))
+            .toList(),
+        knownBuilds.values().stream()
+            .map(KnownBuild::build)
+            .sorted(newestFirst(Build::began, Build::folder))
+            .toList());
   }
 
-  private static List<Batch> newestFirst(List<Batch> batches) {
-    return batches.stream().sorted(Comparator.comparing(Batch::began).reversed()).toList();
+  private static <T> Comparator<T> newestFirst(Function<T, String> time, Function<T, Path> folder) {
+    return Comparator.comparing(time).thenComparing(folder).reversed();
+  }
+
+  private KnownBuild build(Path folder, Build.Kind kind) {
+    boolean running = lives.test(folder);
+    // Pruning runs changes the links of a suite, and also this file.
+    String stamp =
+        stamp(folder.resolve(kind.word() + ".json"))
+            + running
+            + stamp(results.resolve(PrunedRuns.FILE));
+    KnownBuild before = knownBuilds.get(folder);
+    try {
+      return before != null && before.stamp.equals(stamp)
+          ? before
+          : new KnownBuild(stamp, BuildFiles.read(folder, kind, running));
+    } catch (IOException unreadable) {
+      return new KnownBuild(
+          stamp, BuildFiles.empty(folder, kind, Standing.UNREADABLE, unreadable.toString()));
+    }
   }
 
   private Known run(Path folder) {
@@ -82,72 +108,20 @@ public final class ResultsScan {
         return before;
       }
     }
+    return new Known(stamp, read(folder, lives.test(folder) ? Standing.RUNNING : Standing.OPEN));
+  }
+
+  static RunSummary read(Path folder, Standing unchecked) {
     try {
-      Standing unchecked = lives.test(folder) ? Standing.RUNNING : Standing.OPEN;
-      return new Known(stamp, RunSummary.read(folder, unchecked));
+      return RunSummary.read(folder, unchecked);
     } catch (IOException unreadable) {
-      return new Known(stamp, RunSummary.unreadable(folder, unreadable.toString()));
+      return RunSummary.unreadable(folder, unreadable.toString());
     }
   }
 
-  private static void batch(Path folder, String kind, List<Batch> batches) {
-    Path json = folder.resolve(kind + ".json");
-    if (!regular(json)) {
-      return;
-    }
-    String page = folder.getFileName() + "/" + kind + ".html";
-    try {
-      batches.add(
-          kind.equals("suite")
-              ? suite(page, RunSummary.parse(json, SuiteFile.class))
-              : hunt(page, RunSummary.parse(json, HuntFile.class)));
-    } catch (IOException unreadable) {
-      batches.add(new Batch(page, "unknown", "", "unreadable", unreadable.toString()));
-    }
-  }
-
-  /** The fields of {@code suite.json} that the list shows. */
-  record SuiteFile(
-      String verdict,
-      String reason,
-      String began,
-      String profile,
-      String cluster,
-      long seed,
-      List<Named> systems) {}
-
-  record Named(String name) {}
-
-  /** The fields of {@code hunt.json} that the list shows. */
-  record HuntFile(
-      String verdict, String began, String cluster, long runs, long seed, List<Bug> entries) {}
-
-  record Bug(String kind, boolean equivalent, boolean caught) {}
-
-  private static Batch suite(String page, SuiteFile json) {
-    List<String> systems = json.systems().stream().map(Named::name).toList();
-    String where = String.join(", ", systems) + ", cluster " + json.cluster();
-    String about = json.profile() + " profile, " + where + ", seed " + json.seed();
-    return new Batch(page, json.verdict(), json.began(), about, json.reason());
-  }
-
-  private static Batch hunt(String page, HuntFile json) {
-    List<Bug> entries = json.entries();
-    List<Bug> bugs =
-        entries.stream()
-            .filter(entry -> entry.kind().equals("bug") && !entry.equivalent())
-            .toList();
-    List<Bug> controls = entries.stream().filter(entry -> entry.kind().equals("benign")).toList();
-    String found =
-        caught(bugs, "bug") + " caught, " + caught(controls, "negative control") + " flagged";
-    String runs = Wording.count(json.runs(), "run");
-    String about = "cluster " + json.cluster() + ", " + runs + ", seed " + json.seed();
-    return new Batch(page, json.verdict(), json.began(), about, found);
-  }
-
-  private static String caught(List<Bug> entries, String thing) {
-    long caught = entries.stream().filter(Bug::caught).count();
-    return caught + " of " + Wording.count(entries.size(), thing);
+  /** Whether the folder is a suite's or a search's. The runs inside it are its evidence. */
+  public static boolean isBuild(Path folder) {
+    return BuildFiles.kind(folder).isPresent();
   }
 
   private static String stamp(Path file) {
@@ -180,17 +154,10 @@ public final class ResultsScan {
     }
   }
 
-  /** The runs, suites and seeded-bug searches in a results folder, each newest first. */
-  public record Results(List<RunSummary> runs, List<Batch> suites, List<Batch> hunts) {
-    /**
-     * A suite or a seeded-bug search: many runs with one page.
-     *
-     * @param page its path relative to the results folder
-     * @param verdict {@code valid}, {@code invalid} or {@code unknown}
-     * @param began an ISO 8601 instant
-     * @param about a short description
-     * @param found the result, in a sentence
-     */
-    public record Batch(String page, String verdict, String began, String about, String found) {}
+  /** The runs, and the suites and searches, of a results folder, each newest first. */
+  public record Results(List<RunSummary> runs, List<Build> builds) {
+    public List<Build> of(Build.Kind kind) {
+      return builds.stream().filter(each -> each.kind() == kind).toList();
+    }
   }
 }

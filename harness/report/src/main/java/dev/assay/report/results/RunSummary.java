@@ -4,14 +4,17 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.report.history.PlainWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -22,14 +25,16 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A run's entry in a list, read from {@code run.json}, {@code verdict.json} and the two ends of its
- * history. The findings are empty if the run was not checked.
+ * history. The findings are empty if the run was not checked. It is {@code kept} unless its files
+ * were pruned.
  */
-public record RunSummary(Path folder, Standing standing, Setup setup, Findings findings) {
+public record RunSummary(
+    Path folder, Standing standing, Setup setup, Findings findings, boolean kept) {
   /**
    * Unknown fields are skipped unbuilt: evidence and plans can dwarf the rest, and one list reads
    * hundreds of files. Missing fields are empty or 0.
    */
-  private static final JsonMapper JSON =
+  static final JsonMapper JSON =
       JsonMapper.builder()
           .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
           .changeDefaultNullHandling(
@@ -55,6 +60,14 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
 
     public String word() {
       return word;
+    }
+
+    /** An unrecognized verdict is unreadable. */
+    static Standing of(String verdict) {
+      return Stream.of(VALID, INVALID, UNKNOWN)
+          .filter(it -> it.word.equals(verdict))
+          .findAny()
+          .orElse(UNREADABLE);
     }
 
     String mark() {
@@ -92,10 +105,11 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
 
   /**
    * A run's results: each guarantee's verdict by name, and the violated ones' anomalies. The {@code
-   * ok} operations took {@code millis}.
+   * headline} is empty without a violation. The {@code ok} operations took {@code millis}.
    */
   public record Findings(
       String reason,
+      String headline,
       Map<String, String> guarantees,
       List<String> anomalies,
       long ok,
@@ -117,23 +131,21 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
     Path verdict = folder.resolve("verdict.json");
     if (!Files.exists(verdict)) {
       return new RunSummary(
-          folder, unchecked, setup, new Findings("", Map.of(), List.of(), 0, 0, 0));
+          folder, unchecked, setup, new Findings("", "", Map.of(), List.of(), 0, 0, 0), true);
     }
     VerdictFile json = parse(verdict, VerdictFile.class);
-    Standing standing =
-        switch (json.verdict()) {
-          case "valid" -> Standing.VALID;
-          case "invalid" -> Standing.INVALID;
-          case "unknown" -> Standing.UNKNOWN;
-          default -> throw new IOException(verdict + ": the file has no verdict");
-        };
+    Standing standing = Standing.of(json.verdict());
+    if (standing == Standing.UNREADABLE) {
+      throw new IOException(verdict + ": the file has no verdict");
+    }
     long millis = RunLength.millis(folder.resolve("history.jsonl")).orElse(setup.timeLimitMillis());
-    return new RunSummary(folder, standing, setup, findings(json, millis));
+    return new RunSummary(folder, standing, setup, findings(json, millis), true);
   }
 
   static RunSummary unreadable(Path folder, String why) {
-    Findings reason = new Findings(why, Map.of(), List.of(), 0, 0, 0);
-    return new RunSummary(folder, Standing.UNREADABLE, JSON.readValue("{}", Setup.class), reason);
+    Findings reason = new Findings(why, "", Map.of(), List.of(), 0, 0, 0);
+    return new RunSummary(
+        folder, Standing.UNREADABLE, JSON.readValue("{}", Setup.class), reason, true);
   }
 
   /** The fields of {@code verdict.json} that a list shows. */
@@ -165,8 +177,14 @@ public record RunSummary(Path folder, Standing standing, Setup setup, Findings f
     }
     anomalies.remove("");
     long ok = json.operations().getOrDefault("ok", 0L);
+    String headline =
+        json.guarantees().stream()
+            .filter(it -> it.verdict().equals("invalid"))
+            .max(Comparator.comparing(it -> json.reason().equals(it.reason())))
+            .map(it -> PlainWords.of(it.name(), it.anomaly()))
+            .orElse("");
     return new Findings(
-        json.reason(), guarantees, List.copyOf(anomalies), ok, millis, json.leaders());
+        json.reason(), headline, guarantees, List.copyOf(anomalies), ok, millis, json.leaders());
   }
 
   /** Reads the fields of a file that a record has; an exception names the file and the reason. */

@@ -2,6 +2,8 @@ package dev.assay.report.suite;
 
 import dev.assay.checker.exercise.Circumstance;
 import dev.assay.core.run.RunFiles;
+import dev.assay.report.history.PlainWords;
+import dev.assay.report.page.Breadcrumbs;
 import dev.assay.report.page.MessageDiagram;
 import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
@@ -11,6 +13,7 @@ import dev.assay.report.suite.SearchSummary.Related;
 import dev.assay.report.suite.SearchSummary.Trial;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Html;
+import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,12 +24,13 @@ import java.util.stream.Collectors;
 
 /**
  * Writes {@code explore.html}: one file that opens from disk. It begins with the findings, or else
- * with what the search has reached. Only its message diagrams need a script.
+ * with what the search has reached.
  */
 public final class ExplorePage {
   private static final List<String> STYLES =
       List.of("base", "sections", "message-diagram", "explore", "print");
-  private static final List<String> SCRIPTS = List.of("helpers", "message-diagram", "explore");
+  private static final List<String> SCRIPTS =
+      List.of("helpers", "copy", "message-diagram", "explore");
 
   /** Further findings only link to their reports, so that the page stays small. */
   private static final int MOST_DIAGRAMS = 5;
@@ -54,13 +58,13 @@ public final class ExplorePage {
     ExplorePage content = new ExplorePage(table, file);
     Page page = new Page(title, STYLES, content.body());
     content.diagrams.forEach((id, data) -> page.data("text/plain", id, data));
-    (content.diagrams.isEmpty() ? page : page.script(SCRIPTS)).write(file);
+    page.script(content.diagrams.isEmpty() ? Page.COPYING : SCRIPTS).write(file);
   }
 
   private String body() {
     List<Finding> open = table.findings().stream().filter(each -> !isWaived(each)).toList();
     List<Finding> waived = table.findings().stream().filter(ExplorePage::isWaived).toList();
-    html.masthead("explore " + table.system()).close(2).open("main");
+    html.masthead("search of " + table.system(), Breadcrumbs.above(file)).close(2).open("main");
     headline(open.size(), waived.size());
     if (open.isEmpty()) {
       html.open("section", "id", "reached").leaf("h2", "What the search reached");
@@ -134,7 +138,7 @@ public final class ExplorePage {
   }
 
   private void reached() {
-    html.open("div", "class", "scroll").open("table", "class", "reached");
+    html.open("div").open("table", "class", "reached stacked");
     html.headings("What", "Result", "How to reach the rest, and notes");
     for (ReachedRows.Row row : table.rows().all()) {
       html.open("tr").open("th", "scope", "row");
@@ -151,11 +155,12 @@ public final class ExplorePage {
   }
 
   private void finding(Finding finding) {
-    html.open("section", "class", "finding").leaf("h2", Wording.capitalized(finding.title()));
+    html.open("section", "class", "finding", "id", "finding-" + finding.number())
+        .leaf("h2", heading(finding));
     evidence(finding, true);
     for (Related each : finding.related()) {
       html.open("details", "class", "same-cause");
-      html.leaf("summary", Wording.capitalized(each.finding().title()));
+      html.leaf("summary", heading(each.finding()));
       html.note(
           "Probably the same cause as finding %d, because %s."
               .formatted(finding.number(), each.why()));
@@ -165,8 +170,23 @@ public final class ExplorePage {
     html.close();
   }
 
+  private String heading(Finding finding) {
+    return "Finding %d: %s%s"
+        .formatted(
+            finding.number(), PlainWords.ofFinding(finding.name()), table.distinction(finding));
+  }
+
+  private RunFiles run(Finding finding) {
+    return new RunFiles(file.resolveSibling(finding.report()).resolveSibling(""));
+  }
+
   private void evidence(Finding finding, boolean withDiagram) {
-    html.leaf("p", finding.reason(), "class", "broke");
+    html.open("p", "class", "broke").leaf("span", finding.name(), "class", "tag").text(" ");
+    html.text(
+            finding.exit().isEmpty()
+                ? Names.of(run(finding)).in(finding.reason())
+                : finding.reason())
+        .close();
     if (!finding.exit().isEmpty()) {
       lines(finding.exit());
     }
@@ -184,7 +204,7 @@ public final class ExplorePage {
     html.repeat(live ? "Replay" : "Start the cluster on this data", finding.again());
     origin(finding);
     folded(
-        live ? "The fault schedule" : "The last disk calls before the crash",
+        live ? "The fault schedule, with Assay's waits" : "The last disk calls before the crash",
         () -> lines(live ? finding.schedule().lines().toList() : finding.lastCalls()));
   }
 
@@ -200,15 +220,14 @@ public final class ExplorePage {
     // The steps include the crash itself, but not what the disks had left unsynced.
     finding.crash().stream()
         .filter(line -> finding.steps().isEmpty() || Circumstance.listedIn(List.of(line)).isEmpty())
-        .forEach(line -> html.leaf("p", line));
+        .forEach(line -> html.leaf("p", new Names(0).times(line)));
   }
 
   private void diagram(Finding finding) {
     if (finding.report().isEmpty() || diagrams.size() == MOST_DIAGRAMS) {
       return;
     }
-    RunFiles run = new RunFiles(file.resolveSibling(finding.report()).resolveSibling(""));
-    MessageDiagram.readExcerpt(run)
+    MessageDiagram.readExcerpt(run(finding))
         .ifPresent(data -> {
           String id = MessageDiagram.ID + "-" + finding.number();
           diagrams.put(id, data);
@@ -317,7 +336,7 @@ public final class ExplorePage {
     }
     long hit = points.stream().filter(Point::hit).count();
     html.leaf("summary", name + ": " + Wording.share(hit, points.size()) + " tested");
-    html.open("div", "class", "scroll").open("table", "class", "points");
+    html.open("div").open("table", "class", "points stacked");
     html.headings("Role", "Point", "Previous call", "Faults tried");
     for (Point point : points) {
       html.open("tr").leaf("td", point.role()).open("td");

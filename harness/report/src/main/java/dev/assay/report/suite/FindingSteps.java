@@ -9,6 +9,7 @@ import dev.assay.checker.history.HistoryException;
 import dev.assay.core.run.RunFiles;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.RunHistory;
+import dev.assay.report.text.Names;
 import dev.assay.report.text.ShortenedList;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -23,8 +25,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The steps to a run's violation: the faults and elections that its explanation lists, without
- * Assay's waits between them, and the operations of its counterexample. It reads only {@code
- * verdict.json}.
+ * Assay's waits between them, and the operations of its counterexample. It does not read the
+ * history.
  */
 public final class FindingSteps {
   private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -32,6 +34,9 @@ public final class FindingSteps {
   private static final int MOST_OPERATIONS = 6;
   private static final int LONGEST_STEP = 300;
   private static final int LONGEST_VALUE = 60;
+
+  /** A client's library answers these by itself. */
+  private static final List<String> OF_LIBRARY = List.of("discover", "view", "alive");
 
   private FindingSteps() {}
 
@@ -44,7 +49,7 @@ public final class FindingSteps {
   public static List<String> of(RunFiles files) {
     try {
       return violation(JSON.readTree(Files.readAllBytes(files.verdict())))
-          .map(FindingSteps::steps)
+          .map(it -> steps(it, Names.of(files)))
           .orElse(List.of());
     } catch (IOException | JacksonException | HistoryException _) {
       return List.of();
@@ -60,7 +65,7 @@ public final class FindingSteps {
         .min(Comparator.comparing(each -> !each.path("reason").equals(verdict.path("reason"))));
   }
 
-  private static List<String> steps(JsonNode violation) {
+  private static List<String> steps(JsonNode violation, Names names) {
     List<String> story = violation.path("story").valueStream().map(JsonNode::asString).toList();
     List<Step> all = new ArrayList<>();
     for (Circumstance each : Circumstance.listedIn(story)) {
@@ -69,8 +74,8 @@ public final class FindingSteps {
       all.add(new Step(each.fromNanos(), each.text() + until));
     }
     ShortenedList<Operation> operations = ShortenedList.of(operations(violation), MOST_OPERATIONS);
-    operations.first().forEach(each -> all.add(step(each)));
-    operations.last().forEach(each -> all.add(step(each)));
+    operations.first().forEach(each -> all.add(step(each, names)));
+    operations.last().forEach(each -> all.add(step(each, names)));
     all.sort(Comparator.comparingLong(Step::nanos));
     // A line that replaces a single step saves nothing.
     ShortenedList<Step> shown =
@@ -105,9 +110,12 @@ public final class FindingSteps {
     return RunHistory.paired(lines);
   }
 
-  private static Step step(Operation operation) {
+  private static Step step(Operation operation, Names names) {
     String asked = "“" + Wording.cut(Wording.asked(operation.invocation()), LONGEST_VALUE) + "”";
-    String node = operation.node() == null ? "the cluster" : operation.node();
+    String node =
+        OF_LIBRARY.contains(operation.invocation().f())
+            ? names.of(operation.invocation().actor())
+            : Objects.toString(operation.node(), "the cluster");
     String answer = Wording.cut(operation.answer(), LONGEST_VALUE);
     long end = operation.end(operation.start());
     if (operation.outcome() == EntryType.OK) {

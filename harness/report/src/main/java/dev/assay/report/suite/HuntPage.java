@@ -1,6 +1,7 @@
 package dev.assay.report.suite;
 
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.report.page.Breadcrumbs;
 import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.suite.HuntTable.Kind;
@@ -12,8 +13,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 
-/** Writes {@code hunt.html}: one file that opens from disk and needs no script. */
-public record HuntPage(HuntTable table, Html html) {
+/** Writes {@code hunt.html}: one file that opens from disk. */
+public record HuntPage(HuntTable table, Path file, Html html) {
   private static final List<String> STYLES = List.of("base", "sections", "hunt", "print");
   private static final Comparator<Row> FAILURES_FIRST =
       Comparator.comparingInt((Row row) -> Wording.badness(row.verdict())).thenComparing(Row::name);
@@ -21,11 +22,13 @@ public record HuntPage(HuntTable table, Html html) {
   /** Writes the page atomically. */
   public static void write(HuntTable table, Path file) throws IOException {
     String title = "Seeded bugs · " + Wording.title(table.verdict());
-    new Page(title, STYLES, new HuntPage(table, new Html()).body()).write(file);
+    new Page(title, STYLES, new HuntPage(table, file, new Html()).body())
+        .script(Page.COPYING)
+        .write(file);
   }
 
   private String body() {
-    html.masthead("search for seeded bugs in " + table.where());
+    html.masthead("search for seeded bugs in " + table.where(), Breadcrumbs.above(file));
     List.of(Kind.values()).forEach(this::link);
     html.leaf("a", "How to read this", "href", "#reading").close(2);
     html.open("main");

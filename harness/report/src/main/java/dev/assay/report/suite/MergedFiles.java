@@ -10,6 +10,7 @@ import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Writes the page and the {@code junit.xml} of a sharded command. */
 public record MergedFiles(MergedParts merged, List<GroupedCase> cases, Html html) {
@@ -19,13 +20,13 @@ public record MergedFiles(MergedParts merged, List<GroupedCase> cases, Html html
   public static void write(MergedParts merged, Path folder) throws IOException {
     MergedFiles files = new MergedFiles(merged, merged.cases(), new Html());
     String title = "Merged parts · " + Wording.title(merged.verdict());
-    new Page(title, STYLES, files.body()).write(folder.resolve(PAGE));
+    new Page(title, STYLES, files.body()).script(Page.COPYING).write(folder.resolve(PAGE));
     files.junit(folder.resolve("junit.xml"));
   }
 
   private String body() {
     Verdict verdict = merged.verdict();
-    html.masthead("merged parts").leaf("a", "Results", "href", "#results");
+    html.masthead("merged parts", Map.of()).leaf("a", "Results", "href", "#results");
     html.leaf("a", "Parts", "href", "#parts").close(2).open("main");
     VerdictBadge.openHeadline(html, verdict, Wording.title(verdict));
     html.text(" " + merged.reason()).close(3);

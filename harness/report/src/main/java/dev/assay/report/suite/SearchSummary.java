@@ -360,6 +360,16 @@ public record SearchSummary(
         .toList();
   }
 
+  /** How a finding differs from the others with its name, to follow its title; else empty. */
+  public String distinction(Finding finding) {
+    List<Symptom> others =
+        everyFinding().stream()
+            .filter(each -> each.name().equals(finding.name()) && each.number() != finding.number())
+            .map(Finding::symptom)
+            .toList();
+    return finding.symptom().distinction(others, finding.foundBy());
+  }
+
   /** A case for the search itself, unless a finding decides its verdict. */
   private Stream<Part.Case> ownCase() {
     Status status = overall() == Verdict.VALID ? Status.VALID : Status.UNKNOWN;

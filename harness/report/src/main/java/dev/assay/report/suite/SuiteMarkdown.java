@@ -48,7 +48,7 @@ public record SuiteMarkdown(SuiteTable table, Markdown out) {
   private void row(Row row) {
     String found = row.status() == Status.WAIVED ? "waived: " + row.waiver() : row.reason();
     out.row(
-        row.status().mark + " " + row.status().word(),
+        row.status().mark() + " " + row.status().word(),
         Markdown.text(row.workload() + " on " + row.system()),
         Markdown.text(row.faults()),
         Long.toString(row.seed()),

@@ -1,54 +1,72 @@
 package dev.assay.report.suite;
 
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
+import dev.assay.report.history.PlainWords;
+import dev.assay.report.page.Breadcrumbs;
 import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.suite.SuiteTable.Kind;
 import dev.assay.report.suite.SuiteTable.Row;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Html;
+import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
-/** Writes {@code suite.html}: one file that opens from disk and needs no script. */
+/** Writes {@code suite.html}: the failures by their probable cause, and then all other runs. */
 public record SuitePage(SuiteTable table, Html html) {
   private static final List<String> STYLES = List.of("base", "sections", "suite", "print");
 
   /** Writes the page atomically. */
   public static void write(SuiteTable table, Path file) throws IOException {
     String title = "Suite · " + Wording.title(table.verdict());
-    new Page(title, STYLES, new SuitePage(table, new Html()).body()).write(file);
+    String body = new SuitePage(table, new Html()).body(Breadcrumbs.above(file));
+    new Page(title, STYLES, body).script(Page.COPYING).write(file);
   }
 
-  private String body() {
-    html.masthead("suite, " + table.subject());
-    html.leaf("a", "Matrix", "href", "#matrix").leaf("a", "Runs", "href", "#runs");
+  private String body(Map<String, String> above) {
+    html.masthead("suite, " + table.subject(), above);
+    html.leaf("a", "Runs", "href", "#runs").leaf("a", "Faults", "href", "#faults");
     html.leaf("a", "How to read this", "href", "#reading").close(2);
     html.open("main");
-    summary();
-    new SuiteMatrix(table).write(html);
-    runs();
+    Map<String, List<Row>> causes = causes();
+    summary(causes.size());
+    causes.forEach(this::failures);
+    html.open("section", "id", "runs").leaf("h2", causes.isEmpty() ? "Runs" : "The other runs");
+    runs(table.rows().stream().filter(row -> !failed(row)).toList());
+    html.close();
+    faults();
     reading();
     return html.close().finished();
   }
 
-  private void summary() {
-    VerdictBadge.openHeadline(html, table.verdict(), Wording.title(table.verdict()));
-    html.text(" ").leaf("span", headline()).close();
-    html.leaf("p", table.reason(), "class", "reason").close(2);
-    if (!table.notes().isEmpty()) {
-      html.open("ul", "class", "notes");
-      table.notes().forEach(note -> html.leaf("li", note));
-      html.close();
+  private static boolean failed(Row row) {
+    return row.status() == Status.INVALID && !row.violations().isEmpty();
+  }
+
+  private Map<String, List<Row>> causes() {
+    Map<String, List<Row>> causes = new LinkedHashMap<>();
+    for (Row row : table.rows().stream().filter(SuitePage::failed).toList()) {
+      Guarantee first = row.violations().getFirst();
+      String cause = PlainWords.ofCause(first.name(), first.anomaly());
+      causes.computeIfAbsent(cause, _ -> new ArrayList<>()).add(row);
     }
-    html.open("dl", "class", "facts");
+    return causes;
+  }
+
+  private void summary(int causes) {
+    VerdictBadge.openHeadline(html, table.verdict(), Wording.title(table.verdict()));
+    html.text(" ").leaf("span", headline(causes)).close();
+    if (table.verdict() == Verdict.UNKNOWN) {
+      html.leaf("p", table.reason(), "class", "reason");
+    }
+    html.close(2).open("dl", "class", "facts");
     for (Status status : Status.values()) {
       if (table.count(status) > 0) {
         html.fact(Wording.capitalized(status.word()), Wording.count(table.count(status)));
@@ -62,9 +80,14 @@ public record SuitePage(SuiteTable table, Html html) {
     html.close().repeat("Repeat this suite", table.command()).close();
   }
 
-  private String headline() {
+  private String headline(int causes) {
     return switch (table.verdict()) {
-      case INVALID -> Wording.count(table.count(Status.INVALID), "run") + " violated a guarantee";
+      case INVALID ->
+          Wording.count(table.count(Status.INVALID), "run")
+              + " violated a guarantee"
+              + (table.count(Status.INVALID) > 1
+                  ? ", with " + Wording.count(causes, "probable cause")
+                  : "");
       case VALID ->
           table.count(Status.WAIVED) == 0
               ? "all guarantees held in "
@@ -76,12 +99,17 @@ public record SuitePage(SuiteTable table, Html html) {
     };
   }
 
-  private void runs() {
-    html.open("section", "id", "runs").leaf("h2", "Runs");
+  private void failures(String cause, List<Row> rows) {
+    html.open("section", "class", "cause").leaf("h2", Wording.capitalized(cause));
+    runs(rows);
+    html.close();
+  }
+
+  private void runs(List<Row> rows) {
     html.open("table", "class", "runs");
     html.headings("Outcome", "Workload and faults", "Result", "Run");
-    table.rows().forEach(this::run);
-    html.close(3);
+    rows.forEach(this::run);
+    html.close(2);
   }
 
   private void run(Row row) {
@@ -93,10 +121,11 @@ public record SuitePage(SuiteTable table, Html html) {
     if (row.failedBefore()) {
       html.leaf("p", "This run was invalid in an earlier suite.", "class", "about");
     }
-    html.close().open("td", "class", "found");
+    html.close().open("td", "class", "found").leaf("p", result(row));
     row.anomalies().forEach(anomaly -> html.leaf("span", anomaly, "class", "tag"));
-    html.leaf("p", row.status() == Status.WAIVED ? row.waiver() : row.reason());
-    explanations(row);
+    if (row.status() != Status.VALID && !row.command().isEmpty()) {
+      html.open("details").leaf("summary", "Repeat this run").repeat("", row.command()).close();
+    }
     html.close().open("td", "class", "links");
     if (!row.report().isEmpty()) {
       html.leaf("a", "report", "href", row.report());
@@ -105,18 +134,36 @@ public record SuitePage(SuiteTable table, Html html) {
     html.leaf("span", "seed " + row.seed()).close(2);
   }
 
-  private void explanations(Row row) {
-    if (row.command().isEmpty()) {
-      return;
+  private static String result(Row row) {
+    Names names = new Names(row.clients());
+    if (row.status() == Status.VALID) {
+      return Wording.count(row.operations(), "operation") + " succeeded.";
     }
-    String title = row.violations().isEmpty() ? "Repeat this run" : "Counterexample";
-    html.open("details").leaf("summary", title);
-    for (Guarantee violation : row.violations()) {
-      html.open("ol", "class", "story");
-      violation.story().forEach(sentence -> html.leaf("li", sentence));
-      html.close();
+    if (row.violations().isEmpty()) {
+      return names.times(row.reason());
     }
-    html.command(row.command()).close();
+    String waiver = row.waiver().isEmpty() ? "" : " Waived: " + row.waiver();
+    return PlainWords.sentence(PlainWords.of(row.violations().getFirst(), names)) + waiver;
+  }
+
+  private void faults() {
+    html.open("section", "id", "faults").leaf("h2", "Faults");
+    html.leaf(
+        "p",
+        table.kinds().isEmpty()
+            ? "No fault was requested."
+            : "In how many of the runs that requested a kind it was proven to take effect:");
+    html.open("ul", "class", "kinds");
+    for (Kind kind : table.kinds()) {
+      html.open("li", "class", kind.proven() == 0 ? "lacking" : "proven").text(kind.word() + " ");
+      html.leaf("b", kind.proven() + "/" + kind.asked()).close();
+    }
+    html.close();
+    if (table.verdict() != Verdict.UNKNOWN) {
+      html.note(table.reason());
+    }
+    table.notes().forEach(html::note);
+    html.close();
   }
 
   private void reading() {
@@ -135,110 +182,5 @@ public record SuitePage(SuiteTable table, Html html) {
     html.open("dl", "class", "details").fact("Started", table.began()).versions(table.versions());
     html.close().related(List.of("suite.json", "suite.md", "junit.xml"));
     html.close();
-  }
-
-  /**
-   * A matrix of workloads by fault kinds. Each cell shows, and links to, the worst of the
-   * workload's runs that requested that kind.
-   */
-  record SuiteMatrix(SuiteTable table) {
-    private static final String NONE = "none";
-
-    void write(Html html) {
-      html.open("section", "id", "matrix").leaf("h2", "Matrix");
-      html.note(
-          "Each cell shows the worst outcome among the runs of that workload with that fault kind,"
-              + " and links to the worst run's report.");
-      html.open("div", "class", "scroll", "tabindex", "0").open("table", "class", "matrix");
-      head(html);
-      html.open("tbody");
-      Map<String, List<Row>> lines = lines();
-      lines.entrySet().stream()
-          .sorted(Comparator.comparing(line -> gravest(line.getValue()).status()))
-          .forEach(line -> line(html, line.getKey(), line.getValue()));
-      html.close();
-      proofs(html);
-      html.close(3);
-    }
-
-    private boolean calm() {
-      return table.rows().stream().anyMatch(row -> row.kinds().isEmpty());
-    }
-
-    /** The runs by workload, and by system too when there is more than one. */
-    private Map<String, List<Row>> lines() {
-      boolean several = table.rows().stream().map(Row::system).distinct().count() > 1;
-      Map<String, List<Row>> lines = new LinkedHashMap<>();
-      table.rows().stream()
-          .sorted(Comparator.comparing(Row::workload).thenComparing(Row::system))
-          .forEach(row -> {
-            String name = several ? row.workload() + " on " + row.system() : row.workload();
-            lines.computeIfAbsent(name, _ -> new ArrayList<>()).add(row);
-          });
-      return lines;
-    }
-
-    private void head(Html html) {
-      html.open("thead").open("tr").leaf("th", "Workload", "scope", "col");
-      if (calm()) {
-        column(html, NONE);
-      }
-      table.kinds().forEach(kind -> column(html, kind.word()));
-      html.close(2);
-    }
-
-    private static void column(Html html, String name) {
-      html.open("th", "scope", "col").leaf("span", name, "class", "upright").close();
-    }
-
-    private void line(Html html, String name, List<Row> rows) {
-      html.open("tr").leaf("th", name, "scope", "row");
-      if (calm()) {
-        cell(html, rows, row -> row.kinds().isEmpty(), NONE);
-      }
-      for (Kind kind : table.kinds()) {
-        cell(html, rows, row -> row.kinds().contains(kind.word()), kind.word());
-      }
-      html.close();
-    }
-
-    private static void cell(Html html, List<Row> all, Predicate<Row> asked, String kind) {
-      List<Row> rows = all.stream().filter(asked).toList();
-      if (rows.isEmpty()) {
-        html.leaf("td", "");
-        return;
-      }
-      Row row = gravest(rows);
-      Status status = row.status();
-      String label =
-          "%s under %s: %s (worst of %s)"
-              .formatted(row.workload(), kind, status.word(), Wording.count(rows.size(), "run"));
-      html.open("td");
-      if (row.report().isEmpty()) {
-        html.open("span", "class", "cell " + status.tone, "title", label, "role", "img");
-      } else {
-        html.open("a", "class", "cell " + status.tone, "href", row.report(), "title", label);
-      }
-      html.with("aria-label", label).text(status.mark).close(2);
-    }
-
-    private static Row gravest(List<Row> rows) {
-      return rows.stream().min(Comparator.comparing(Row::status)).orElseThrow();
-    }
-
-    private void proofs(Html html) {
-      if (table.kinds().isEmpty()) {
-        return;
-      }
-      html.open("tfoot").open("tr").leaf("th", "Runs where the fault took effect", "scope", "row");
-      if (calm()) {
-        html.leaf("td", "");
-      }
-      for (Kind kind : table.kinds()) {
-        String tone = kind.proven() == 0 ? "lacking" : "proven";
-        html.leaf("td", kind.proven() + "/" + kind.asked(), "class", tone);
-      }
-      html.close(2);
-    }
   }
 }

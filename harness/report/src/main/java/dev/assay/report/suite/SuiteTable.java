@@ -54,10 +54,10 @@ public record SuiteTable(
     private final String word;
 
     /** A symbol, so that the status does not depend on colour. */
-    final String mark;
+    private final String mark;
 
     /** The CSS class for its colours. */
-    final String tone;
+    private final String tone;
 
     Status(String word, String mark, String tone) {
       this.word = word;
@@ -69,7 +69,15 @@ public record SuiteTable(
       return word;
     }
 
-    Html badge(Html html, String text) {
+    public String mark() {
+      return mark;
+    }
+
+    public String tone() {
+      return tone;
+    }
+
+    public Html badge(Html html, String text) {
       return html.badge(tone, mark, text);
     }
   }
@@ -85,6 +93,7 @@ public record SuiteTable(
    * @param command the command that repeats it
    * @param report its path relative to the suite's folder; empty if there is none
    * @param operations the number of successful operations
+   * @param clients their number
    */
   public record Row(
       Status status,
@@ -100,7 +109,8 @@ public record SuiteTable(
       String command,
       String report,
       long millis,
-      long operations) {
+      long operations,
+      int clients) {
     String faults() {
       return kinds.isEmpty() ? "no faults" : String.join(", ", kinds);
     }

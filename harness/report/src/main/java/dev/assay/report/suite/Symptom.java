@@ -1,5 +1,6 @@
 package dev.assay.report.suite;
 
+import dev.assay.checker.verdict.Words;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,5 +27,23 @@ public record Symptom(
 
   public Symptom(String guarantee, String exit, List<String> faults, boolean minimal, String site) {
     this(guarantee, exit, faults, minimal, site, Optional.empty());
+  }
+
+  /**
+   * What distinguishes its finding from the {@code others} of the same name, as a phrase that
+   * begins with a comma; empty if there are none. {@code trial} is the title of the trial that
+   * found it.
+   */
+  public String distinction(List<Symptom> others, String trial) {
+    if (others.isEmpty()) {
+      return "";
+    }
+    boolean alike = others.stream().map(Symptom::circumstances).anyMatch(circumstances()::equals);
+    return ", " + circumstances() + (alike ? ", in the trial “" + trial + "”" : "");
+  }
+
+  private String circumstances() {
+    String under = faults.isEmpty() ? "without any fault" : "under " + Words.list(faults);
+    return site.isEmpty() ? under : under + ", with a " + site;
   }
 }

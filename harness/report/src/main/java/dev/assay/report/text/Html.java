@@ -75,10 +75,12 @@ public final class Html {
     return close();
   }
 
-  /** The titled box with the command that repeats what a page reports. */
+  /** The titled box with the command that repeats what a page reports; see {@code copy.js}. */
   public Html repeat(String title, String command) {
     open("div", "class", "repeat").leaf("span", title, "class", "repeat-title");
-    return command(command).close();
+    return command(command, "tabindex", "0")
+        .leaf("button", "Copy", "type", "button", "class", "copy waiting")
+        .close();
   }
 
   /** A void element, such as a form field. */
@@ -137,10 +139,16 @@ public final class Html {
     return close(2).open("tbody");
   }
 
-  /** Writes a page's top line, and opens the element for links to its sections. */
-  public Html masthead(String subject) {
+  /**
+   * Writes a page's top line, and opens the element for links to its sections.
+   *
+   * @param above the links to the pages that list this one, by their titles, from the top down
+   */
+  public Html masthead(String subject, Map<String, String> above) {
     open("header", "class", "masthead").open("div", "class", "masthead-line");
-    leaf("span", "Assay", "class", "brand").leaf("span", subject, "class", "subject").close();
+    leaf("span", "Assay", "class", "brand");
+    above.forEach((title, link) -> leaf("a", title, "class", "above", "href", link));
+    leaf("span", subject, "class", "subject").close();
     return open("nav", "aria-label", "Sections");
   }
 

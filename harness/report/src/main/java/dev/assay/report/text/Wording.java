@@ -182,7 +182,7 @@ public final class Wording {
   }
 
   public static String capitalized(String word) {
-    return Character.toUpperCase(word.charAt(0)) + word.substring(1);
+    return word.isEmpty() ? "" : Character.toUpperCase(word.charAt(0)) + word.substring(1);
   }
 
   /** The sort rank of a verdict, worst first. */

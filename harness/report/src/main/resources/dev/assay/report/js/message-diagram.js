@@ -1,8 +1,10 @@
 // The message diagram; the writer is MessageDiagram. Only the visible rows are in the document.
 
-const ROW = 20;
-const TIME_WIDTH = 82;
-const CLIENT_WIDTH = 11;
+// On a phone, the lanes are narrow, and a row has three lines beside them.
+const NARROW = matchMedia("(max-width: 640px)").matches;
+const ROW = NARROW ? 45 : 20;
+const TIME_WIDTH = NARROW ? 0 : 82;
+const CLIENT_WIDTH = NARROW ? 4 : 11;
 const MOST_CLIENT_LANES = 12;
 const REPEATED = 1;
 const MARKED = 2;
@@ -110,26 +112,13 @@ function withDiskRuns(rows) {
   return shown;
 }
 
-// A node's own reports say more exactly than the elections when it led.
-function withOwnRoles(data, states) {
-  const spans = data.spans.filter(([node, style]) => style !== "leader" || !states.get(node).length);
-  for (const [node, own] of states) {
-    own.forEach((row, i) => {
-      if (/^(leader|standalone)/.test(row.text)) {
-        spans.push([node, "leader", row.time, i + 1 < own.length ? own[i + 1].time : Infinity]);
-      }
-    });
-  }
-  return spans;
-}
-
 function laneLayout(data, all) {
   const lanes = Math.min(data.slots, MOST_CLIENT_LANES);
   const slot = (row) => Number(row.peer) % data.slots % lanes;
   const used = [...new Set(all.filter((row) => row.kind === "request").map(slot))];
   used.sort((a, b) => a - b);
-  const left = TIME_WIDTH + Math.max(48, used.length * CLIENT_WIDTH + 6);
-  const step = Math.max(44, Math.min(104, 340 / data.nodes.length));
+  const left = TIME_WIDTH + Math.max(NARROW ? 12 : 48, used.length * CLIENT_WIDTH + 6);
+  const step = NARROW ? Math.min(26, 110 / data.nodes.length) : Math.max(44, Math.min(104, 340 / data.nodes.length));
   return {
     left,
     step,
@@ -219,7 +208,7 @@ function details(row, data) {
 
 // Each node's last report at a time.
 function drawHead(head, data, states, place, time) {
-  const clients = element("div", "clients", "clients");
+  const clients = element("div", "clients", NARROW ? "" : "clients");
   clients.style.width = place.left + "px";
   head.replaceChildren(clients, ...data.nodes.map((node) => {
     const own = states.get(node);
@@ -228,13 +217,13 @@ function drawHead(head, data, states, place, time) {
     cell.style.width = place.step + "px";
     const words = last ? last.text.split(" ") : [""];
     const down = last && last.kind === "node" && last.text !== "starts";
-    cell.append(element("b", "", node), " " + (down ? "down" : words[0].replace("starts", "")));
-    if (last && last.kind === "state") {
+    cell.append(element("b", "", node), NARROW ? "" : " " + (down ? "down" : words[0].replace("starts", "")));
+    if (last && last.kind === "state" && !NARROW) {
       cell.append(element("small", "", words.slice(1).join(" ")));
       cell.title = last.text;
     }
     return cell;
-  }), element("div", "when", "as last reported at " + seconds(time)));
+  }), element("div", "when", NARROW ? "" : "as last reported at " + seconds(time)));
 }
 
 function messageDiagrams() {
@@ -243,6 +232,7 @@ function messageDiagrams() {
 
 async function messageDiagram(figure) {
   const frame = figure.querySelector(".lanes");
+  frame.classList.toggle("narrow", NARROW);
   const data = JSON.parse(new TextDecoder().decode(await unzipped(figure.dataset.source)));
   figure.querySelectorAll(".traced").forEach((each) => { each.hidden = !data.traced; });
   figure.querySelector(".excerpt").hidden = !data.excerpt;
@@ -252,7 +242,6 @@ async function messageDiagram(figure) {
     && (row.kind === "state" || (row.kind === "node" && /^(is down|exits|starts)/.test(row.text))))]));
   const reporting = new Map([...states].map(([node, own]) =>
     [node, own.some((row) => row.kind === "state") ? own : []]));
-  const spans = withOwnRoles(data, reporting);
   const place = laneLayout(data, all);
   const [bar, head, body, detail] = ["bar", "head", "body", "detail"]
     .map((name) => figure.querySelector(".lanes-" + name));
@@ -261,7 +250,7 @@ async function messageDiagram(figure) {
   boxes.forEach((box) => { box.checked = box.name === "unrelated" ? few : box.name !== "repeated"; });
   const values = Math.max(0, ...[...reporting.values()].map((own) =>
     own.reduce((most, row) => row.kind === "state" ? Math.max(most, row.text.split(" ").length - 1) : most, 0)));
-  head.style.height = 26 + 13 * values + "px";
+  head.style.height = 26 + (NARROW ? 0 : 13 * values) + "px";
   let rows = [];
   let long = [];
   let chosen = null;
@@ -276,7 +265,7 @@ async function messageDiagram(figure) {
     for (const x of place.clients.concat(data.nodes.map(place.node))) {
       svg.append(shape("path", x < place.left ? "lane thin" : "lane", { d: `M${x} 0V${height}` }));
     }
-    for (const [node, style, from, to] of spans) {
+    for (const [node, style, from, to] of data.spans) {
       const [top, bottom] = [inside(yOf(from) - ROW / 2), inside(yOf(to) - ROW / 2)];
       if (top < bottom) {
         svg.append(shape("path", "span " + style, { d: `M${place.node(node)} ${top}V${bottom}` }));
@@ -303,7 +292,11 @@ async function messageDiagram(figure) {
     const line = element("div", "row " + row.kind + (row.flags & MARKED ? " marked" : "")
       + (row.flags & EVIDENCE ? " evidence" : "") + (row === chosen ? " chosen" : ""), "");
     const time = element("span", "time", seconds(row.time));
-    time.style.width = place.width + "px";
+    if (NARROW) {
+      line.style.paddingLeft = place.width + "px";
+    } else {
+      time.style.width = place.width + "px";
+    }
     line.append(time, element("span", "who", row.who), element("bdi", "", row.text));
     line.addEventListener("click", () => {
       if (row.run) {
@@ -354,9 +347,10 @@ async function messageDiagram(figure) {
       const row = rows[(from + direction * n + 2 * rows.length) % rows.length];
       if (test(row)) {
         choose(row, false);
-        return;
+        return true;
       }
     }
+    return false;
   }
 
   const matters = (row) => row.flags & (MARKED | EVIDENCE) || row.kind === "fault" || row.kind === "loss";
@@ -370,7 +364,8 @@ async function messageDiagram(figure) {
   figure.querySelector(".lanes-find").addEventListener("keydown", (event) => {
     const text = event.target.value.toLowerCase();
     if (event.key === "Enter") {
-      step(event.shiftKey ? -1 : 1, (row) => (row.who + " " + row.text).toLowerCase().includes(text));
+      const found = step(event.shiftKey ? -1 : 1, (row) => (row.who + " " + row.text).toLowerCase().includes(text));
+      bar.querySelector("[role=status]").textContent = found ? "" : "no match";
     }
   });
   frame.addEventListener("keydown", (event) => {

@@ -1,51 +1,75 @@
-// Puts it together: charts at once, the timeline when the operations are unpacked.
+// Assembles the report: the charts at once, and the rest when the operations are unpacked.
 
-function copyButton(button, text, selected) {
-  const label = button.textContent;
-  button.classList.remove("waiting");
-  button.addEventListener("click", async () => {
-    let said = "Copied";
-    try {
-      await navigator.clipboard.writeText(text());
-    } catch (refused) {
-      said = selected();
+// Things that can be selected. Each has a period, and lines that describe it.
+function operationItem(data, operations, i) {
+  return { line: operations.line[i], from: operations.start[i], to: operations.end[i],
+    words: operationLines(data, operations, i) };
+}
+
+function markItem(mark) {
+  return { line: mark.line, from: mark.at, to: mark.at, instant: true, words: markLines(mark) };
+}
+
+function faultItem(fault) {
+  return { from: fault.asked, to: fault.healed, words: faultLines(fault) };
+}
+
+// A moment, with the faults and the operations that were under way.
+function momentItem(data, operations, time) {
+  const faults = data.faults.filter((fault) => fault.asked <= time && time <= fault.healed);
+  const open = [];
+  for (let i = 0; i < operations.count && operations.start[i] <= time; i++) {
+    if (operations.end[i] >= time) {
+      open[operations.flagged[i] ? "unshift" : "push"](i);
     }
-    button.textContent = said;
-    setTimeout(() => { button.textContent = label; }, 1600);
-  });
+  }
+  const words = faults.slice(0, 4).map((fault) => (fault.kind + " " + fault.targets).trim())
+    .concat(open.slice(0, 4).map((i) => clientName(data, operations, i) + ": " + operationWords(operations, i)));
+  const more = faults.length + open.length - words.length;
+  return { from: time, to: time, instant: true, words: ["at " + moment(time, 1000)]
+    .concat(words.length === 0 ? "no fault or operation was under way" : words, more ? more + " more" : []) };
 }
 
-function copyCommand() {
-  const command = document.getElementById("repeat-command");
-  copyButton(document.getElementById("repeat-copy"), () => command.textContent, () => {
-    getSelection().selectAllChildren(command);
-    return "Selected";
+// Ties the timeline and the logs together: both show what is selected.
+function selection(data, operations, view, picture) {
+  const said = document.getElementById("timeline-said");
+  const mark = (item, prefix) => {
+    picture.select(item);
+    said.textContent = (prefix || "") + item.words.join(" · ");
+  };
+  const focus = (item) => view.focus(item.from - (item.instant ? 2e5 : 0), item.to + (item.instant ? 2e5 : 0));
+  const showLogs = logView((time) => {
+    const item = momentItem(data, operations, time);
+    mark(item);
+    focus(item);
   });
+  const logs = (item) => showLogs({ from: item.from, to: item.to,
+    title: item.words[0] + (item.instant ? "" : ", " + moment(item.from, 1000) + " – " + moment(item.to, 1000)) });
+  return {
+    start: (item) => item ? logs(item) : showLogs({ from: data.begin, to: data.begin, title: "" }),
+    select(item) {
+      mark(item);
+      view.pan(0);
+      logs(item);
+    },
+    goTo(item, prefix) {
+      mark(item, prefix);
+      focus(item);
+      logs(item);
+    },
+  };
 }
 
-// What the evidence names, in the order of time: operations, and events at their moments.
+// The counterexample's operations and events, in the order of time.
 function evidence(data, operations) {
-  const stops = operations.flaggedList.map((i) => ({
-    line: operations.line[i],
-    at: operations.start[i],
-    look: (view) => view.focus(operations.start[i], operations.end[i]),
-    words: () => operationLines(data, operations, i),
-  }));
-  data.marks.forEach((mark) => stops.push({
-    line: mark.line,
-    at: mark.at,
-    look: (view) => view.focus(mark.at - 2e5, mark.at + 2e5),
-    words: () => markLines(mark),
-  }));
-  return stops.sort((a, b) => a.at - b.at || a.line - b.line);
+  return operations.flaggedList.map((i) => operationItem(data, operations, i)).concat(data.marks.map(markItem))
+    .sort((a, b) => a.from - b.from || a.line - b.line);
 }
 
 // Links into the timeline: #op=<line of the history>, #fault=<id>, #t=<microseconds> or
 // #t=<from>-<to>, and the filters; those of one address hold together.
-function deepLinks(data, operations, view, filter) {
-  const stops = evidence(data, operations);
+function deepLinks(data, operations, view, filter, selected, stops) {
   const stage = document.querySelector("#timeline .stage");
-  const said = document.getElementById("timeline-said");
   let current = -1;
   let chosen = "";
 
@@ -55,7 +79,7 @@ function deepLinks(data, operations, view, filter) {
     if (to > from) {
       view.show(from, to);
     } else if (Number.isFinite(from)) {
-      view.focus(from - 2e5, from + 2e5);
+      selected.goTo(momentItem(data, operations, from));
     }
   }
 
@@ -68,11 +92,7 @@ function deepLinks(data, operations, view, filter) {
     }
     current = stop;
     chosen = String(index);
-    if (stop < 0) {
-      view.focus(operations.start[i], operations.end[i]);
-    } else {
-      stops[stop].look(view);
-    }
+    selected.goTo(stop < 0 ? operationItem(data, operations, i) : stops[stop]);
   }
 
   function follow() {
@@ -85,7 +105,7 @@ function deepLinks(data, operations, view, filter) {
     chosen = "";
     const fault = data.faults.find((one) => String(one.id) === asked.get("fault"));
     if (fault) {
-      view.focus(fault.asked, fault.healed);
+      selected.goTo(faultItem(fault));
     }
     if (/^\d+$/.test(asked.get("op"))) {
       line(Number(asked.get("op")));
@@ -118,10 +138,8 @@ function deepLinks(data, operations, view, filter) {
     current = current < 0 && step < 0 ? stops.length - 1
       : (current + step + stops.length) % stops.length;
     chosen = String(stops[current].line);
-    stops[current].look(view);
+    selected.goTo(stops[current], (current + 1) + " of " + stops.length + ": ");
     stage.scrollIntoView({ block: "nearest" });
-    said.textContent = (current + 1) + " of " + stops.length + ": "
-      + stops[current].words().join(" · ");
   }
 
   window.addEventListener("hashchange", follow);
@@ -129,9 +147,10 @@ function deepLinks(data, operations, view, filter) {
 }
 
 async function main() {
-  copyCommand();
   const data = JSON.parse(document.getElementById("data").textContent);
   const view = timeWindow(data.end);
+  // The cluster's start can take half of a short run.
+  view.show(data.begin - (data.end - data.begin) / 100, data.end);
   const drawn = [
     latencyChart(document.getElementById("latency-canvas"), data, view),
     throughputChart(document.getElementById("throughput-canvas"), data, view),
@@ -162,13 +181,16 @@ async function main() {
     table();
   });
   view.listen(onceAFrame(table));
-  const links = deepLinks(data, operations, view, filter);
-  pointer(canvas, data, operations, view, picture, links);
+  const stops = evidence(data, operations);
+  const selected = selection(data, operations, view, picture);
+  const links = deepLinks(data, operations, view, filter, selected, stops);
+  pointer(canvas, data, operations, view, picture, links, selected);
   copyButton(document.getElementById("timeline-link"), links.address, () => {
     location.hash = links.address().replace(/^[^#]*#/, "");
     return "See address bar";
   });
   drawAll();
+  await selected.start(stops.at(-1));
   links.follow();
   await messageDiagrams();
 

@@ -1,10 +1,11 @@
 // Mouse, wheel, touch and keys on the timeline, and the box that says what is under the pointer.
 
-function pointer(canvas, data, operations, view, picture, links) {
+function pointer(canvas, data, operations, view, picture, links, selected) {
   const tip = document.getElementById("tip");
   const touches = new Map();
   let dragged = null;
   let pinch = 0;
+  let pressed = null;
 
   function local(event) {
     const box = canvas.getBoundingClientRect();
@@ -46,6 +47,7 @@ function pointer(canvas, data, operations, view, picture, links) {
     touches.set(event.pointerId, local(event));
     canvas.setPointerCapture(event.pointerId);
     dragged = { x: local(event).x };
+    pressed = touches.size === 1 ? local(event) : null;
     pinch = touches.size === 2 ? spread() : 0;
   });
 
@@ -74,7 +76,20 @@ function pointer(canvas, data, operations, view, picture, links) {
     pinch = 0;
     if (event.type === "pointerup") {
       showTip(event);
+      const { x, y } = local(event);
+      if (pressed !== null && Math.hypot(x - pressed.x, y - pressed.y) < 4 && picture.time(x) >= view.state.from) {
+        selected.select(itemAt(picture.under(x, y), picture.time(x)));
+      }
     }
+    pressed = null;
+  }
+
+  function itemAt(found, time) {
+    if (found?.operation !== undefined) {
+      return operationItem(data, operations, found.operation);
+    }
+    return found?.mark ? markItem(found.mark)
+      : found?.fault ? faultItem(found.fault) : momentItem(data, operations, time);
   }
 
   canvas.addEventListener("pointerup", release);
@@ -154,13 +169,7 @@ function tipLines(data, operations, found) {
     return markLines(found.mark);
   }
   if (found.fault) {
-    const fault = found.fault;
-    return [
-      fault.kind + " · " + fault.standing,
-      fault.targets,
-      moment(fault.asked, 1000) + " – " + moment(fault.healed, 1000),
-      fault.proof,
-    ].filter((line) => line !== "");
+    return faultLines(found.fault);
   }
   const { node, time } = found;
   const within = (span) => time >= span.from && time <= span.to;
@@ -169,23 +178,36 @@ function tipLines(data, operations, found) {
     lines.push((down.provoked ? "down" : "down unexpectedly")
       + (down.detail === "" ? "" : ": " + down.detail)));
   node.reigns.filter(within).forEach((reign) =>
-    lines.push(reign.epoch === "" ? "leader" : "leader in epoch " + reign.epoch));
+    lines.push(reign.epoch === "" ? "claims to lead" : "claims to lead in epoch " + reign.epoch));
   const touches = (fault) => fault.nodes.includes(node.name)
     && within({ from: fault.asked, to: fault.healed });
   data.faults.filter(touches).forEach((fault) => lines.push(fault.kind + ", " + fault.standing));
   return lines;
 }
 
+function faultLines(fault) {
+  return [
+    fault.kind + " · " + fault.standing,
+    fault.targets,
+    moment(fault.asked, 1000) + " – " + moment(fault.healed, 1000),
+    fault.proof,
+  ].filter((line) => line !== "");
+}
+
+function clientName(data, operations, i) {
+  return data.processes ? "process " + (operations.renamed[i] * data.rows.length + operations.row[i])
+    : "client " + operations.row[i];
+}
+
 function operationLines(data, operations, i) {
   const took = operations.outcome[i] === OPEN
     ? "no response"
     : "took " + lasting(operations.end[i] - operations.start[i]);
-  const process = operations.renamed[i] * data.rows.length + operations.row[i];
   const node = operations.node(i);
   const lines = [
     operationWords(operations, i),
     OUTCOME_WORDS[operations.outcome[i]] + " · " + took,
-    "process " + process + (node === "" ? "" : " on " + node),
+    clientName(data, operations, i) + (node === "" ? "" : " on " + node),
     "sent at " + moment(operations.start[i], 1) + " · line " + (operations.line[i] + 1),
   ];
   if (operations.flagged[i]) {

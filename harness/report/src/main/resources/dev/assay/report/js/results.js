@@ -4,7 +4,9 @@ const rows = [...document.querySelectorAll("#list tbody tr")];
 const trends = [...document.querySelectorAll(".trends tbody tr")];
 const filters = document.getElementById("filters");
 const FIELDS = ["verdict", "workload", "fault", "system", "seed", "text"];
-const SECTIONS = new Set([...document.querySelectorAll("section")].map((one) => one.id));
+const SECTIONS = new Set([...document.querySelectorAll("section, #suites")].map((one) => one.id));
+
+let most = 25;
 
 // What is searched is put together when it is first asked for.
 function words(row) {
@@ -41,9 +43,11 @@ function filter() {
   const values = wanted();
   let shown = 0;
   for (const row of rows) {
-    row.hidden = !fits(row, values);
-    shown += row.hidden ? 0 : 1;
+    const passes = fits(row, values);
+    shown += passes ? 1 : 0;
+    row.hidden = !passes || shown > most;
   }
+  document.getElementById("more").hidden = shown <= most;
   for (const row of trends) {
     row.hidden = ["workload", "system"].some((name) =>
       values[name] !== "" && row.dataset[name] !== values[name]);
@@ -62,6 +66,7 @@ function address() {
 function fromAddress() {
   const hash = location.hash.slice(1);
   if (SECTIONS.has(hash)) {
+    filter();
     return;
   }
   const values = new URLSearchParams(hash);
@@ -105,7 +110,7 @@ function choose(row) {
 }
 
 function step(by) {
-  const seen = rows.filter((row) => !row.hidden);
+  const seen = rows.filter((row) => !row.hidden && row.querySelector("a[href]"));
   const at = seen.findIndex((row) => row.contains(document.activeElement));
   const next = seen[Math.max(0, Math.min(seen.length - 1, at < 0 ? 0 : at + by))];
   if (next) {
@@ -138,6 +143,7 @@ filters.addEventListener("submit", (event) => event.preventDefault());
 filters.addEventListener("reset", () => setTimeout(() => { filter(); address(); }, 0));
 document.getElementById("list").addEventListener("change", (event) =>
   choose(event.target.closest("tr")));
+document.getElementById("more").addEventListener("click", () => { most *= 4; filter(); });
 document.addEventListener("keydown", key);
 window.addEventListener("hashchange", fromAddress);
 rows.forEach((row) => { row.querySelector("input").checked = false; });

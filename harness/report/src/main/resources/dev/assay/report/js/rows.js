@@ -164,6 +164,11 @@ function drawBar(stage, i, from, to, top, height) {
   const y = low ? top + height * 0.4 : top;
   const tall = low ? height * 0.6 : height;
   const width = Math.max(1, to - from - 1);
+  if (outcome >= INFO) {
+    // Translucent bars that overlap would add up to a solid colour.
+    pen.fillStyle = colours.card;
+    pen.fillRect(from, y, width, tall);
+  }
   pen.fillStyle = colours[BAR_COLOURS[severity(outcome)]];
   pen.globalAlpha = outcome >= INFO ? 0.45 : 1;
   pen.fillRect(from, y, width, tall);

@@ -9,6 +9,8 @@ function timeline(canvas, data, operations, view) {
   const afar = overview(operations, index, data.rows.length, data.end);
   const stage = { operations, index, afar, view: view.state, pixels: new Uint8Array(0) };
 
+  let selected = null;
+
   function gutterOf(width) {
     return width < 560 ? 84 : 128;
   }
@@ -39,6 +41,12 @@ function timeline(canvas, data, operations, view) {
       drawMark(stage, mark, clientTop(mark.row) + barHeight() / 2));
     data.marks.filter((mark) => mark.node >= 0).forEach((mark) =>
       drawMark(stage, mark, nodesTop + (mark.node + 0.5) * layout.nodeRow));
+    if (selected !== null) {
+      const left = Math.max(gutter - 2, at.x(selected.from));
+      pen.strokeStyle = colours.ink;
+      pen.lineWidth = 1;
+      pen.strokeRect(left, faultsTop - 3, Math.min(width + 2, at.x(selected.to)) - left, height);
+    }
     pen.restore();
     drawLabels();
   }
@@ -203,5 +211,8 @@ function timeline(canvas, data, operations, view) {
     return fault ? { fault } : null;
   }
 
-  return { draw, filtered: afar.build, under, time: (x) => stage.at.time(x), perPixel: () => stage.at.perPixel };
+  return {
+    draw, under, filtered: afar.build, time: (x) => stage.at.time(x), perPixel: () => stage.at.perPixel,
+    select: (period) => { selected = period; },
+  };
 }

@@ -1,6 +1,7 @@
 package dev.assay.report.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.RunFiles;
@@ -8,13 +9,18 @@ import dev.assay.report.SampleRuns;
 import dev.assay.report.Samples;
 import dev.assay.report.results.ResultsScan.Results;
 import dev.assay.report.results.RunSummary.Standing;
+import dev.assay.report.results.TestHistory.State;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ResultsPageTest {
   private static final List<String> VERDICTS = List.of("valid", "invalid", "unknown");
@@ -97,18 +103,140 @@ final class ResultsPageTest {
           {"kind":"bug","caught":false,"equivalent":true},{"kind":"benign","caught":false}]}
         """);
     Results seen = look();
-    assertThat(seen.suites()).hasSize(1);
-    assertThat(seen.hunts().getFirst().found())
+    assertThat(seen.of(Build.Kind.SUITE)).hasSize(1);
+    assertThat(seen.of(Build.Kind.HUNT).getFirst().reason())
         .isEqualTo("1 of 2 bugs caught, 0 of 1 negative control flagged");
     assertThat(ResultsPage.served(seen, results))
-        .contains("quick profile, etcd, nats, cluster process")
+        .contains("etcd, nats, cluster process, quick profile")
         .contains("href=\"suite-1/suite.html\"")
         .contains("href=\"hunt-1/hunt.html\"");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "F, NEW, 0", "PPF, NEW, 2", "PFF, STILL_FAILING, 1", "PFUF, STILL_FAILING, 1", "PFU, NEW, 1",
+    "FFP, FIXED, 2", "FPP, PASSING, 1", "PFPF, FLAKY, 1", "FPFPPP, FLAKY, 0", "FPFPPPP, FIXED, 3",
+    "FPFPPPPP, PASSING, 3", "FPFFFF, STILL_FAILING, 2", "FPPPPPPPPPF, NEW, 10", "FW, PASSING, 1"
+  })
+  void aTestsStateFollowsFromItsRecentResults(String results, State state, int since)
+      throws IOException {
+    SampleRuns.suites(this.results, Map.of("set", results));
+
+    TestHistory history = TestHistory.of(look().builds().reversed(), 1).getFirst();
+
+    assertThat(history.state()).isEqualTo(state);
+    assertThat(history.since().commit()).isEqualTo("c0ffee" + since);
+  }
+
+  @Test
+  void theRunsOfAnOlderSuiteContinueTheirTestsAndFurtherSeedsJoinThem() throws IOException {
+    Path old = SampleRuns.suite(results, 0, Map.of("x", 'F')).resolve("suite.json");
+    String unnamed =
+        "\"workload\":\"set\",\"system\":\"etcd\",\"again\":\"assay run --faults a,b --seed 1\"";
+    Files.writeString(old, Files.readString(old).replace("\"name\":\"x\"", unnamed));
+    String test = "set on etcd, a, b";
+    SampleRuns.suite(
+        results, 1, Map.of(test, 'P', test + " #2", 'P', test + ", failed with seed 1", 'F'));
+
+    assertThat(TestHistory.of(look().builds().reversed(), 2))
+        .singleElement()
+        .satisfies(it -> assertThat(it.state()).isEqualTo(State.STILL_FAILING));
+  }
+
+  @Test
+  void aPrunedRunKeepsItsEntryAndItsCellWhichThenLeadsToItsSuite() throws IOException {
+    Path suite = SampleRuns.suite(results, 1, Map.of("set", 'F'));
+    Path run = run(1, "invalid", "set");
+    Files.writeString(run.resolve("report.html"), "");
+    ResultsScan scan = new ResultsScan(results, _ -> false);
+    assertThat(ResultsPage.served(scan.look(), results))
+        .contains("class=\"cell invalid\" href=\"set-mixed-reference/seed-1/report.html\"");
+
+    PrunedRuns.remember(results, List.of(run));
+    RunFiles.delete(run);
+    Files.writeString(
+        results.resolve(PrunedRuns.FILE), "null\n{broken\n", StandardOpenOption.APPEND);
+
+    assertThat(scan.look().runs())
+        .singleElement()
+        .satisfies(it -> assertThat(it.okPerSecond()).isEqualTo(100));
+    assertThat(ResultsPage.served(scan.look(), results))
+        .contains(
+            "class=\"cell invalid\" href=\"" + suite.getFileName() + "/suite.html\"",
+            "data-verdict=\"invalid\"")
+        .doesNotContain("seed-1/report.html");
+  }
+
+  @Test
+  void runningWorkIsShownAsRunningAndKilledWorkIsNot() throws IOException {
+    Path running = Files.createDirectory(results.resolve("suite-20261120T100000Z-1"));
+    Files.createDirectory(results.resolve("explore-20261120T090000Z-1"));
+
+    Results seen = new ResultsScan(results, running::equals).look();
+    ResultsPage.write(seen, results);
+
+    assertThat(seen.builds())
+        .extracting(Build::standing)
+        .containsExactly(Standing.RUNNING, Standing.OPEN);
+    assertThat(Files.readString(results.resolve("index.html")))
+        .containsSubsequence(
+            "In progress", "running", "suite-20261120T100000Z-1", "Searches", "no verdict")
+        .doesNotContain("suite.html", "explore.html");
+  }
+
+  @Test
+  void findingsWithOneNameSayHowTheyDifferAndWhetherTheyAreNew() throws IOException {
+    String finding =
+        """
+        {"number":%d,"name":"%s","status":"INVALID","symptom":{"faults":["%s"]}}\
+        """;
+    String lost = finding.formatted(1, "durable: lost", "kill");
+    Path first = search("20261120T100000Z", lost);
+    Path second =
+        search(
+            "20261121T100000Z",
+            lost,
+            finding.formatted(2, "recovers: no-recovery", "kill"),
+            finding.formatted(3, "recovers: no-recovery", "pause"));
+
+    assertThat(ResultsPage.served(look(), results))
+        .containsSubsequence(
+            "A node lost an acknowledged write<",
+            "also found by 1 of the 1 search before",
+            "explore.html#finding-2",
+            "were healed, under kill<",
+            "> new<",
+            "were healed, under pause<");
+    assertThat(Comparison.read(second, first).lines())
+        .anyMatch(line -> line.matches("  durable: lost +found +found +found again"))
+        .anyMatch(line -> line.matches("\\* recovers: no-recovery +found +– +not found again"));
+  }
+
+  private Path search(String time, String... findings) throws IOException {
+    Path folder = Files.createDirectory(results.resolve("explore-" + time + "-1"));
+    Files.writeString(
+        folder.resolve("explore.json"),
+        "{\"system\":\"etcd\",\"verdict\":\"invalid\",\"findings\":" + List.of(findings) + "}");
+    return folder;
+  }
+
+  @Test
+  void twoSuitesAreComparedByTheirTestsAndNotWithARun() throws IOException {
+    Path first = SampleRuns.suite(results, 1, Map.of("a", 'P', "b", 'F', "c", 'F', "d", 'F'));
+    Path second = SampleRuns.suite(results, 2, Map.of("a", 'F', "b", 'F', "c", 'P', "d", 'U'));
+
+    assertThat(Comparison.read(first, second).rows())
+        .filteredOn(row -> row.group().equals("tests"))
+        .extracting(row -> row.name() + " " + row.state())
+        .containsExactlyInAnyOrder("a new", "b still failing", "c fixed", "d ");
+    Path run = run(1, "valid", "set");
+    assertThatThrownBy(() -> Comparison.read(first, run))
+        .hasMessageContaining("two runs, two suites or two searches");
+  }
+
   @Test
   void isNotHarmedByHostileText() throws IOException {
-    Path run = run(1, "invalid", Samples.HOSTILE.replace("\"", "'"));
+    Path run = run(1, "unknown", Samples.HOSTILE.replace("\"", "'"));
     assertThat(run).exists();
     String page = ResultsPage.served(look(), results);
     assertThat(page).doesNotContain("<img").doesNotContain("\u202e").contains("&lt;img src=x");
@@ -119,7 +247,7 @@ final class ResultsPageTest {
     ResultsPage.write(look(), results);
     assertThat(Files.readString(results.resolve("index.html")))
         .contains("content=\"default-src 'none'; script-src 'sha256-")
-        .contains("./assay suite");
+        .contains("./assay explore");
     assertThat(results).isDirectoryNotContaining("glob:**.part");
   }
 

@@ -112,7 +112,7 @@ class ExplorePageTest {
   void aRunOfAnOlderVersionHasALinkButNoDiagram() throws IOException {
     assertThat(body(table(List.of(finding(1, "")), List.of(), Reached.NONE)))
         .contains("href=\"run/report.html\"")
-        .doesNotContain("message-diagram", "<script");
+        .doesNotContain("message-diagram");
   }
 
   @Test

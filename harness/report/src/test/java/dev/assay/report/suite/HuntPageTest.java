@@ -42,11 +42,11 @@ final class HuntPageTest {
   }
 
   @Test
-  void hasNoScriptLoadsNothingAndShowsTextsAsText() throws IOException {
+  void loadsNothingAndShowsTextsAsText() throws IOException {
     String page = written(Verdict.VALID, row(Kind.BUG, Verdict.VALID, "<img src=x>", "caught"));
-    assertThat(page).contains("default-src 'none'; style-src 'unsafe-inline'");
+    assertThat(page).contains("default-src 'none'; script-src 'sha256-");
     assertThat(page).contains("&lt;img src=x&gt;");
-    assertThat(page).doesNotContain("<script").doesNotContain("<img").doesNotContain("{{");
+    assertThat(page).containsOnlyOnce("<script").doesNotContain("<img").doesNotContain("{{");
   }
 
   @Test

@@ -30,16 +30,27 @@ final class SuitePageTest {
   @TempDir private Path folder;
 
   @Test
-  void failuresComeFirst() throws IOException {
+  void failuresComeFirstAndAreGroupedByTheirCause() throws IOException {
     String page =
-        page(table(row(Status.VALID, "bank", "fine"), row(Status.INVALID, "set", "lost")));
-    String matrix = page.substring(page.indexOf("id=\"matrix\""), page.indexOf("id=\"runs\""));
-    assertThat(matrix.indexOf(">set<")).isLessThan(matrix.indexOf(">bank<")).isPositive();
-    assertThat(page).contains("1 run violated a guarantee", "set under kill: invalid");
+        page(
+            table(
+                row(Status.VALID, "bank", "fine"),
+                row(Status.INVALID, "set", "lost"),
+                row(Status.INVALID, "queue", "lost")));
+
+    assertThat(page)
+        .containsSubsequence(
+            "2 runs violated a guarantee, with 1 probable cause",
+            ">A write was lost, or hidden",
+            "set on reference",
+            "queue on reference",
+            "The other runs",
+            "bank on reference")
+        .containsOnlyOnce(">A write was lost, or hidden");
   }
 
   @Test
-  void cellsLeadToTheRunsReports() throws IOException {
+  void rowsLeadToTheRunsReports() throws IOException {
     assertThat(page(table(row(Status.VALID, "set", "fine"))))
         .contains("href=\"../set-kill-reference/1/report.html\"");
   }
@@ -47,14 +58,14 @@ final class SuitePageTest {
   @Test
   void reportsWhichKindsWereNeverProven() throws IOException {
     String page = page(table(row(Status.UNKNOWN, "set", "idle")));
-    assertThat(page).contains("class=\"lacking\">0/1<", "1 of 2");
+    assertThat(page).contains("class=\"lacking\">pause <b>0/1<", "1 of 2");
   }
 
   @Test
-  void hasNoScriptLoadsNothingAndShowsTextsAsText() throws IOException {
+  void loadsNothingAndShowsTextsAsText() throws IOException {
     String page = page(table(row(Status.INVALID, HOSTILE, HOSTILE)));
-    assertThat(page).contains("default-src 'none'; style-src 'unsafe-inline'", "&lt;img");
-    assertThat(page).doesNotContain("<script").doesNotContain("<img").doesNotContain("{{");
+    assertThat(page).contains("default-src 'none'; script-src 'sha256-", "&lt;img");
+    assertThat(page).containsOnlyOnce("<script").doesNotContain("<img").doesNotContain("{{");
   }
 
   @Test
@@ -166,7 +177,8 @@ final class SuitePageTest {
         "./assay run --seed 7",
         "../set-kill-reference/1/report.html",
         1_000,
-        10);
+        10,
+        5);
   }
 
   private static SuiteTable table(Row... rows) {

@@ -1,6 +1,5 @@
 package dev.assay.lab.explore.trial;
 
-import dev.assay.report.history.LogExcerpt;
 import dev.assay.report.history.TimedLog;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +43,7 @@ public record NodeLog(List<String> lines) {
   public static NodeLog between(TimedLog log, long from, long to) {
     List<String> lines = new ArrayList<>();
     log.scan(line -> {
-      boolean timed = line.timing() != LogExcerpt.Timing.NONE;
+      boolean timed = line.timing() != TimedLog.Timing.NONE;
       if (timed && line.nanos() > from && line.nanos() <= to && lines.size() < MOST_LINES) {
         lines.add(line.text());
       }

@@ -14,38 +14,22 @@ import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
-/** For each violation of a lock or a leadership, its holds as a figure and as a table. */
-record HoldsSection(PageModel model, List<HoldView> views) {
-  private static final int MOST_FIGURES = 3;
+/** The holds around a violation of a lock or a leadership, as a figure and as a table. */
+record HoldsFigure(PageModel model, HoldView holds) {
   private static final int MOST_PERIODS = 60;
 
   /** A line of the table. */
   private record Period(String who, Interval time, String text) {}
 
-  static Optional<Section> of(PageModel model) {
-    List<HoldView> views =
-        model.input().broken().stream()
-            .flatMap(it -> HoldView.of(it, model.input().history(), model.history()).stream())
-            .limit(MOST_FIGURES)
-            .toList();
-    return views.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Section("holds", "Holders", new HoldsSection(model, views)::write));
-  }
-
-  private void write(Html html) {
-    for (HoldView view : views) {
-      html.open("article", "class", "counterexample");
-      html.leaf("p", view.violation().caption());
-      new HoldDiagram(view).open(html);
-      legend(html, view);
-      html.leaf("figcaption", remarks(view)).close();
-      table(html, view);
-      html.close();
-    }
+  void write(Html html) {
+    html.open("div", "class", "holders").leaf("p", holds.violation().caption());
+    new HoldDiagram(holds).open(html);
+    legend(html, holds);
+    html.leaf("figcaption", remarks(holds)).close();
+    table(html, holds);
+    html.close();
   }
 
   private static void legend(Html html, HoldView view) {

@@ -1,0 +1,74 @@
+package dev.assay.cli.run;
+
+import dev.assay.cli.output.Screen;
+import dev.assay.cli.output.TerminalListener;
+import dev.assay.engine.DataLimit;
+import dev.assay.lab.Trials;
+import dev.assay.lab.suite.SuiteRun;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Prints one line for each run of a suite that has ended. On a terminal, a last line shows how far
+ * the suite is. What each run says about itself is in its report.
+ */
+final class SuiteProgress extends TerminalListener {
+  private static final int MOST_NOTICES = 1_000;
+
+  private final Set<String> seen = new HashSet<>();
+  private final int planned;
+  private final Trials trials;
+  private int done;
+
+  SuiteProgress(DataLimit dataLimit, int planned, Trials trials) {
+    super(dataLimit);
+    this.planned = planned;
+    this.trials = trials;
+  }
+
+  /** A run's outcome, workload and faults. */
+  static String title(SuiteRun run) {
+    String faults = String.join("+", run.planned().faultWords());
+    return "%-8s %-16s %s"
+        .formatted(SuiteRun.word(run.status(), " "), run.planned().spec().workload(), faults);
+  }
+
+  synchronized void ended(SuiteRun run) {
+    done++;
+    String number = "run %d of %d".formatted(done, planned);
+    String left = done == planned ? "" : "  (" + left() + ")";
+    super.notice("%-13s %s%s".formatted(number, title(run).stripTrailing(), left));
+  }
+
+  /** From the pace so far, but never more than the budget allows. */
+  private String left() {
+    long elapsed = trials.elapsedNanos() / 1_000_000;
+    long budget = Math.max(0, trials.budget().toMillis() - elapsed);
+    long millis = done == 0 ? budget : Math.min(budget, elapsed * (planned - done) / done);
+    String time =
+        millis < 90_000 ? Math.ceilDiv(millis, 1_000) + " s" : Math.round(millis / 60e3) + " min";
+    return (done == 0 ? "at most " : "about ") + time + " left";
+  }
+
+  /** Omits the lines that announce a run, and prints any other only once. */
+  @Override
+  public synchronized void notice(String line) {
+    if (!line.startsWith("run ")
+        && !line.startsWith("system: ")
+        && seen.size() < MOST_NOTICES
+        && seen.add(line)) {
+      super.notice(line);
+    }
+  }
+
+  @Override
+  public synchronized void status(String line) {
+    if (Screen.ERR.terminal()) {
+      String own = trials.threads() == 1 ? ": " + line.strip() : "";
+      super.status(
+          line.isEmpty()
+              ? ""
+              : "run %d of %d, %s%s".formatted(Math.min(planned, done + 1), planned, left(), own));
+    }
+  }
+}

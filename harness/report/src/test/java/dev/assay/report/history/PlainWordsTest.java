@@ -1,0 +1,101 @@
+package dev.assay.report.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.assay.checker.history.Actor;
+import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
+import dev.assay.checker.txn.Consistency;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.report.text.Names;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Headlines, and the names that the pages give to things. */
+final class PlainWordsTest {
+  private final List<Entry> evidence = new ArrayList<>();
+
+  private void did(String node, String f, EntryType outcome) {
+    long op = evidence.size();
+    for (EntryType type : List.of(EntryType.INVOKE, outcome)) {
+      long at = evidence.size();
+      evidence.add(
+          Entry.line(at, type, new Actor.Client(13), f, 1L).withTime(at).withOp(op).withNode(node));
+    }
+  }
+
+  private String headline(String guarantee, String anomaly) {
+    return PlainWords.of(
+        Guarantee.invalid(guarantee, anomaly, "Process 13 is wrong.", List.of(), evidence),
+        new Names(10));
+  }
+
+  @Test
+  void aStaleReadNamesBothNodes() {
+    did("n1", "write", EntryType.OK);
+    did("n2", "read", EntryType.OK);
+
+    assertThat(headline("linearizable", "stale-read"))
+        .isEqualTo("n2 returned an old value after n1 had acknowledged a write");
+  }
+
+  @Test
+  void aWriteWithAnUnknownOutcomeIsNotCalledAcknowledged() {
+    did("n1", "write", EntryType.INFO);
+    did("n3", "read", EntryType.OK);
+    did("n2", "cas", EntryType.OK);
+
+    assertThat(headline("linearizable", "lost-write"))
+        .isEqualTo("n2 acted on an old value after n3 had returned newer data");
+  }
+
+  @Test
+  void aUsersOwnGuaranteeKeepsItsReasonEvenIfItsAnomalyHasAFamiliarName() {
+    assertThat(headline("atomic-swap", "phantom")).isEqualTo("Client 3 is wrong");
+    assertThat(PlainWords.ofCause("atomic-swap", "lost"))
+        .isEqualTo("“atomic-swap” is violated: lost");
+  }
+
+  @Test
+  void everyDocumentedGuaranteeHasWordsForAnyAnomaly() throws IOException {
+    String page = Files.readString(Path.of("../../docs/guarantees.md"));
+    List<String> names = new ArrayList<>(Consistency.names());
+    page.substring(0, page.indexOf("## Lost for good"))
+        .lines()
+        .filter(line -> line.startsWith("| `") && line.split("\\|", -1).length == 5)
+        .flatMap(line -> Pattern.compile("`([a-z-]+)`").matcher(line.split("\\|", -1)[1]).results())
+        .forEach(name -> names.add(name.group(1)));
+    names.removeAll(List.of("exercised", "valid", "invalid", "unknown"));
+
+    assertThat(names)
+        .contains("linearizable", "progress")
+        .allSatisfy(name ->
+            assertThat(PlainWords.of(name, "novel")).as(name).doesNotContain("is violated", "{"));
+  }
+
+  @Test
+  void anOperationIsNumberedButAKeyOfTheSameNameIsNot() {
+    assertThat(
+            Names.numbered(List.of("Let r1 be the read on n1 on key r1.", "However, r1 saw r15.")))
+        .containsExactly("Let #1 be the read on n1 on key r1.", "However, #1 saw r15.");
+  }
+
+  @Test
+  void checkersSentencesGetThePagesNamesExceptInQuotations() {
+    String sentence =
+        "Process 13 saw “process 13 at 5.0 ms” in the read of null, from 30442.5 ms, within 50 ms.";
+
+    assertThat(new Names(10).in(sentence))
+        .isEqualTo(
+            "Client 3 saw “process 13 at 5.0 ms” in the read of nil, from 30.4425 s, within 50"
+                + " ms.");
+    assertThat(new Names(0).in(sentence)).startsWith("Process 13 saw");
+    assertThat(new Names(10).times("process 4711 exited at 12 ms"))
+        .isEqualTo("process 4711 exited at 0.012 s");
+  }
+}
