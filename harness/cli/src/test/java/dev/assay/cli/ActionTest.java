@@ -128,6 +128,27 @@ final class ActionTest {
   }
 
   @Test
+  void theHistoryOutlivesACommitAndKeepsTheLatestBuilds() throws Exception {
+    Path results = folder.resolve("results/assay-results");
+    for (int build = 100; build < 310; build++) {
+      Files.createDirectories(results.resolve("suite-20270101T000" + build + "Z-1"));
+    }
+    Path other = Files.createDirectory(results.resolve("suite-of-mine"));
+
+    assertThat(test(Map.of())).isZero();
+
+    assertThat(results.resolve("suite-20270101T000110Z-1")).doesNotExist();
+    assertThat(List.of(results.resolve("suite-20270101T000111Z-1"), other)).allMatch(Files::exists);
+    ActionJob first = job("github-hosted", "a");
+    ActionJob second = job("github-hosted", "b");
+    assertThat(first.step("prepare", Map.of()).exitCode()).isZero();
+    assertThat(second.step("prepare", Map.of()).exitCode()).isZero();
+    assertThat(first.outputs().get("history-key"))
+        .isNotEmpty()
+        .isEqualTo(second.outputs().get("history-key"));
+  }
+
+  @Test
   void aRestoredSearchIsResumed() throws Exception {
     String search = "results/assay-results/explore-1";
     assertThat(test(Map.of("command", "explore"))).isZero();

@@ -43,7 +43,8 @@ final class FoundBugsIT {
         new Bug("ovsdb-failed-sync", "durable", "kv.db: parse error at offset"),
         new Bug("ovsdb-interrupted-join", "survives", "server does not belong to cluster"),
         new Bug("ovsdb-late-snapshot-reply", "survives", "failed in raft_send_append_request"),
-        new Bug("ovsdb-early-compaction", "survives", "compacting kv database by user request"));
+        new Bug("ovsdb-early-compaction", "survives", "compacting kv database by user request"),
+        new Bug("curator-recreated-parent", "discovery", "delete candidate container: /run-g0"));
   }
 
   @BeforeAll
@@ -56,8 +57,8 @@ final class FoundBugsIT {
     var _ = Checkout.create(folder);
     String copy =
         """
-        tar -C "$ROOT" -c --exclude=lib docs/schedules examples/fetch-debian examples/servers |
-          tar -x
+        tar -C "$ROOT" -c --exclude=lib docs/schedules examples/fetch-debian examples/servers \\
+          examples/recipes | tar -x
         """;
     var _ = type(0, copy + DocPage.of(PAGE).block("", "fetch-debian"));
   }

@@ -5,10 +5,10 @@
  * trace.json}. Their {@link dev.assay.report.history.ReportInput} comes from the run's files alone,
  * so a report can be regenerated at any time.
  *
- * <p>Data flows from {@code history} and {@code lease} through {@code page} (sections) and {@code
- * drawing} (diagrams) to {@code text}, which writes the HTML. The page is readable without its
- * script, which draws from {@code page.PageData} and {@code page.OperationPack} (resources {@code
- * css/*.css} and {@code js/*.js}).
+ * <p>Data flows from {@code history}, {@code lease} and {@code logs} through {@code page}
+ * (sections) and {@code drawing} (diagrams) to {@code text}, which writes the HTML. The page is
+ * readable without its script, which draws from {@code page.PageData} and {@code
+ * page.OperationPack} (resources {@code css/*.css} and {@code js/*.js}).
  *
  * <p>The timeline has a <em>row</em> for each client slot; a process renumbered after an
  * indeterminate operation stays in its row. A fault is <em>asked</em> for by the nemesis,

@@ -20,6 +20,9 @@ final class SuiteProgress extends TerminalListener {
   private final Trials trials;
   private int done;
 
+  /** When the suite ends if it keeps its pace so far. */
+  private long endMillis = Long.MAX_VALUE;
+
   SuiteProgress(DataLimit dataLimit, int planned, Trials trials) {
     super(dataLimit);
     this.planned = planned;
@@ -35,16 +38,15 @@ final class SuiteProgress extends TerminalListener {
 
   synchronized void ended(SuiteRun run) {
     done++;
+    endMillis = trials.elapsedNanos() / 1_000_000 * planned / done;
     String number = "run %d of %d".formatted(done, planned);
     String left = done == planned ? "" : "  (" + left() + ")";
     super.notice("%-13s %s%s".formatted(number, title(run).stripTrailing(), left));
   }
 
-  /** From the pace so far, but never more than the budget allows. */
   private String left() {
-    long elapsed = trials.elapsedNanos() / 1_000_000;
-    long budget = Math.max(0, trials.budget().toMillis() - elapsed);
-    long millis = done == 0 ? budget : Math.min(budget, elapsed * (planned - done) / done);
+    long end = Math.min(trials.budget().toMillis(), endMillis);
+    long millis = Math.max(1, end - trials.elapsedNanos() / 1_000_000);
     String time =
         millis < 90_000 ? Math.ceilDiv(millis, 1_000) + " s" : Math.round(millis / 60e3) + " min";
     return (done == 0 ? "at most " : "about ") + time + " left";

@@ -1,11 +1,13 @@
 package dev.assay.report.suite;
 
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.core.run.RunFiles;
 import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.text.Html;
 import dev.assay.report.text.JUnitFile;
 import dev.assay.report.text.JUnitFile.Problem;
+import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes the page and the {@code junit.xml} of a sharded command. */
-public record MergedFiles(MergedParts merged, List<GroupedCase> cases, Html html) {
+public record MergedFiles(MergedParts merged, List<GroupedCase> cases, Path folder, Html html) {
   public static final String PAGE = "merged.html";
   private static final List<String> STYLES = List.of("base", "sections", "suite", "print");
 
   public static void write(MergedParts merged, Path folder) throws IOException {
-    MergedFiles files = new MergedFiles(merged, merged.cases(), new Html());
+    MergedFiles files = new MergedFiles(merged, merged.cases(), folder, new Html());
     String title = "Merged parts · " + Wording.title(merged.verdict());
     new Page(title, STYLES, files.body()).script(Page.COPYING).write(folder.resolve(PAGE));
     files.junit(folder.resolve("junit.xml"));
@@ -43,21 +45,23 @@ public record MergedFiles(MergedParts merged, List<GroupedCase> cases, Html html
   private void row(GroupedCase group) {
     Part.Case one = group.lead();
     one.status().badge(html.open("tr").open("td"), one.status().word()).close();
-    html.leaf("th", one.name(), "scope", "row")
-        .open("td", "class", "found")
-        .leaf("p", one.reason());
+    html.leaf("th", one.name(), "scope", "row").open("td", "class", "found").leaf("p", reason(one));
     if (!MergedParts.passed(one) && !one.again().isEmpty()) {
-      html.command(one.again());
+      html.open("details").leaf("summary", "Repeat it").repeat("", one.again()).close();
     }
     for (GroupedCase.Member each : group.related()) {
       html.open("details").leaf("summary", each.sentence());
-      html.open("p").text(each.finding().reason() + " ");
+      html.open("p").text(reason(each.finding()) + " ");
       link(each.finding());
       html.close().command(each.finding().again()).close();
     }
     html.close().open("td", "class", "links");
     link(one);
     html.close(2);
+  }
+
+  private String reason(Part.Case one) {
+    return Names.of(new RunFiles(folder.resolve(one.report()).resolveSibling(""))).in(one.reason());
   }
 
   private void link(Part.Case one) {

@@ -1,0 +1,17 @@
+<?xml version="1.0" encoding="UTF-8"?><testsuite name="assay.reference.set with faults" tests="6" failures="1" errors="0" skipped="0" time="15.155" timestamp="2027-01-04T22:08:38.433362164Z"><properties><property name="seed" value="7"/><property name="faults" value="kill-leader,partition-leader,pause-leader"/><property name="repeat" value="./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7"/><property name="version.assay" value="1.1.0"/><property name="version.assay-commit" value="45d33aa06daf-modified"/><property name="version.java" value="25.0.3"/><property name="version.os" value="Linux 7.3.0-fc-v892"/><property name="version.reference" value="1.1.0"/></properties><testcase classname="assay.reference.set with faults" name="durable" time="15.155"><failure type="lost" message="Element 24, which was acknowledged, is missing from the read by process 7 on n2, from 4663.4 ms to 4755.0 ms (and 385 more like it).">Process 9 on n1 added element 24 at 4324.5 ms; the add was acknowledged at 4409.1 ms.
+However, the read by process 7 on n2, from 4663.4 ms to 4755.0 ms, did not show the element.
+At the end, the read by process 36 on n1, from 15051.4 ms to 15136.4 ms, did not show the element either, so the element is lost.
+Meanwhile: kill-leader of n3, from 4280.1 ms to 7100.9 ms.
+Meanwhile: n2 replaces n3 as leader, seen at 4742.6 ms.
+Meanwhile: partition-leader of n2, from 5173.4 ms to 7728.1 ms.
+Meanwhile: n1 replaces n2 as leader, seen at 7345.8 ms.
+Meanwhile: pause-leader of n1, from 7379.1 ms to 9140.9 ms.
+Meanwhile: kill-leader of n2, from 11835.4 ms to 14821.7 ms.
+Meanwhile: n3 replaces n2 as leader, seen at 11967.9 ms.
+repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7</failure><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
+seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="invariants" time="15.155"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
+seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="survives" time="15.155"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
+seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="recovers" time="15.155"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
+seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="progress" time="15.155"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
+seed: 7</system-out></testcase><testcase classname="assay.reference.set with faults" name="exercised" time="15.155"><system-out>repeat: ./assay run --workload set --faults kill-leader,partition-leader,pause-leader --rate 150.0 --time-limit 10s --bug reply-before-commit --seed 7
+seed: 7</system-out></testcase></testsuite>
