@@ -25,7 +25,7 @@ outputs:
   exit-code:
     description: Assay's exit code, which is 0 for valid, 1 for invalid and 2 for unknown.
     value: ${{ steps.test.outputs.exit-code }}
-  path:
+  reports:
     description: A folder with the reports and their index, for publishing.
     value: ${{ steps.collect.outputs.path }}
 runs:

@@ -3,6 +3,7 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.cli.compatibility.AssayCall;
 import dev.assay.report.suite.ExplorePage;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SuitePage;

@@ -62,8 +62,7 @@ public final class Run {
     boolean drawn = isSeeded(test);
     RunFiles files = folder(out, run, clock, reports);
     try (var _ = new DescriptionFiles(test, files, listener)) {
-      RunSpecJson.write(files.run(), run);
-      listener.created(files);
+      create(files, run, listener);
       if (records || test.state() != null) {
         CrashState.prepareDisks(test.state(), files, run.spec().nodeNames(), clock);
       }
@@ -89,6 +88,12 @@ public final class Run {
       }
       throw failed;
     }
+  }
+
+  private static void create(RunFiles files, RunDescription run, RunListener listener)
+      throws IOException {
+    RunSpecJson.write(files.run(), run);
+    listener.created(files);
   }
 
   private static void discard(RunFiles files, RunListener listener) throws IOException {

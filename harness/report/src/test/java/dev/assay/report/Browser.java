@@ -208,8 +208,9 @@ final class Browser implements AutoCloseable {
         """
         [...document.querySelectorAll('body *:not(svg *, .lanes *, option, select, input)')]
           .filter((it) => it.checkVisibility())
-          .filter((it) => it.getBoundingClientRect().right > document.documentElement.clientWidth + 1
-            || (it.scrollWidth > it.clientWidth + 1 && getComputedStyle(it).overflowX !== 'visible'))
+          .filter((it) => it.getBoundingClientRect().right > document.body.clientWidth + 1
+            || (it.scrollWidth > it.clientWidth + 1
+              && getComputedStyle(it).overflowX !== 'visible'))
           .slice(0, 8).map((it) => it.outerHTML.slice(0, 120))
         """;
     return evaluate(script).valueStream().map(JsonNode::asString).toList();

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +21,13 @@ import tools.jackson.databind.JsonNode;
 final class IndexIT {
   @TempDir private Path folder;
 
-  private Path index(Map<String, String> histories) throws IOException {
+  /** Each test is a name and its last four results, before which it has passed 36 times. */
+  private Path index(String... tests) throws IOException {
+    Map<String, String> histories = new TreeMap<>();
+    for (String test : tests) {
+      String[] parts = test.split(" ", 2);
+      histories.put(parts[0], "P".repeat(36) + parts[1]);
+    }
     Path results = Files.createDirectory(folder.resolve("results"));
     SampleRuns.suites(results, histories);
     ResultsPage.write(new ResultsScan(results, _ -> false).look(), results);
@@ -41,20 +48,7 @@ final class IndexIT {
   @Test
   void showsTheFourStatesByCauseAndNeverHidesTheLatestBuild() throws Exception {
     assumeTrue(Browser.installed().isPresent(), "no chromium on the PATH");
-    String early = "P".repeat(36);
-    Path index =
-        index(
-            Map.of(
-                "bank",
-                early + "PPPP",
-                "set",
-                early + "PPPF",
-                "queue",
-                early + "PFFF",
-                "lock",
-                early + "CPCP",
-                "watch",
-                early + "PFFP"));
+    Path index = index("bank PPPP", "set PPPF", "queue PFFF", "lock CPCP", "watch PFFP");
 
     try (Browser browser = Browser.start(Browser.installed().orElseThrow(), folder)) {
       browser.open(index, 1366, 768);

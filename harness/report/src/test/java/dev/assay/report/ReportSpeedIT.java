@@ -7,6 +7,7 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.report.history.TimedLog;
 import dev.assay.report.results.ResultsPage;
 import dev.assay.report.results.ResultsScan;
+import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,8 +65,7 @@ final class ReportSpeedIT {
   }
 
   /** Each run has the files of the sample's run, which lasted 10 s. */
-  @Test
-  void listsTwoHundredBuildsWithFiveThousandRuns() throws Exception {
+  private Path twoHundredBuilds() throws IOException {
     Path results = Files.createDirectory(folder.resolve("results"));
     for (int build = 0; build < 200; build++) {
       Map<String, Character> tests = new TreeMap<>();
@@ -83,6 +83,12 @@ final class ReportSpeedIT {
       }
       SampleRuns.suite(results, build, tests);
     }
+    return results;
+  }
+
+  @Test
+  void listsTwoHundredBuildsWithFiveThousandRuns() throws Exception {
+    Path results = twoHundredBuilds();
     List<Double> written = new ArrayList<>();
     List<Double> ready = new ArrayList<>();
     for (int round = 0; round < ROUNDS; round++) {
@@ -115,7 +121,8 @@ final class ReportSpeedIT {
       try (Writer log = Files.newBufferedWriter(run.nodeLog(node))) {
         for (int line = 0; line < 300_000; line++) {
           log.write(
-              "2026-11-20T10:00:%02d.%03dZ INFO [worker-%d] raft - session 0x%016x appended entry %d of %d bytes%n"
+              ("2026-11-20T10:00:%02d.%03dZ INFO [worker-%d] raft - session 0x%016x"
+                      + " appended entry %d of %d bytes%n")
                   .formatted(
                       line / 10_000,
                       line / 10 % 1_000,

@@ -51,20 +51,7 @@ public final class SampleRuns {
         Files.createDirectories(
             results.resolve("suite-" + began.toString().replaceAll("[-:]", "") + "-" + number));
     List<Object> runs = new ArrayList<>();
-    tests.forEach((test, letter) -> {
-      String status =
-          List.of("valid", "invalid", "invalid", "unknown", "waived").get("PFCUW".indexOf(letter));
-      Map<String, String> checked =
-          Map.of(
-              "name",
-              letter == 'C' ? "survives" : "durable",
-              "anomaly",
-              letter == 'C' ? "unprovoked-death" : "lost",
-              "verdict",
-              letter == 'W' ? "invalid" : status);
-      String run = "elsewhere/" + test + "-mixed-reference/seed-" + number;
-      runs.add(Map.of("name", test, "status", status, "run", run, "guarantees", List.of(checked)));
-    });
+    tests.forEach((test, letter) -> runs.add(run(test, letter, number)));
     String verdict = tests.containsValue('F') || tests.containsValue('C') ? "invalid" : "valid";
     Map<String, Object> json =
         Map.of(
@@ -84,6 +71,21 @@ public final class SampleRuns {
             runs);
     Files.writeString(folder.resolve("suite.json"), Page.json(json));
     return folder;
+  }
+
+  private static Map<String, Object> run(String test, char letter, int number) {
+    String status =
+        List.of("valid", "invalid", "invalid", "unknown", "waived").get("PFCUW".indexOf(letter));
+    Map<String, String> checked =
+        Map.of(
+            "name",
+            letter == 'C' ? "survives" : "durable",
+            "anomaly",
+            letter == 'C' ? "unprovoked-death" : "lost",
+            "verdict",
+            letter == 'W' ? "invalid" : status);
+    String run = "elsewhere/" + test + "-mixed-reference/seed-" + number;
+    return Map.of("name", test, "status", status, "run", run, "guarantees", List.of(checked));
   }
 
   /** One suite for each letter of the tests' histories, which must be equally long. */

@@ -128,12 +128,18 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
             ? ResultFiles.folder(part(asked).folder(), "explore", new Stopwatch().began(), from)
             : resume;
     notice("explore " + folder + ", seed " + from);
+    return listed(asked, choice, folder, begun, waivers);
+  }
+
+  /** The index shows the search as running for as long as its folder has a record. */
+  private int listed(
+      Target asked, HostingChoice choice, Path folder, Stopwatch begun, Waivers waivers)
+      throws IOException, InterruptedException {
+    if (resume == null) {
+      ResultsIndex.create(part(asked).folder(), System.err::println);
+    }
     try (RunRecord _ = RunRecord.open(folder)) {
-      if (resume == null) {
-        refreshIndex(part(asked).folder());
-      } else {
-        ResultsIndex.refreshAround(folder, System.err::println);
-      }
+      ResultsIndex.refreshAround(folder, System.err::println);
       return explore(asked, choice, folder, begun, waivers);
     } finally {
       ResultsIndex.refreshAround(folder, System.err::println);

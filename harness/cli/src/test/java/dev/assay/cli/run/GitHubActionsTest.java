@@ -78,6 +78,7 @@ final class GitHubActionsTest {
         "./assay run --seed 7",
         "",
         1,
+        1,
         1);
   }
 

@@ -9,7 +9,6 @@ import dev.assay.core.run.TracedEvent;
 import dev.assay.report.history.Operation;
 import dev.assay.report.history.ReportInput;
 import dev.assay.report.history.RunHistory;
-import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,9 +84,7 @@ public record Cause(
             focus,
             write.map(it -> WriteTrail.sentences(it, pattern, nodes, events)).orElse(List.of()),
             moment,
-            moment.isEmpty()
-                ? List.of()
-                : validSteps(files.nearestValid(), moment.get(), evidence, input.names()),
+            moment.isEmpty() ? List.of() : validSteps(files.nearestValid(), moment.get(), input),
             !events.isEmpty()));
   }
 
@@ -149,13 +146,14 @@ public record Cause(
         || (row.kind() == Row.Kind.NODE && row.text().matches("(?s)(is seen as|exits|crash).*"));
   }
 
-  private static List<Row> validSteps(
-      RunFiles valid, DecidingMoment moment, List<Entry> evidence, Names names) throws IOException {
+  private static List<Row> validSteps(RunFiles valid, DecidingMoment moment, ReportInput input)
+      throws IOException {
     if (Files.notExists(valid.history())) {
       return List.of();
     }
     RunHistory history = RunHistory.of(History.read(valid.history()).entries());
-    Rows rows = new Rows(evidence.stream().map(line -> line.withIndex(-1)).toList(), names);
+    Rows rows =
+        new Rows(evidence(input).stream().map(line -> line.withIndex(-1)).toList(), input.names());
     rows.addFaultsAndEvents(history);
     history.operations().forEach(rows::add);
     return rows.sorted().stream()

@@ -89,7 +89,7 @@ public record HuntPage(HuntTable table, Path file, Html html) {
     }
     html.open("section", "id", kind.id).leaf("h2", kind.title);
     html.note(kind.caption);
-    html.open("div", "class", "scroll").open("table", "class", "hunt");
+    html.open("div").open("table", "class", "hunt stacked");
     html.headings("Name", "Outcome", "Anomalies seen", "Per base seed", "Rate");
     rows.forEach(this::row);
     html.close(4);
