@@ -2,17 +2,24 @@ package dev.assay.report.logs;
 
 import java.util.Locale;
 
-/** The level of a log line, guessed from its first words. The script uses the ordinals. */
+/** The level of a log line, guessed from its first words. */
 enum LogLevel {
-  DEBUG,
-  INFO,
-  WARNING,
-  ERROR;
+  DEBUG(0),
+  INFO(1),
+  WARNING(2),
+  ERROR(3);
 
   /** A level follows at most a time, a thread and a logger. */
   private static final int SEARCHED = 160;
 
   private static final int LONGEST_WORD = 9;
+
+  /** Its number in the script. */
+  final int rank;
+
+  LogLevel(int rank) {
+    this.rank = rank;
+  }
 
   /** A line that names no level and is indented, as in a stack trace, continues the previous. */
   static LogLevel of(String line, LogLevel previous) {

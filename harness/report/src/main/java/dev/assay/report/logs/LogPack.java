@@ -22,7 +22,7 @@ import java.util.zip.GZIPOutputStream;
 /**
  * The merged logs in compressed chunks, of which the page unpacks only those that it shows or
  * searches. A line has five fields, separated by tabs: microseconds, the index of its source, the
- * ordinals of its level and of its {@link Timing}, and its text.
+ * rank of its level, the precision of its time, and its text.
  */
 public final class LogPack {
   private static final int CHUNK_LENGTH = 256 << 10;
@@ -46,6 +46,8 @@ public final class LogPack {
   record Limits(long length, long packed) {}
 
   /**
+   * Successive lines, between two times in microseconds.
+   *
    * @param worst by the index of each source that has lines here, their highest level
    * @param data gzip in base64
    */
@@ -83,9 +85,21 @@ public final class LogPack {
     to = line.nanos() / 1000;
     from = text.isEmpty() ? to : from;
     stated |= line.timing() == Timing.STATED;
-    worst.merge(source, line.level().ordinal(), Math::max);
-    text.append(to).append('\t').append(source).append('\t').append(line.level().ordinal());
-    text.append('\t').append(line.timing().ordinal()).append('\t').append(line.text()).append('\n');
+    worst.merge(source, line.level().rank, Math::max);
+    text.append(to).append('\t').append(source).append('\t').append(line.level().rank);
+    text.append('\t')
+        .append(precision(line.timing()))
+        .append('\t')
+        .append(line.text())
+        .append('\n');
+  }
+
+  private static int precision(Timing timing) {
+    return switch (timing) {
+      case ARRIVED, STATED -> 0;
+      case AT_THE_LATEST -> 1;
+      case NONE -> 2;
+    };
   }
 
   /** Returns whether a later chunk could still be kept. */

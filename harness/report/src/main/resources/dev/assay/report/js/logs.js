@@ -4,7 +4,7 @@ const LOG_LEVELS = ["debug", "info", "warning", "error"];
 const LINES_PER_PAGE = 100;
 const MOST_LINES = 1000;
 const AT_THE_LATEST = 1;
-const UNTIMED = 3;
+const UNTIMED = 2;
 const INVISIBLE = /[^\P{C}\t]|[\u2028\u2029]/gu;
 
 // Finds the lines that pass a filter. A position is a chunk and the index of a line in it.
