@@ -18,7 +18,9 @@ public final class ServeCommand extends Subcommand {
   @Option(names = "--port", paramLabel = "P")
   private int port = 7878;
 
-  @Option(names = "--results", paramLabel = "DIR")
+  @Option(
+      names = {"--results", "--out"},
+      paramLabel = "DIR")
   private Path results = Path.of("results");
 
   @Override

@@ -134,8 +134,10 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
     String runsInAll = runs.size() + (runs.size() == 1 ? " run: " : " runs: ");
     List<String> missing = kindsNotProven();
     String leftOut = leftOut();
-    return (cancelled ? "The suite was cancelled. " : "")
-        + runsInAll
+    if (cancelled) {
+      return "The suite was cancelled. " + runsInAll + String.join(", ", parts) + ".";
+    }
+    return runsInAll
         + String.join(", ", parts)
         + leftOut
         + (missing.isEmpty()
@@ -143,7 +145,7 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
                 .formatted(leftOut.isEmpty() ? "requested" : "other")
             : "; fault kinds never proven: " + String.join(", ", missing))
         + faults()
-        + (verdict() == Verdict.UNKNOWN && !cancelled ? " " + String.join(" ", remedies()) : "");
+        + (verdict() == Verdict.UNKNOWN ? " " + String.join(" ", remedies()) : "");
   }
 
   /** What to do about each cause of an unknown verdict. */

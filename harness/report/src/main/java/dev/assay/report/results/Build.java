@@ -39,6 +39,8 @@ public record Build(
   }
 
   /**
+   * A run of a suite, or a finding of a search.
+   *
    * @param test a workload with its faults, or a finding's name; the same in every build
    * @param headline of its violation; else empty
    * @param cause the same for failures that one bug is likely to cause
