@@ -202,14 +202,17 @@ final class Browser implements AutoCloseable {
         .sum();
   }
 
-  /** The visible elements that reach beyond the screen, or hide a part of their content. */
+  /**
+   * The visible elements that reach beyond the screen, or hide a part of their content. The message
+   * diagram is a pane that scrolls both ways, so only its frame has to fit.
+   */
   List<String> clipped() {
     String script =
         """
         [...document.querySelectorAll('body *:not(svg *, .lanes *, option, select, input)')]
           .filter((it) => it.checkVisibility())
           .filter((it) => it.getBoundingClientRect().right > document.body.clientWidth + 1
-            || (it.scrollWidth > it.clientWidth + 1
+            || (it.scrollWidth > it.clientWidth + 1 && !it.matches('.lanes')
               && getComputedStyle(it).overflowX !== 'visible'))
           .slice(0, 8).map((it) => it.outerHTML.slice(0, 120))
         """;

@@ -62,13 +62,13 @@ class MergeCommandTest {
     part(1, "")
         .write(
             3,
-            List.of(new Part.Case("seed 3", Status.INVALID, "<script>", "", "")),
+            List.of(new Part.Case("seed 3", Status.INVALID, "<script>alert(1)", "", "")),
             Part.UNFINISHED);
     assertThat(merge()).isEqualTo(ExitCode.INVALID);
     assertThat(folder.resolve("merged.html"))
         .content()
-        .contains("3 of 5 seeds", "missing: part 1, 2.")
-        .doesNotContain("<script>");
+        .contains("3 of 5 seeds", "missing: part 1, 2.", "&lt;script&gt;alert(1)")
+        .doesNotContain("<script>alert(1)");
   }
 
   @Test
