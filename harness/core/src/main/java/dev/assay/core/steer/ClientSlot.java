@@ -24,6 +24,9 @@ final class ClientSlot {
 
   @Nullable Entry open;
 
+  /** Whether it has an open operation that is no read. */
+  boolean writing;
+
   /** When its client was last seen to be starting. */
   long openingNanos;
 
@@ -36,7 +39,10 @@ final class ClientSlot {
   /** Whether its open write is not given up, however long it blocks. */
   boolean spared;
 
+  /** Whether its open operation reads an {@linkplain UnreadKeys unread key}. */
   boolean checking;
+
+  /** How many writes had been acknowledged when it last had a turn. */
   long seenWrites;
 
   /** When its node was last unable to serve. */

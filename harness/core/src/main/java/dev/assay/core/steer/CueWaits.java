@@ -140,26 +140,26 @@ public final class CueWaits {
     long[] written = {0};
     Supplier<BooleanSupplier> acknowledged =
         () -> {
-          run.clients.quota(count, run.driver.now());
+          run.clients.wanted.quota(count, run.driver.now());
           long each = Math.max(WRITE_NANOS, run.electionNanos() / 100);
           return run.within(
               Math.max(RESEND_NANOS, count * each) + run.patienceNanos(),
-              counted(run, () -> written[0] = run.clients.writes(), count, 2));
+              counted(run, () -> written[0] = run.clients.wanted.acknowledged(), count, 2));
         };
     return run.inTurn(
         List.of(acknowledged, () -> written[0] > 0 ? () -> true : Settling.outlastStall(run)));
   }
 
   public static BooleanSupplier resent(Steering run) {
-    run.clients.quota(1, run.driver.now());
+    run.clients.wanted.quota(1, run.driver.now());
     return run.within(
-        RESEND_NANOS + run.patienceNanos(), () -> run.clients.writes() > 0 || !run.view.isLed());
+        RESEND_NANOS + run.patienceNanos(), () -> run.clients.wanted.acknowledged() > 0 || !run.view.isLed());
   }
 
   public static BooleanSupplier tail(Steering run, int count) {
-    run.clients.tail(count);
+    run.clients.wanted.tail(count);
     return run.within(
-        LAG_NANOS + Math.min(run.clients.latency.nanos(), 3 * LAG_NANOS),
+        LAG_NANOS + Math.min(run.clients.blocked.latencyNanos(), 3 * LAG_NANOS),
         () -> run.view.reach().isDead(run.view.leader()));
   }
 
@@ -170,7 +170,7 @@ public final class CueWaits {
         run.within(run.patienceNanos(), () -> run.clients.checked(run.view.leader()));
     return () -> {
       boolean over = read.getAsBoolean();
-      run.traffic.lag(over || !run.clients.leaderAnswers() ? run.lagNanos : 0);
+      run.traffic.lag(over || !run.clients.nodes.leaderAnswers() ? run.lagNanos : 0);
       return over;
     };
   }
@@ -270,12 +270,12 @@ public final class CueWaits {
 
     long before = run.events.replacements();
     var _ = burst(run);
-    run.clients.quota(mostWrites, run.driver.now());
-    BooleanSupplier written = counted(run, run.clients::writes, mostWrites, 2);
+    run.clients.wanted.quota(mostWrites, run.driver.now());
+    BooleanSupplier written = counted(run, run.clients.wanted::acknowledged, mostWrites, 2);
     return () -> {
       boolean came = run.events.replacements() > before;
-      if (came || run.clients.writes() >= mostWrites) {
-        run.events.awaitedCompaction(came, run.clients.writes());
+      if (came || run.clients.wanted.acknowledged() >= mostWrites) {
+        run.events.awaitedCompaction(came, run.clients.wanted.acknowledged());
       }
       return came || written.getAsBoolean();
     };
@@ -284,14 +284,14 @@ public final class CueWaits {
   /** New keys make the state grow, and not only the log. */
   public static BooleanSupplier ballast(Steering run, int count) {
     var _ = burst(run);
-    run.clients.quota(count, run.driver.now());
+    run.clients.wanted.quota(count, run.driver.now());
     BooleanSupplier written =
         run.within(
             count * BALLAST_WRITE_NANOS + run.patienceNanos(),
-            counted(run, run.clients::writes, count, 2));
+            counted(run, run.clients.wanted::acknowledged, count, 2));
     long[] part = {-1};
     return () -> {
-      long now = run.clients.writes() * BALLAST_PARTS / Math.max(1, count);
+      long now = run.clients.wanted.acknowledged() * BALLAST_PARTS / Math.max(1, count);
       boolean over = written.getAsBoolean();
       if (over) {
         run.clients.mix(Mix.IDLE);
@@ -319,7 +319,7 @@ public final class CueWaits {
   }
 
   public static BooleanSupplier patient(Steering run) {
-    run.clients.spareOpenWrites();
+    run.clients.blocked.spareOpenWrites();
     return () -> true;
   }
 
@@ -328,7 +328,7 @@ public final class CueWaits {
     run.clients.mix(Mix.READONLY);
     return run.inTurn(
         List.of(
-            () -> () -> run.isHurried() || !run.clients.hasSparedWrites(),
+            () -> () -> run.isHurried() || !run.clients.blocked.hasSparedWrites(),
             () -> {
               run.clients.unread.changed();
               return () -> true;

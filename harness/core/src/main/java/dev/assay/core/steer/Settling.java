@@ -22,7 +22,7 @@ final class Settling {
     boolean faulty = !run.view.reach().isWhole();
     long failover = run.limits.failoverNanos();
     boolean claimed =
-        !faulty || (failover > 0 && run.view.reach().sparesQuorum() && run.clients.allAnswered());
+        !faulty || (failover > 0 && run.view.reach().sparesQuorum() && run.clients.nodes.allAnswered());
     if (!claimed || run.isHurried() || run.elections.count() == 0) {
       return () -> true;
     }
@@ -75,7 +75,7 @@ final class Settling {
     if (!reach.hasDeadConnection() || !reach.hasQuorum() || !claimed || run.isHurried()) {
       return () -> true;
     }
-    boolean each = run.clients.allAnswered() && !run.view.cluster().clientsFollowLeader();
+    boolean each = run.clients.nodes.allAnswered() && !run.view.cluster().clientsFollowLeader();
     if (each) {
       run.clients.check(false);
     }
@@ -86,7 +86,7 @@ final class Settling {
     BooleanSupplier written = written(run, limit);
     run.clients.backoff.begin(run.driver.now(), limit);
     return () -> {
-      boolean served = written.getAsBoolean() && (!each || run.clients.majorityAnswered());
+      boolean served = written.getAsBoolean() && (!each || run.clients.nodes.majorityAnswered());
       if (!served && run.driver.now() > deadline) {
         run.giveUp("a node did not serve again after a connection had died", false);
       }
@@ -105,7 +105,7 @@ final class Settling {
     run.clients.keys(1);
     run.view.reach().settled();
     BooleanSupplier written = written(run, run.limits.recoveryNanos());
-    long enough = run.clients.writes() + ENOUGH_WRITES;
+    long enough = run.clients.wanted.acknowledged() + ENOUGH_WRITES;
     return () -> {
       boolean over =
           written.getAsBoolean()
@@ -114,7 +114,7 @@ final class Settling {
                   || run.driver.now() - since > run.patienceNanos()
                   || !run.hasTime(0));
       if (run.clients.backoff.isEnabled() && run.clients.hidesFollowers()) {
-        run.clients.mix(over || run.clients.writes() < enough ? Mix.USUAL : Mix.IDLE);
+        run.clients.mix(over || run.clients.wanted.acknowledged() < enough ? Mix.USUAL : Mix.IDLE);
       }
       return over;
     };
@@ -140,7 +140,7 @@ final class Settling {
 
   /** Lets the clients work until a write is acknowledged, and ends the stretches at the limit. */
   private static BooleanSupplier written(Steering run, long limitNanos) {
-    long before = run.clients.writes();
+    long before = run.clients.wanted.acknowledged();
     long since = run.driver.now();
     boolean whole = run.view.reach().isWhole();
     run.clients.mix(Mix.USUAL);
@@ -149,9 +149,9 @@ final class Settling {
       run.clients.backoff.begin(since, limitNanos);
     }
     return () -> {
-      boolean written = run.clients.writes() > before;
+      boolean written = run.clients.wanted.acknowledged() > before;
       long waited = run.driver.now() - since;
-      run.clients.blind(!written && waited > Math.min(2 * run.patienceNanos(), limitNanos / 3));
+      run.clients.nodes.blind(!written && waited > Math.min(2 * run.patienceNanos(), limitNanos / 3));
       if (!written && waited > limitNanos) {
         run.giveUp(
             whole

@@ -173,8 +173,8 @@ public final class Steering {
       if (clients.backoff.takeQueries(driver.now())) {
         elections.poll();
       }
-      clients.noteOpening(stage.opening, driver.now());
-      clients.blocked(driver.now(), changedNanos, patienceNanos()).forEach(stage.giveUp);
+      clients.blocked.noteOpening(stage.opening, driver.now());
+      clients.blocked.find(driver.now(), changedNanos, patienceNanos()).forEach(stage.giveUp);
       advance();
       driver.after(
           Math.clamp(clients.backoff.restNanos(driver.now()), lookNanos, RESTING_LOOK_NANOS),
@@ -209,9 +209,9 @@ public final class Steering {
     BooleanSupplier[] current = {() -> true};
     return () -> {
       while (current[0].getAsBoolean()) {
-        clients.tail(0);
+        clients.wanted.tail(0);
         clients.backoff.end();
-        clients.quota(0, driver.now());
+        clients.wanted.quota(0, driver.now());
         if (!left.hasNext()) {
           return true;
         }
@@ -238,7 +238,7 @@ public final class Steering {
 
   /** How long a serving cluster may plausibly take to answer. */
   long patienceNanos() {
-    return Math.max(100 * MILLI, Math.max(electionNanos(), 4 * clients.latency.nanos()));
+    return Math.max(100 * MILLI, Math.max(electionNanos(), 4 * clients.blocked.latencyNanos()));
   }
 
   void lag(long nanos) {
