@@ -5,6 +5,7 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
+import dev.assay.core.run.RunFiles;
 import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.EarlyStop;
@@ -119,12 +120,11 @@ public final class RunCommand extends Subcommand.WithNodeData {
                 waiverFile,
                 WorkloadCatalog.of(all.getFirst().test().spec().own().plugin()).names());
     for (Resolved each : all) {
-      RunListener listener = new TerminalListener(dataLimit(), keep, stopEarly);
+      RunListener listener = listener();
       announce(each.replay(), listener);
       if (codes.isEmpty()) {
         waivers.expiredNotes(waiverFile).forEach(System.err::println);
       }
-      ResultsIndex.create(out, System.err::println);
       RunResult checked = each.test().run(out, listener);
       refreshIndex(out);
       VerdictText.print(checked, json);
@@ -135,6 +135,16 @@ public final class RunCommand extends Subcommand.WithNodeData {
       }
     }
     return ExitCode.gravest(codes);
+  }
+
+  /** The index must exist for the report to link to it, but a refused run leaves no files. */
+  private RunListener listener() {
+    return new TerminalListener(dataLimit(), keep, stopEarly) {
+      @Override
+      public void created(RunFiles files) {
+        ResultsIndex.create(out, System.err::println);
+      }
+    };
   }
 
   private void announce(@Nullable Replay repeated, RunListener listener) {

@@ -100,8 +100,7 @@ final class BlockedClients {
             ? Long.valueOf(slot.absentNanos)
             : nodes.answeringSince(slot.node);
     long since = Math.max(open.time(), changedNanos);
-    boolean hopeless =
-        following && view.claims(slot.answeredBy) && !nodes.serves(slot.answeredBy);
+    boolean hopeless = following && view.claims(slot.answeredBy) && !nodes.serves(slot.answeredBy);
     if (returned != null && open.time() < returned) {
       since = returned;
       hopeless = true;

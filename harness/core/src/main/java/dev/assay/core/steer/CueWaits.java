@@ -153,7 +153,8 @@ public final class CueWaits {
   public static BooleanSupplier resent(Steering run) {
     run.clients.wanted.quota(1, run.driver.now());
     return run.within(
-        RESEND_NANOS + run.patienceNanos(), () -> run.clients.wanted.acknowledged() > 0 || !run.view.isLed());
+        RESEND_NANOS + run.patienceNanos(),
+        () -> run.clients.wanted.acknowledged() > 0 || !run.view.isLed());
   }
 
   public static BooleanSupplier tail(Steering run, int count) {

@@ -22,7 +22,8 @@ final class Settling {
     boolean faulty = !run.view.reach().isWhole();
     long failover = run.limits.failoverNanos();
     boolean claimed =
-        !faulty || (failover > 0 && run.view.reach().sparesQuorum() && run.clients.nodes.allAnswered());
+        !faulty
+            || (failover > 0 && run.view.reach().sparesQuorum() && run.clients.nodes.allAnswered());
     if (!claimed || run.isHurried() || run.elections.count() == 0) {
       return () -> true;
     }
@@ -151,7 +152,8 @@ final class Settling {
     return () -> {
       boolean written = run.clients.wanted.acknowledged() > before;
       long waited = run.driver.now() - since;
-      run.clients.nodes.blind(!written && waited > Math.min(2 * run.patienceNanos(), limitNanos / 3));
+      run.clients.nodes.blind(
+          !written && waited > Math.min(2 * run.patienceNanos(), limitNanos / 3));
       if (!written && waited > limitNanos) {
         run.giveUp(
             whole
