@@ -28,7 +28,7 @@ public final class LogPack {
   private static final int CHUNK_LENGTH = 256 << 10;
 
   /** Before and after compression. Beyond them, the chunks farthest from the focus are omitted. */
-  static final Limits LIMITS = new Limits(160L << 20, 24L << 20);
+  static final Limits LIMITS = new Limits(160L << 20, 48L << 20);
 
   private final Limits limits;
   private final long focusMicros;
