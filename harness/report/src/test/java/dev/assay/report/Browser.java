@@ -202,17 +202,14 @@ final class Browser implements AutoCloseable {
         .sum();
   }
 
-  /**
-   * The visible elements that reach beyond the screen, or hide a part of their content. The message
-   * diagram is a pane that scrolls both ways, so only its frame has to fit.
-   */
+  /** The visible elements that reach beyond the screen, or hide a part of their content. */
   List<String> clipped() {
     String script =
         """
         [...document.querySelectorAll('body *:not(svg *, .lanes *, option, select, input)')]
           .filter((it) => it.checkVisibility())
           .filter((it) => it.getBoundingClientRect().right > document.body.clientWidth + 1
-            || (it.scrollWidth > it.clientWidth + 1 && !it.matches('.lanes')
+            || (it.scrollWidth > it.clientWidth + 1
               && getComputedStyle(it).overflowX !== 'visible'))
           .slice(0, 8).map((it) => it.outerHTML.slice(0, 120))
         """;

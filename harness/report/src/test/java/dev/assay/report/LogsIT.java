@@ -23,7 +23,7 @@ final class LogsIT {
   @TempDir private Path folder;
 
   /** Each node logs once per millisecond for 30 s, which takes several chunks. */
-  private Browser opened() throws Exception {
+  private Browser opened(int width) throws Exception {
     assumeTrue(Browser.installed().isPresent(), "no chromium on the PATH");
     RunFiles run = new RunFiles(folder);
     log(run, "n1", "WARN stepping (down)");
@@ -32,7 +32,7 @@ final class LogsIT {
     List<TimedLog> logs = TimedLog.all(run, Instant.parse("2026-11-20T10:00:00Z"));
     ReportWriter.write(Samples.with(Samples.invalid(2_000), logs, List.of()), run.report());
     Browser browser = Browser.start(Browser.installed().orElseThrow(), folder);
-    browser.open(run.report(), 1366, 900);
+    browser.open(run.report(), width, 900);
     return browser;
   }
 
@@ -69,7 +69,7 @@ final class LogsIT {
 
   @Test
   void filtersAllLinesByNodeLevelAndTextAndShowsThemAsText() throws Exception {
-    try (Browser browser = opened()) {
+    try (Browser browser = opened(1366)) {
       filter(browser, "", 2, "");
       assertThat(text(browser, ".log-line b")).isEqualTo("n1|n2|client 2");
       assertThat(text(browser, ".log-line.error bdi")).contains("<img src=x", "\\u202egnihton");
@@ -93,7 +93,7 @@ final class LogsIT {
 
   @Test
   void anOperationOrAFaultShowsItsLinesAndALineShowsItsOperations() throws Exception {
-    try (Browser browser = opened()) {
+    try (Browser browser = opened(1366)) {
       assertThat(text(browser, ".log-mark")).isEqualTo("read x → 3, 16.532 s – 16.549 s");
       browser.evaluate("location.hash = 'fault=1'");
       browser.waitFor(RANGE + ".startsWith('5.')");
@@ -111,9 +111,16 @@ final class LogsIT {
       assertThat(text(browser, ".during bdi"))
           .contains("tick 16440", "tick 16471")
           .doesNotContain("tick 16439", "tick 16472");
-      browser.resize(390, 800);
-      assertThat(browser.clipped()).isEmpty();
       assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void aReportWithLogsFitsAPhone() throws Exception {
+    try (Browser browser = opened(390)) {
+      filter(browser, "", 2, "");
+      assertThat(text(browser, ".log-line bdi")).contains("stepping (down)");
+      assertThat(browser.clipped()).isEmpty();
     }
   }
 

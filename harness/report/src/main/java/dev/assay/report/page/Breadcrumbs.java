@@ -18,6 +18,9 @@ public final class Breadcrumbs {
   /** The links by their titles, from the index down. Only existing pages are linked. */
   public static Map<String, String> above(Path page) {
     Path folder = page.toAbsolutePath().normalize().resolveSibling("");
+    if (isIndex(folder.resolve("index.html"))) {
+      return Map.of("All results", "index.html");
+    }
     SequencedMap<String, String> links = new LinkedHashMap<>();
     String suite = suite(folder);
     if (!suite.isEmpty()) {

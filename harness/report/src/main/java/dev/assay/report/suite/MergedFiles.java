@@ -2,6 +2,7 @@ package dev.assay.report.suite;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunFiles;
+import dev.assay.report.page.Breadcrumbs;
 import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.text.Html;
@@ -12,7 +13,6 @@ import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /** Writes the page and the {@code junit.xml} of a sharded command. */
 public record MergedFiles(MergedParts merged, List<GroupedCase> cases, Path folder, Html html) {
@@ -28,7 +28,8 @@ public record MergedFiles(MergedParts merged, List<GroupedCase> cases, Path fold
 
   private String body() {
     Verdict verdict = merged.verdict();
-    html.masthead("merged parts", Map.of()).leaf("a", "Results", "href", "#results");
+    html.masthead("merged parts", Breadcrumbs.above(folder.resolve(PAGE)));
+    html.leaf("a", "Results", "href", "#results");
     html.leaf("a", "Parts", "href", "#parts").close(2).open("main");
     VerdictBadge.openHeadline(html, verdict, Wording.title(verdict));
     html.text(" " + merged.reason()).close(3);
