@@ -32,7 +32,6 @@ final class MemberChange {
   private final String name;
   private final MemberLists lists;
   private final Supplier<Duration> calm;
-  private final boolean asInFirstRelease;
 
   /** The node that accepted the latest request; empty if none has. */
   private String acceptedBy = "";
@@ -46,24 +45,15 @@ final class MemberChange {
   /** The node's process before the join; its crash is no reason not to start another. */
   private Optional<? extends FaultyNode.Life> former = Optional.empty();
 
-  /**
-   * @param action has one node
-   * @param asInFirstRelease whether to send the requests of release 1.0, for a replay. That never
-   *     asked a member to remove itself unless a step said so, and polled during other faults.
-   */
+  /** The action has one node. */
   MemberChange(
-      NodeFaults processes,
-      FaultAction action,
-      MemberLists lists,
-      Supplier<Duration> calm,
-      boolean asInFirstRelease) {
+      NodeFaults processes, FaultAction action, MemberLists lists, Supplier<Duration> calm) {
     this.processes = processes;
     this.action = action;
     this.name = action.nodes().getFirst();
     this.node = processes.node(name);
     this.lists = lists;
     this.calm = calm;
-    this.asInFirstRelease = asInFirstRelease;
   }
 
   int fault() {
@@ -117,7 +107,7 @@ final class MemberChange {
   private Optional<List<String>> leave(Retries retries) throws IOException, InterruptedException {
     do {
       if (isRequestDue(FaultAction.DURING_LEAVE)) {
-        lists.leave(!asInFirstRelease && calm.get().isPositive()).ifPresent(this::accepted);
+        lists.leave(calm.get().isPositive()).ifPresent(this::accepted);
       }
       Optional<List<String>> left =
           restsDuring(FaultAction.DURING_LEAVE) ? Optional.empty() : agreed(false);
@@ -134,7 +124,7 @@ final class MemberChange {
    * lists prove nothing then, and each poll starts several hooks.
    */
   private boolean restsDuring(String parameter) {
-    return !asInFirstRelease && has(parameter) && !acceptedBy.isEmpty() && calm.get().isZero();
+    return has(parameter) && !acceptedBy.isEmpty() && calm.get().isZero();
   }
 
   /** After a rest, the lists are polled before the request is repeated. */

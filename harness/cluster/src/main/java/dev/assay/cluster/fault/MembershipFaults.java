@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -23,18 +22,12 @@ public final class MembershipFaults implements FaultFamily {
 
   private final NodeFaults processes;
   private final Supplier<Duration> calm;
-  private final BooleanSupplier asInFirstRelease;
 
   /** By node, the change that is not known to be undone. */
   private final Map<String, MemberChange> changes = new ConcurrentHashMap<>();
 
-  /**
-   * @param calm as {@link FaultDispatcher#calm}
-   * @param asInFirstRelease see {@link MemberChange}
-   */
-  public MembershipFaults(
-      NodeFaults processes, Supplier<Duration> calm, BooleanSupplier asInFirstRelease) {
-    this.asInFirstRelease = asInFirstRelease;
+  /** See {@link FaultDispatcher#calm}. */
+  public MembershipFaults(NodeFaults processes, Supplier<Duration> calm) {
     this.processes = processes;
     this.calm = calm;
   }
@@ -55,9 +48,7 @@ public final class MembershipFaults implements FaultFamily {
     List<Evidence> parts = new ArrayList<>();
     for (String name : action.nodes()) {
       var lists = new MemberLists(processes, name, action, changes::containsKey);
-      var change =
-          new MemberChange(
-              processes, action.on(List.of(name)), lists, calm, asInFirstRelease.getAsBoolean());
+      var change = new MemberChange(processes, action.on(List.of(name)), lists, calm);
       Evidence removed =
           changes.putIfAbsent(name, change) == null
               ? change.remove()

@@ -68,7 +68,6 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   private volatile @Nullable FirstStart firstStart;
 
   private volatile Predicate<String> leaving = _ -> false;
-  private volatile boolean asInFirstRelease;
 
   private final MemoryKills memoryKills = new MemoryKills();
   private volatile List<String> localNodes = List.of();
@@ -91,11 +90,6 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     return new MaintenanceAction.Member(name, "127.0.0.1", plan.clientPort(), Optional.of(plan));
   }
 
-  /** Makes membership changes send the requests of release 1.0, for a replay of its runs. */
-  public final void changeMembersAsInFirstRelease() {
-    asInFirstRelease = true;
-  }
-
   /** The faults that processes and containers have in common. */
   protected final List<FaultFamily> nodeFaults(
       NodeFaults processes, NodeDevices devices, Optional<ResourceLimiter> limiter) {
@@ -113,7 +107,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     }
     if (nodes.values().stream()
         .anyMatch(node -> node.server().ability(Membership.class).isPresent())) {
-      var changes = new MembershipFaults(processes, dispatcher::calm, () -> asInFirstRelease);
+      var changes = new MembershipFaults(processes, dispatcher::calm);
       families.add(changes);
       leaving = changes::isLeaving;
     }

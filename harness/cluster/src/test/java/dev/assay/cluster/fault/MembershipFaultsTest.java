@@ -39,7 +39,6 @@ class MembershipFaultsTest {
 
   private BooleanSupplier mayJoin = () -> true;
   private List<String> removers = ALL;
-  private boolean asInFirstRelease;
   private Supplier<Duration> calm = () -> Duration.ofDays(1);
   private boolean afterStart;
   private long nanos;
@@ -52,7 +51,7 @@ class MembershipFaultsTest {
       var _ = node.start();
     }
     processes = new NodeFaults(nodes, new NodeFaultsTest.Killing());
-    faults = new MembershipFaults(processes, () -> calm.get(), () -> asInFirstRelease);
+    faults = new MembershipFaults(processes, () -> calm.get());
   }
 
   private PretendedNode node(String name) {
@@ -108,14 +107,6 @@ class MembershipFaultsTest {
     assertThat(take(faults::inject, Map.of()).proven()).isFalse();
     assertThat(calls)
         .startsWith("n1 leave", "n2 leave", "n3 leave", "n1 leave", "n2 leave", "n3 leave");
-  }
-
-  @Test
-  void aReplayOfAnEarlierReleaseAsksOnlyTheOthers() {
-    removers = List.of("n3");
-    asInFirstRelease = true;
-    assertThat(take(faults::inject, Map.of()).proven()).isFalse();
-    assertThat(calls).doesNotContain("n3 leave");
   }
 
   @Test

@@ -61,11 +61,7 @@ public record RunDescription(
   /** The entry of {@code hosted} for a run that waited for its nodes to catch up: the position. */
   public static final String CATCHES_UP = "catchesUp";
 
-  /**
-   * Present in virtual runs after release 1.0, whose clients lower their rate in long waits, and
-   * read a key again at the end if the nodes differed on it. Such a run also asks a member to
-   * remove itself if the others refuse.
-   */
+  /** Present in virtual runs from release 1.1 on, which reads it for a replay. */
   public static final String BACKS_OFF = "backsOff";
 
   public RunDescription {

@@ -125,8 +125,7 @@ public final class ClientSteering implements Generator {
 
   /** Whether the last stretch has already read this key from every node. */
   public boolean isSwept(String key) {
-    // Runs that were recorded without the back-off read no disputed key again, nor may replays.
-    return unread.isSwept(key) && !(backoff.isEnabled() && unread.isDisputed(key));
+    return unread.isSwept(key) && !unread.isDisputed(key);
   }
 
   /** Call when faults follow that the sweeps so far say nothing about. */

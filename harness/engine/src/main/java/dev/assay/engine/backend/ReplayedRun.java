@@ -17,8 +17,7 @@ record ReplayedRun(
     byte[] trail,
     Optional<ProgramChecksums> programs,
     List<String> changes,
-    boolean catchesUp,
-    boolean backsOff) {
+    boolean catchesUp) {
   static final String PRESENT_EMULATION = Integer.toString(Fingerprint.EMULATION_VERSION);
 
   private static final int NAMED_PROGRAMS = 5;
@@ -38,8 +37,7 @@ record ReplayedRun(
             trail,
             ProgramChecksums.read(files.checksums()),
             changes,
-            run.hosted().containsKey(RunDescription.CATCHES_UP),
-            run.hosted().containsKey(RunDescription.BACKS_OFF)));
+            run.hosted().containsKey(RunDescription.CATCHES_UP)));
   }
 
   /** The claims for a replay. Assay's own claim on catching up may be newer than the run. */

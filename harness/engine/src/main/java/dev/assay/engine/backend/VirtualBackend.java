@@ -232,9 +232,9 @@ final class VirtualBackend extends RealBackend {
         recording.listener().keep(), "nothing can reach a virtual cluster: omit --keep");
     VirtualCluster.Setting setting =
         setting(test, files, archives.of(test.spec(), recording.listener()));
-    var rules = new VirtualStage.Rules(claims(test), earlier == null || earlier.backsOff());
-    VirtualStage stage = VirtualStage.record(recording, setting, variation, rules);
-    store(recording, setting, stage.executed(), rules);
+    ClaimedInvariants claims = claims(test);
+    VirtualStage stage = VirtualStage.record(recording, setting, variation, claims);
+    store(recording, setting, stage.executed(), claims);
     if (stage.notStarted().isPresent()) {
       requireExcuse(recording, stage.notStarted().get());
     }
@@ -280,7 +280,7 @@ final class VirtualBackend extends RealBackend {
       Recording recording,
       VirtualCluster.Setting setting,
       ReplayOverrides executed,
-      VirtualStage.Rules rules)
+      ClaimedInvariants claims)
       throws IOException {
     Fingerprint fingerprint = setting.fingerprint();
     Map<String, String> hosted = executed.stored();
@@ -288,12 +288,10 @@ final class VirtualBackend extends RealBackend {
         .environment()
         .forEach((name, value) -> hosted.put(RunDescription.VARIABLE + name, value));
     hosted.put(RunDescription.EMULATION, ReplayedRun.PRESENT_EMULATION);
-    if (!rules.claims().catchesUp().isEmpty()) {
-      hosted.put(RunDescription.CATCHES_UP, rules.claims().catchesUp());
+    if (!claims.catchesUp().isEmpty()) {
+      hosted.put(RunDescription.CATCHES_UP, claims.catchesUp());
     }
-    if (rules.backsOff()) {
-      hosted.put(RunDescription.BACKS_OFF, "true");
-    }
+    hosted.put(RunDescription.BACKS_OFF, "true");
     hosted.put(RunDescription.HASH, fingerprint.hash());
     hosted.put(RunDescription.SYSTEM_CALLS, Long.toString(fingerprint.calls()));
     hosted.put(

@@ -68,22 +68,19 @@ final class VirtualStage implements Stage {
   private final ClientLog clientLog;
   private final CostMeter meter;
   private final BooleanSupplier cancelled;
-  private final Rules rules;
+  private final ClaimedInvariants claims;
   private ReplayOverrides variation;
   private final @Nullable OperationChoice choice;
   private @Nullable String notStarted;
   private Runnable enough = () -> {};
   private volatile long now;
 
-  /** The rules that have changed between releases. A replay follows those of its run. */
-  record Rules(ClaimedInvariants claims, boolean backsOff) {}
-
   private VirtualStage(
       Recording recording,
       VirtualMachine machine,
       VirtualCluster.Setting setting,
       ReplayOverrides variation,
-      Rules rules,
+      ClaimedInvariants claims,
       BooleanSupplier cancelled)
       throws IOException {
     this.clientLog = RealStage.clientLog(recording, machine.timeline::now);
@@ -91,7 +88,7 @@ final class VirtualStage implements Stage {
     boolean omits = recording.test().workload().abilities().contains(Workload.Ability.STRETCHES);
     this.variation = omits ? variation : variation.sending(null);
     List<String> chosen = this.variation.operations();
-    this.rules = rules;
+    this.claims = claims;
     this.choice =
         chosen == null ? null : new OperationChoice(chosen, recording.test().workload().reads());
     this.recording = recording;
@@ -106,7 +103,10 @@ final class VirtualStage implements Stage {
 
   /** Records the history, and returns the closed stage. */
   static VirtualStage record(
-      Recording recording, VirtualCluster.Setting setting, ReplayOverrides variation, Rules rules)
+      Recording recording,
+      VirtualCluster.Setting setting,
+      ReplayOverrides variation,
+      ClaimedInvariants claims)
       throws IOException, InterruptedException {
     AtomicBoolean abandoned = new AtomicBoolean();
     CompletableFuture<VirtualStage> done = new CompletableFuture<>();
@@ -118,7 +118,7 @@ final class VirtualStage implements Stage {
               .name("virtual-driver")
               .daemon()
               .uncaughtExceptionHandler((_, failure) -> done.completeExceptionally(failure))
-              .start(() -> drive(recording, setting, variation, rules, abandoned::get, done));
+              .start(() -> drive(recording, setting, variation, claims, abandoned::get, done));
       try {
         // The kernel's watchdog and the runner's deadlines bound this.
         driver.join();
@@ -142,7 +142,7 @@ final class VirtualStage implements Stage {
       Recording recording,
       VirtualCluster.Setting setting,
       ReplayOverrides variation,
-      Rules rules,
+      ClaimedInvariants claims,
       BooleanSupplier cancelled,
       CompletableFuture<VirtualStage> done) {
     Stopwatch clock = recording.clock();
@@ -158,7 +158,7 @@ final class VirtualStage implements Stage {
               recording,
               () -> {
                 opened.add(
-                    new VirtualStage(recording, machine, setting, variation, rules, cancelled));
+                    new VirtualStage(recording, machine, setting, variation, claims, cancelled));
                 return opened.getFirst();
               });
           done.complete(opened.getFirst());
@@ -196,7 +196,7 @@ final class VirtualStage implements Stage {
         cluster,
         test.workload(),
         clients,
-        RealStage.settings(test, Duration.ZERO).withInvariants(rules.claims),
+        RealStage.settings(test, Duration.ZERO).withInvariants(claims),
         true);
   }
 
@@ -231,11 +231,7 @@ final class VirtualStage implements Stage {
     if (variation.enoughNanos() != ReplayOverrides.NEVER) {
       machine.timeline.at(variation.enoughNanos() + 1, enough);
     }
-    if (rules.backsOff) {
-      runner.backOff();
-    } else {
-      cluster.changeMembersAsInFirstRelease();
-    }
+    runner.backOff();
     if (choice != null) {
       runner.choose(choice);
     }
