@@ -13,6 +13,7 @@ client:
   program: exec python3 -B client.py
 claims:
   lease: 2s  # as in client.py
+  loss-noticed-within: 1s  # how long after its lease a holder may still answer "alive"
   lease-clock: wall  # Redis expires keys by its wall clock
   failover: none
   recovery: 5s

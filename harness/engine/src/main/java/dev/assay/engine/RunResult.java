@@ -207,12 +207,19 @@ public record RunResult(
     return again ? Optional.of(fromCommand()) : Optional.empty();
   }
 
-  /** The command that repeats the run, or its replay if that command does not fit on a line. */
+  /**
+   * The command that repeats the run, or its replay if that command does not fit on a line. An
+   * inexact replay has a fixed schedule, and so may pass where the run had no verdict.
+   */
   public String shortCommand() {
     String usual = repeatCommand();
-    return usual.length() <= LINE || !rerun.isEmpty() || usual.length() <= fromCommand().length()
-        ? usual
-        : fromCommand();
+    boolean replays =
+        rerun.isEmpty()
+            && (judgement.verdict() != Verdict.UNKNOWN
+                || hosting.supports(Backend.Feature.EXACT_REPLAY));
+    return replays && usual.length() > Math.max(LINE, fromCommand().length())
+        ? fromCommand()
+        : usual;
   }
 
   /** The command that repeats the run from its folder. */

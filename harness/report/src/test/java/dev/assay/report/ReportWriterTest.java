@@ -73,7 +73,8 @@ final class ReportWriterTest {
     ReportInput two =
         Samples.input(one.spec(), one.history(), one.verdict(), one.reason(), both, "", Map.of());
     assertThat(written(one)).doesNotContain("<summary>Also:");
-    assertThat(written(two)).contains("<summary>Also: a node lost an acknowledged write</summary>");
+    assertThat(written(two))
+        .contains("<summary>Also: a write that had been acknowledged or read was lost</summary>");
   }
 
   @Test

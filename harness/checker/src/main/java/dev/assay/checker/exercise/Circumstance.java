@@ -208,12 +208,21 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
       String text =
           Words.fault(fault.kind, Events.fields(fault.asked))
               + (targets.isEmpty() ? "" : " of " + targets)
+              + delay(fault)
               + (fault.proven == null ? " (not proven)" : "");
       if (!fault.isNothing() && fault.asked.index() >= firstLine) {
         faults.add(new Circumstance(true, text, from, Math.max(from, to)));
       }
     }
     return faults;
+  }
+
+  /** A client's reply can arrive long after the fault that delayed it has ended. */
+  private static String delay(RecordedFault fault) {
+    return fault.kind.equals(FaultKind.CLIENT_DELAY.word())
+            && Events.fields(fault.asked).get("delayMillis") instanceof Long millis
+        ? " by " + millis + " ms"
+        : "";
   }
 
   private static List<Circumstance> changes(List<Entry> history, long firstLine) {

@@ -84,6 +84,9 @@ record Explainer<S, C>(String guarantee, Model<S, C> model, Order order, String 
     Map<String, Object> details = new TreeMap<>();
     details.put("operationsInStory", (long) shown.size());
     details.put("keysInvalid", (long) invalidKeys);
+    if (shape != null && shape.rival() != null) {
+      details.put("ambiguous", true);
+    }
     if (key.key() != null) {
       details.put("key", key.key());
     }

@@ -68,6 +68,7 @@ class EarliestExamplesTest {
     assertThat(String.join(" ", shown.story()))
         .contains("w2 and w1 overlap", "Either r3 or r4 may be the wrong one.")
         .doesNotContain("newer");
+    assertThat(shown.details()).containsEntry("ambiguous", true);
   }
 
   @Test

@@ -35,7 +35,8 @@ public final class ClientLog implements AutoCloseable {
   public ClientLog(Path file, LongSupplier clock, int clients, Collection<String> secrets) {
     this.file = file;
     this.clock = clock;
-    this.secrets = List.copyOf(secrets);
+    // Output arrives in lines, so no line would contain the whole of a key in PEM format.
+    this.secrets = secrets.stream().flatMap(String::lines).toList();
     this.written = new long[Math.max(1, clients)];
   }
 

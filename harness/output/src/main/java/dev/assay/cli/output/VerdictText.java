@@ -105,8 +105,8 @@ public final class VerdictText {
     out.println("  report: " + checked.files().report());
     out.println(
         "  again:  " + TerminalText.line(checked.replayCommand().orElse(checked.shortCommand())));
-    if (checked.replayCommand().filter(it -> !it.equals(checked.shortCommand())).isPresent()) {
-      out.println("  or:     " + TerminalText.line(checked.shortCommand()));
+    if (checked.replayCommand().isPresent()) {
+      out.println("  or:     " + TerminalText.line(checked.repeatCommand()));
     }
     stillBroken(checked.stillBroken(), out);
   }

@@ -2,6 +2,7 @@ package dev.assay.report.history;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.verdict.AnomalyNames;
 import dev.assay.checker.verdict.Guarantee;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,10 +24,10 @@ import java.util.stream.Stream;
  * write".
  *
  * <p>The clauses are in {@code headlines.properties}, under {@code GUARANTEE/ANOMALY}, else under
- * the anomaly of any guarantee, and else under the guarantee alone. {@code order} stands for
- * linearizability and sequential consistency, and {@code txn} for the models of transactions. The
+ * the anomaly of any guarantee, and else under the guarantee alone. {@code @order} stands for
+ * linearizability and sequential consistency, and {@code @txn} for the models of transactions. The
  * placeholders {@code node}, {@code client} and {@code used} describe the {@linkplain #culprit
- * culprit}, and {@code after} the operation that it contradicts.
+ * culprit}, {@code after} the operation that it contradicts, and {@code write} a missing write.
  */
 public final class PlainWords {
   private static final ResourceBundle CLAUSES =
@@ -41,7 +43,8 @@ public final class PlainWords {
   public static String of(Guarantee violation, Names names) {
     List<Operation> operations = RunHistory.paired(violation.evidence());
     Optional<Operation> culprit = culprit(operations, violation.known());
-    return clause(violation.name(), violation.anomaly())
+    boolean ambiguous = violation.details().containsKey("ambiguous");
+    return clause(violation.name(), ambiguous ? "ambiguous" : violation.anomaly())
         .map(clause -> filled(clause, violation.anomaly(), culprit, operations, names))
         .orElse(names.in(violation.reason()).replaceFirst("\\.$", ""));
   }
@@ -82,23 +85,29 @@ public final class PlainWords {
     return (clause.matches("(?s)\\S*\\d.*") ? clause : Wording.capitalized(clause)) + ".";
   }
 
-  /** The operation or event that cannot be explained: the marked one, or else the last. */
+  /**
+   * The operation or event that cannot be explained: the marked one, or else the last. Of several
+   * exits it is the first, which may have caused the others.
+   */
   public static Optional<Operation> culprit(List<Operation> operations, List<KnownThen> known) {
+    Predicate<Operation> isExit = it -> it.invocation().f().equals(Events.DIED);
     return operations.stream()
         .max(
             Comparator.comparing(
                     (Operation it) -> it.known(known).stream().anyMatch(KnownThen::broken))
-                .thenComparingLong(it -> it.end(it.start())));
+                .thenComparingLong(it -> it.end(it.start())))
+        .flatMap(it ->
+            isExit.test(it) ? operations.stream().filter(isExit).findFirst() : Optional.of(it));
   }
 
   private static Optional<String> clause(String guarantee, String anomaly) {
     String family =
         guarantee.equals("linearizable") || guarantee.equals("sequential")
-            ? "order"
-            : Consistency.names().contains(guarantee) ? "txn" : guarantee;
+            ? "@order"
+            : Consistency.names().contains(guarantee) ? "@txn" : guarantee;
     String kind = KIND_OF_EDGE.matcher(anomaly).replaceFirst("");
     String common = family.equals("assertions") ? family : "*/" + kind;
-    return Stream.of(family + "/" + kind, common, family)
+    return Stream.of(family + "/" + anomaly, family + "/" + kind, common, family)
         .filter(key -> CLAUSES.containsKey(family) && CLAUSES.containsKey(key))
         .findFirst()
         .map(CLAUSES::getString);
@@ -118,10 +127,24 @@ public final class PlainWords {
             "client", client.map(names::of).orElse("a client"),
             "used", culprit.filter(it -> !it.reads()).isPresent() ? "acted on" : "returned",
             "after", culprit.flatMap(it -> after(it, all)).orElse(""),
+            "write", write(all),
             "anomaly", anomaly);
     return PLACEHOLDER
         .matcher(clause)
         .replaceAll(it -> Matcher.quoteReplacement(values.getOrDefault(it.group(1), it.group())));
+  }
+
+  /** A write with an unknown outcome must last too, once a client has read it. */
+  private static String write(List<Operation> all) {
+    List<EntryType> outcomes =
+        all.stream()
+            .filter(it -> it.invocation().actor() instanceof Actor.Client && !it.reads())
+            .map(Operation::outcome)
+            .distinct()
+            .toList();
+    return outcomes.equals(List.of(EntryType.OK))
+        ? "an acknowledged write"
+        : "a write that had been acknowledged or read";
   }
 
   private static Optional<String> node(Operation operation) {

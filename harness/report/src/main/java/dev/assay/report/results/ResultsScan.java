@@ -66,7 +66,12 @@ public final class ResultsScan {
             .collect(Collectors.toMap(Map.Entry::getKey, it -> build(it.getKey(), it.getValue())));
     Map<Path, RunSummary> runs = new HashMap<>();
     PrunedRuns.read(results).forEach(run -> runs.put(run.folder(), run));
-    known.forEach((folder, each) -> runs.put(folder, each.run));
+    known.forEach((folder, each) -> {
+      // Another command may have pruned it while it was read.
+      if (each.run.standing() != Standing.UNREADABLE || regular(folder.resolve("run.json"))) {
+        runs.put(folder, each.run);
+      }
+    });
     return new Results(
         runs.values().stream()
             .sorted(newestFirst((RunSummary run) -> run.setup().started(), RunSummary::folder))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.report.text.Names;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -55,8 +57,47 @@ final class PlainWordsTest {
   }
 
   @Test
+  void aLostWriteIsCalledAcknowledgedOnlyIfItWasAndBlamesNoNode() {
+    did("n1", "add", EntryType.OK);
+    did("n2", "read", EntryType.OK);
+    assertThat(headline("durable", "lost")).isEqualTo("an acknowledged write was lost");
+
+    did("n1", "add", EntryType.INFO);
+    assertThat(headline("linearizable", "missing-at-end"))
+        .startsWith("a write that had been acknowledged or read was still missing");
+  }
+
+  @Test
+  void noNodeIsBlamedIfEitherOfTwoReadsMayBeWrong() {
+    did("n1", "read", EntryType.OK);
+    did("n2", "read", EntryType.OK);
+    Guarantee either =
+        Guarantee.invalid("linearizable", "stale-read", "", List.of(), evidence)
+            .withDetails(Map.of("ambiguous", true));
+
+    assertThat(PlainWords.of(either, new Names(10))).startsWith("two operations disagree");
+  }
+
+  @Test
+  void theFirstOfSeveralExitsIsNamed() {
+    for (String node : List.of("n1", "n3")) {
+      long at = evidence.size();
+      evidence.add(
+          Entry.line(at, EntryType.EVENT, new Actor.Node(node), Events.DIED, null).withTime(at));
+    }
+    assertThat(headline("survives", "node-exits")).startsWith("n1 exited");
+  }
+
+  @Test
+  void aCycleThatNeedsRealTimeIsNotDescribedAsOneOfWrites() {
+    assertThat(PlainWords.of("strict-serializable", "G0-realtime")).contains("than they ran");
+    assertThat(PlainWords.of("strict-serializable", "G0")).contains("overwrote");
+  }
+
+  @Test
   void aUsersOwnGuaranteeKeepsItsReasonEvenIfItsAnomalyHasAFamiliarName() {
     assertThat(headline("atomic-swap", "phantom")).isEqualTo("Client 3 is wrong");
+    assertThat(headline("order", "stale-read")).isEqualTo("Client 3 is wrong");
     assertThat(PlainWords.ofCause("atomic-swap", "lost"))
         .isEqualTo("“atomic-swap” is violated: lost");
   }

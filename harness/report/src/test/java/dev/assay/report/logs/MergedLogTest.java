@@ -62,7 +62,10 @@ final class MergedLogTest {
             + "n1\t%d\t%d\t%d\n".formatted(size + 6, 2 * SECOND, 4 * SECOND));
     try (ClientLog clients =
         new ClientLog(
-            new RunFiles(folder).clientLog(), () -> 5 * SECOND / 2, 4, List.of("hunter22"))) {
+            new RunFiles(folder).clientLog(),
+            () -> 5 * SECOND / 2,
+            4,
+            List.of("first line\nhunter22"))) {
       clients.of(5).accept("password hunter22");
     }
 

@@ -75,14 +75,18 @@ final class ResultsPageTest {
 
   @Test
   void skipsAFolderThatIsPrunedDuringTheScan() throws IOException {
-    List<Path> runs = List.of(run(1, "valid", "set"), run(2, "valid", "queue"));
-    Predicate<Path> pruneTheOther =
+    Path kept = run(1, "valid", "set");
+    Path pruned = run(2, "valid", "queue");
+    Predicate<Path> pruneBeforeReading =
         reading -> {
-          Path other = runs.get(1 - runs.indexOf(reading)).resolveSibling("");
-          OutputException.unlessWritten(other, () -> RunFiles.delete(other));
+          if (reading.equals(pruned)) {
+            OutputException.unlessWritten(pruned, () -> RunFiles.delete(pruned.resolveSibling("")));
+          }
           return false;
         };
-    assertThat(new ResultsScan(results, pruneTheOther).look().runs()).hasSize(1);
+    assertThat(new ResultsScan(results, pruneBeforeReading).look().runs())
+        .map(RunSummary::folder)
+        .containsExactly(kept);
   }
 
   @Test
@@ -201,7 +205,7 @@ final class ResultsPageTest {
 
     assertThat(ResultsPage.served(look(), results))
         .containsSubsequence(
-            "A node lost an acknowledged write<",
+            "A write that had been acknowledged or read was lost<",
             "also found by 1 of the 1 search before",
             "explore.html#finding-2",
             "were healed, under kill<",
