@@ -142,7 +142,7 @@ final class ActionTest {
     ActionJob first = job("github-hosted", "a");
     ActionJob second = job("github-hosted", "b");
     assertThat(first.step("prepare", Map.of()).exitCode()).isZero();
-    assertThat(second.step("prepare", Map.of()).exitCode()).isZero();
+    assertThat(second.step("prepare", Map.of("options", "--seed 7")).exitCode()).isZero();
     assertThat(first.outputs().get("history-key"))
         .isNotEmpty()
         .isEqualTo(second.outputs().get("history-key"));

@@ -86,6 +86,12 @@ class CircumstanceTest {
   }
 
   @Test
+  void aClientsDelayIsGivenSinceItCanOutlastItsFault() {
+    fault(5, 6, "client-delay", Map.of("delayMillis", 4_620L));
+    assertThat(story(5, 10).getLast()).contains("client-delay", " by 4620 ms, from 5000.0 ms");
+  }
+
+  @Test
   void ofManyFaultsThoseNearestToTheEvidenceAreNamed() {
     LongStream.range(0, 50)
         .forEach(i -> fault(10 * i, 10 * i + 2, i == 3 ? "partition" : "kill", Map.of()));

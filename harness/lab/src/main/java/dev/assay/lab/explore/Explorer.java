@@ -57,6 +57,8 @@ public final class Explorer {
   /** Trials end too often to rewrite the summaries after each. */
   private static final long REWRITE_MILLIS = 3_000;
 
+  private static final String UNFINISHED = "The search has not ended.";
+
   /** A finding is shrunk for this long: on virtual time, and on real time. */
   private static final long EXACT_SHRINK_MILLIS = 60_000;
 
@@ -248,12 +250,11 @@ public final class Explorer {
       if (record.errors.nearlyAllFailed()) {
         obstacle = "Nearly all trials ended in an error.";
       }
-      return record.write(ending());
+      return record.write(ending(obstacle));
     }
 
-    private SearchVerdict.Ending ending() {
-      return new SearchVerdict.Ending(
-          interrupted, obstacle, record.errors.all(), undone.all(), stopped);
+    private SearchVerdict.Ending ending(String why) {
+      return new SearchVerdict.Ending(interrupted, why, record.errors.all(), undone.all(), stopped);
     }
 
     private boolean hasEnough() {
@@ -463,7 +464,8 @@ public final class Explorer {
 
     private void publish() {
       written = new Stopwatch();
-      record.write(ending()).findings().stream()
+      // These files are what remains if the process is killed.
+      record.write(ending(obstacle.isEmpty() ? UNFINISHED : obstacle)).findings().stream()
           .filter(each -> each.status() == Status.INVALID && announced.add(each.number()))
           .forEach(listener::found);
     }

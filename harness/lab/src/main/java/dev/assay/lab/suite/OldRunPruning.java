@@ -73,9 +73,13 @@ public final class OldRunPruning {
         gone.add(run.folder());
       }
     }
-    PrunedRuns.remember(results.toRealPath(), gone);
-    for (Path folder : gone) {
-      delete(folder);
+    try {
+      PrunedRuns.remember(results.toRealPath(), gone);
+    } finally {
+      // On a full disk, the space matters more than the entries.
+      for (Path folder : gone) {
+        delete(folder);
+      }
     }
     return List.copyOf(gone);
   }

@@ -18,13 +18,17 @@ import dev.assay.report.suite.SuiteTable.Status;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 class ExplorerTest {
   private static final String LOST = "linearizable: lost-write";
@@ -52,6 +56,24 @@ class ExplorerTest {
   private static String withoutSyncs(Job job) {
     String violation = job.trial().workload().equals("register") ? LOST : "durable: lost";
     return has(job, "power-loss") ? violation : "";
+  }
+
+  @Test
+  void aSearchThatIsKilledLeavesNoValidVerdict() throws Exception {
+    Set<String> interim = new HashSet<>();
+    search.server =
+        _ -> {
+          if (!search.outcomes.isEmpty()) {
+            JsonNode json = JsonMapper.shared().readTree(folder.resolve("explore.json"));
+            interim.add(json.path("verdict").asString() + ": " + json.path("reason").asString());
+          }
+          return "";
+        };
+
+    assertThat(search.run(ofMinutes(10)).verdict()).isEqualTo("valid");
+    assertThat(interim)
+        .isNotEmpty()
+        .allMatch(it -> it.startsWith("unknown: The search has not ended."));
   }
 
   @Test

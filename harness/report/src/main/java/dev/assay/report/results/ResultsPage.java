@@ -42,9 +42,16 @@ public record ResultsPage(Results results, Path root, boolean served, Html html)
     html.leaf("a", "Runs", "href", "#runs").leaf("a", "Trends", "href", "#trends");
     html.close(2).open("main");
     List<SuitesSection> suites = SuitesSection.of(results.of(Kind.SUITE));
-    if (!suites.isEmpty()) {
-      health(suites.getFirst());
-    }
+    results.of(Kind.SUITE).stream()
+        .filter(it -> it.standing() != Standing.RUNNING)
+        .findFirst()
+        .ifPresent(latest -> {
+          if (latest.standing().checked()) {
+            health(suites.getFirst());
+          } else {
+            noVerdict(latest);
+          }
+        });
     running();
     html.open("div", "id", "suites");
     suites.forEach(each -> each.write(html));
@@ -77,6 +84,15 @@ public record ResultsPage(Results results, Path root, boolean served, Html html)
       html.leaf("p", latest.reason(), "class", "promise");
     }
     html.close(3);
+  }
+
+  /** A suite that dies every night must not leave the page green. */
+  private void noVerdict(Build latest) {
+    VerdictBadge.openHeadline(html, Verdict.UNKNOWN, Wording.title(Verdict.UNKNOWN));
+    html.text(" ").leaf("span", "the latest suite has no verdict").close();
+    html.open("p", "class", "promise").leaf("a", "The latest suite", "href", "#unfinished");
+    html.text(" began at " + latest.name() + ". It did not finish, or its result is unreadable.");
+    html.close(4);
   }
 
   private void running() {

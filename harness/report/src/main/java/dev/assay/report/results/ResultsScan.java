@@ -98,7 +98,7 @@ public final class ResultsScan {
       return before != null && before.stamp.equals(stamp)
           ? before
           : new KnownBuild(stamp, BuildFiles.read(folder, kind, running));
-    } catch (IOException unreadable) {
+    } catch (IOException | RuntimeException unreadable) {
       return new KnownBuild(
           stamp, BuildFiles.empty(folder, kind, Standing.UNREADABLE, unreadable.toString()));
     }
@@ -119,7 +119,7 @@ public final class ResultsScan {
   static RunSummary read(Path folder, Standing unchecked) {
     try {
       return RunSummary.read(folder, unchecked);
-    } catch (IOException unreadable) {
+    } catch (IOException | RuntimeException unreadable) {
       return RunSummary.unreadable(folder, unreadable.toString());
     }
   }

@@ -43,26 +43,41 @@ final class SuitesSection {
     return builds.getLast();
   }
 
-  /** As in "1 new, 2 still failing, 1 fixed"; empty if all tests keep passing. */
+  /** As in "1 new failure, 2 still failing, 1 fixed"; empty if all tests keep passing. */
   String changes() {
-    return Stream.of(State.values())
-        .filter(state -> state != State.PASSING && count(state) > 0)
-        .map(state ->
-            state == State.NEW
-                ? Wording.count(count(state), "new failure")
-                : count(state) + " " + state.word())
-        .collect(Collectors.joining(", "));
+    Stream<String> states =
+        Stream.of(State.values())
+            .filter(state -> state != State.PASSING && count(state) > 0)
+            .map(state ->
+                state == State.NEW
+                    ? Wording.count(count(state), "new failure")
+                    : count(state) + " " + state.word());
+    long omitted = tests.stream().filter(it -> isListed(it) && !isInLatest(it)).count();
+    Stream<String> absent =
+        omitted == 0
+            ? Stream.empty()
+            : Stream.of(Wording.count(omitted, "failing test") + " not run");
+    return Stream.concat(states, absent).collect(Collectors.joining(", "));
   }
 
   private long count(State state) {
-    return tests.stream().filter(it -> it.state() == state).count();
+    return tests.stream().filter(it -> it.state() == state && isInLatest(it)).count();
+  }
+
+  private boolean isInLatest(TestHistory test) {
+    return latest().result(test.test()).isPresent();
+  }
+
+  /** A failure stays listed if later builds omit its test, since that fixes nothing. */
+  private boolean isListed(TestHistory test) {
+    return test.state() != State.PASSING && (test.fails() || isInLatest(test));
   }
 
   void write(Html html) {
     html.open("section", "class", "suites").leaf("h2", "Suite: " + latest().subject());
     Map<String, List<TestHistory>> causes = new LinkedHashMap<>();
     for (TestHistory test : tests) {
-      if (test.state() != State.PASSING) {
+      if (isListed(test)) {
         String cause = test.lastFailure().orElseThrow().result().cause();
         causes
             .computeIfAbsent(

@@ -13,7 +13,7 @@ import java.util.Optional;
  * The results of one test in successive suites of one subject.
  *
  * @param checked oldest first; only the builds in which it passed or failed. An unknown verdict
- *     says nothing, and a waived violation is neither a new failure nor a fix
+ *     says nothing. A waived violation is a failure, but has no state while it is the latest result
  */
 record TestHistory(String test, List<Point> checked) {
   /** Whether a test is flaky is decided by this many results. */
@@ -24,7 +24,7 @@ record TestHistory(String test, List<Point> checked) {
 
   record Point(Build build, Result result) {
     boolean failed() {
-      return result.status() == Status.INVALID;
+      return result.status() != Status.VALID;
     }
   }
 

@@ -118,9 +118,22 @@ final class ResultsPageTest {
 
   @ParameterizedTest
   @CsvSource({
-    "F, NEW, 0", "PPF, NEW, 2", "PFF, STILL_FAILING, 1", "PFUF, STILL_FAILING, 1", "PFU, NEW, 1",
-    "FFP, FIXED, 2", "FPP, PASSING, 1", "PFPF, FLAKY, 1", "FPFPPP, FLAKY, 0", "FPFPPPP, FIXED, 3",
-    "FPFPPPPP, PASSING, 3", "FPFFFF, STILL_FAILING, 2", "FPPPPPPPPPF, NEW, 10", "FW, PASSING, 1"
+    "F, NEW, 0",
+    "PPF, NEW, 2",
+    "PFF, STILL_FAILING, 1",
+    "PFUF, STILL_FAILING, 1",
+    "PFU, NEW, 1",
+    "FFP, FIXED, 2",
+    "FPP, PASSING, 1",
+    "PFPF, FLAKY, 1",
+    "FPFPPP, FLAKY, 0",
+    "FPFPPPP, FIXED, 3",
+    "FPFPPPPP, PASSING, 3",
+    "FPFFFF, STILL_FAILING, 2",
+    "FPPPPPPPPPF, NEW, 10",
+    "FW, PASSING, 0",
+    "FWWF, STILL_FAILING, 0",
+    "FWP, FIXED, 2"
   })
   void aTestsStateFollowsFromItsRecentResults(String results, State state, int since)
       throws IOException {
@@ -130,6 +143,30 @@ final class ResultsPageTest {
 
     assertThat(history.state()).isEqualTo(state);
     assertThat(history.since().commit()).isEqualTo("c0ffee" + since);
+  }
+
+  @Test
+  void aFailingTestThatTheLatestSuiteOmitsIsNeitherNewNorForgotten() throws IOException {
+    SampleRuns.suite(results, 0, Map.of("set", 'F', "queue", 'P'));
+    SampleRuns.suite(results, 1, Map.of("queue", 'P'));
+
+    assertThat(SuitesSection.of(look().builds()).getFirst().changes())
+        .isEqualTo("1 failing test not run");
+  }
+
+  @Test
+  void aLatestSuiteThatDiedOrIsDamagedDoesNotLeaveThePageGreen() throws IOException {
+    SampleRuns.suite(results, 0, Map.of("set", 'P'));
+    Path file = SampleRuns.suite(results, 1, Map.of("set", 'F')).resolve("suite.json");
+    for (String damaged : List.of("{\"verdict\":", "{\"verdict\":\"valid\",\"runs\":[null]}", "")) {
+      Files.writeString(file, damaged);
+      if (damaged.isEmpty()) {
+        Files.delete(file);
+      }
+      assertThat(ResultsPage.served(look(), results))
+          .contains("the latest suite has no verdict", "id=\"unfinished\"")
+          .doesNotContain("no test fails");
+    }
   }
 
   @Test
