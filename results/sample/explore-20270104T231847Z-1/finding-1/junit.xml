@@ -1,0 +1,14 @@
+<?xml version="1.0" encoding="UTF-8"?><testsuite name="assay.reference.register with faults" tests="6" failures="1" errors="0" skipped="0" time="3.647" timestamp="2027-01-04T23:20:43.511383301Z"><properties><property name="seed" value="2078086259"/><property name="faults" value="pause"/><property name="repeat" value="./assay run --replay results/sample/explore-20270104T231847Z-1/finding-1"/><property name="version.assay" value="1.1.0"/><property name="version.assay-commit" value="e983e0e23746"/><property name="version.java" value="25.0.3"/><property name="version.os" value="Linux 7.3.0-fc-v892"/><property name="version.reference" value="1.1.0"/></properties><testcase classname="assay.reference.register with faults" name="linearizable" time="3.647"><failure type="lost-write" message="Not linearizable (lost-write) on key r0: no valid order allows the read of 23 by process 8 on n3, from 2462.8 ms to 2463.4 ms.">Let w1 be the write of 23 by process 3 on n1, from 713.4 ms to 716.6 ms. All operations are on key r0.
+Then let w2 be the write of 25 by process 4 on n2, from 1940.4 ms to 1942.2 ms.
+Then let r3 be the read of 23 by process 8 on n3, from 2462.8 ms to 2463.4 ms.
+However, w2 had been acknowledged at 1942.2 ms, before r3 began at 2462.8 ms, and no later operation changed the state back to 23. No client saw the effect of w2 afterwards.
+After w1 then w2, the state is 25, and r3 (read of 23) cannot come next.
+Meanwhile: pause of n3, from 905.7 ms to 2416.8 ms.
+Meanwhile: n2 replaces n3 as leader, seen at 2129.0 ms.
+repeat: ./assay run --replay results/sample/explore-20270104T231847Z-1/finding-1</failure><system-out>repeat: ./assay run --replay results/sample/explore-20270104T231847Z-1/finding-1
+seed: 2078086259</system-out></testcase><testcase classname="assay.reference.register with faults" name="invariants" time="3.647"><system-out>repeat: ./assay run --replay results/sample/explore-20270104T231847Z-1/finding-1
+seed: 2078086259</system-out></testcase><testcase classname="assay.reference.register with faults" name="survives" time="3.647"><system-out>repeat: ./assay run --replay results/sample/explore-20270104T231847Z-1/finding-1
+seed: 2078086259</system-out></testcase><testcase classname="assay.reference.register with faults" name="recovers" time="3.647"><system-out>repeat: ./assay run --replay results/sample/explore-20270104T231847Z-1/finding-1
+seed: 2078086259</system-out></testcase><testcase classname="assay.reference.register with faults" name="progress" time="3.647"><system-out>repeat: ./assay run --replay results/sample/explore-20270104T231847Z-1/finding-1
+seed: 2078086259</system-out></testcase><testcase classname="assay.reference.register with faults" name="exercised" time="3.647"><system-out>repeat: ./assay run --replay results/sample/explore-20270104T231847Z-1/finding-1
+seed: 2078086259</system-out></testcase></testsuite>
