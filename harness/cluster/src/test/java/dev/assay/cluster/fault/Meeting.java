@@ -87,7 +87,7 @@ final class Meeting implements AutoCloseable {
     families.addAll(UnmountedDisk.faults(disks, processes));
     families.add(PretendedGroup.faults(groups, nodes, processes));
     families.add(new UpgradeFaults(processes));
-    families.add(new MembershipFaults(processes, () -> Duration.ofDays(1), () -> true));
+    families.add(new MembershipFaults(processes, () -> Duration.ofDays(1)));
     this.dispatcher = new FaultDispatcher(families);
     for (ServingNode node : nodes.values()) {
       node.fill(dice.nextInt(3, 40));
