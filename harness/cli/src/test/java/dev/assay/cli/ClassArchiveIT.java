@@ -77,8 +77,9 @@ final class ClassArchiveIT {
     assertThat(scripted(run, "classArchive=true\n")).contains("start without a class-data archive");
   }
 
+  /** The clients work only briefly, so that most of the system calls are those of the start. */
   private String scripted(String command, String key) throws IOException, InterruptedException {
-    Files.writeString(folder.resolve("s"), key + "nodes=1\nconcurrency=1\nrate=20\nmillis=1000\n");
+    Files.writeString(folder.resolve("s"), key + "nodes=1\nconcurrency=1\nrate=20\nmillis=300\n");
     return assay(command);
   }
 
