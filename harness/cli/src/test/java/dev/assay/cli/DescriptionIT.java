@@ -79,7 +79,8 @@ final class DescriptionIT {
     skeleton();
     assertThat(assay(0, "try --file my/assay.yaml"))
         .containsPattern("campaign: [1-9] of \\d succeeded")
-        .doesNotContain("but thin", "shortened", "Not tested", "left out")
+        .doesNotContain(
+            "No operation succeeded under faults", "shortened", "Not tested", "left out")
         .containsPattern("n\\d: write [rd]\\d+ \\d+ -> ok");
     String weak = "--set mode=weak --faults partition-one --time-limit 5s --seed 1";
     assertThat(assay(1, "run --file my/assay.yaml --cluster virtual " + weak))

@@ -36,7 +36,7 @@ class OwnServerPagesIT {
   private static void assertValid(Checkout.Said said) {
     assertThat(said.exitCode()).as(said.text()).isZero();
     assertThat(said.text())
-        .containsPattern("valid(, but thin)?: (All \\d+ keys are|The history is) linearizable");
+        .containsPattern("valid: (All \\d+ keys are|The history is) linearizable");
   }
 
   @Test

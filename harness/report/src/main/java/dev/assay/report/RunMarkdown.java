@@ -28,14 +28,17 @@ public record RunMarkdown(ReportInput input, Markdown out) {
 
   private String written() {
     String verdict = input.verdict().word().toUpperCase(Locale.ROOT);
-    out.paragraph("## Assay run: " + verdict + (input.thin() ? ", but thin" : ""));
+    out.paragraph("## Assay run: " + verdict);
     for (StillBroken each : input.stillBroken()) {
       out.paragraph(
           "**Still broken:** %s. To heal it: %s"
               .formatted(Markdown.text(each.text()), Markdown.code(each.heal())));
     }
     out.paragraph(Markdown.text(input.reason()));
-    input.worthText().ifPresent(text -> out.paragraph(Markdown.text(text)));
+    input
+        .outageWarning()
+        .or(input::worthText)
+        .ifPresent(text -> out.paragraph(Markdown.text(text)));
     input.paceText().ifPresent(text -> out.paragraph(Markdown.text(text)));
     String repeat = Markdown.code(input.repeatCommand());
     out.paragraph(Markdown.text(about(input.spec())) + ". To repeat: " + repeat);

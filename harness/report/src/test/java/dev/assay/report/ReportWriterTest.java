@@ -97,17 +97,15 @@ final class ReportWriterTest {
   }
 
   @Test
-  void aThinRunLooksOtherThanADenseOne() throws IOException {
+  void aValidRunShowsItsDetectionRateAndAWarningOnlyIfNothingSucceededUnderFaults()
+      throws IOException {
     ReportInput valid = Samples.valid(100);
-    assertThat(written(Samples.worth(valid, new Worth(9_000, OptionalInt.of(7), 10))))
-        .contains("<div class=\"verdict valid\">", "is enough to find 7 of the 10")
-        .doesNotContain("coverage is thin");
     assertThat(written(Samples.worth(valid, new Worth(40, OptionalInt.of(2), 10))))
-        .contains(
-            "<div class=\"verdict valid thin\">",
-            "<span>but coverage is thin; all 4 checked guarantees")
-        .contains("Thin run: 40 operations succeeded", "enough to find 2 of the 10 seeded bugs");
-    assertThat(written(valid)).doesNotContain("coverage is thin", "enough to find");
+        .contains("<div class=\"verdict valid\">", "enough to find 2 of the 10 seeded bugs")
+        .doesNotContain("easily missed");
+    assertThat(written(Samples.worth(valid, new Worth(0, OptionalInt.empty(), 10))))
+        .containsOnlyOnce("No operation succeeded under faults");
+    assertThat(written(valid)).doesNotContain("easily missed", "enough to find");
   }
 
   @Test

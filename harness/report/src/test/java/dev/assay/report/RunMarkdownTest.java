@@ -29,12 +29,11 @@ final class RunMarkdownTest {
   }
 
   @Test
-  void anotherSystemGetsTheThinWarningButNoDetectionRate() {
-    assertThat(RunMarkdown.of(ofEtcd(new Worth(9_000, OptionalInt.of(7), 10))))
-        .doesNotContain("seeded bugs");
+  void anotherSystemGetsTheOutageWarningButNoDetectionRate() {
     assertThat(RunMarkdown.of(ofEtcd(new Worth(40, OptionalInt.of(2), 10))))
-        .contains("but thin", "40 operations succeeded under faults")
-        .doesNotContain("seeded bugs");
+        .doesNotContain("seeded bugs", "under faults");
+    assertThat(RunMarkdown.of(ofEtcd(new Worth(0, OptionalInt.empty(), 10))))
+        .contains("No operation succeeded under faults");
   }
 
   private static ReportInput ofEtcd(Worth worth) {
@@ -60,8 +59,8 @@ final class RunMarkdownTest {
         .startsWith("## Assay run: VALID\n")
         .contains("\n\n9,000 operations succeeded", "enough to find 7 of the 10 seeded bugs");
     assertThat(RunMarkdown.of(Samples.worth(valid, new Worth(18, OptionalInt.empty(), 10))))
-        .startsWith("## Assay run: VALID, but thin\n")
-        .contains("\n\nThin run&#58; 18 operations succeeded under faults, fewer than");
+        .startsWith("## Assay run: VALID\n")
+        .contains("\n\n18 operations succeeded under faults, fewer than");
   }
 
   @Test

@@ -59,10 +59,21 @@ public record Worth(
     return found.isEmpty() || found.getAsInt() * 2 < bugs;
   }
 
-  /** The warning for a thin run with faults. Unlike {@link #text}, it holds for every system. */
+  /** A warning for a thin run with faults. Assay itself prints only {@link #outageWarning}. */
   public Optional<String> warning() {
     return faultsRequested && thin()
         ? Optional.of("Thin run: %s, so a bug is easily missed.".formatted(operations()))
+        : Optional.empty();
+  }
+
+  /**
+   * A warning if no operation succeeded under faults. The guarantee {@code exercised} accepts such
+   * a run, because it counts successes at any time. Unlike {@link #text}, this holds for every
+   * system.
+   */
+  public Optional<String> outageWarning() {
+    return faultsRequested && density == 0
+        ? Optional.of("No operation succeeded under faults, so a bug is easily missed.")
         : Optional.empty();
   }
 
@@ -77,14 +88,13 @@ public record Worth(
     }
     String operations = operations();
     if (found.isEmpty()) {
-      return ("Thin run: %s, fewer than Assay needs to estimate how many bugs such a run finds."
-              + " A bug is easily missed.")
+      return "%s, fewer than Assay needs to estimate how many bugs such a run finds."
           .formatted(operations);
     }
-    return ("%s%s. By Assay's measurements, that is enough to find %d of the %d seeded bugs"
+    return ("%s. By Assay's measurements, that is enough to find %d of the %d seeded bugs"
                 + " (deliberate bugs in the reference server, not counting simulator-only ones),"
                 + " given the right workload and faults for each bug.")
-            .formatted(thin() ? "Thin run: " : "", operations, found.getAsInt(), bugs)
+            .formatted(operations, found.getAsInt(), bugs)
         + (stretches ? " Unlike this run, the measured runs had no fault sequences." : "");
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.checker.Limits;
+import dev.assay.checker.exercise.ExercisedChecker;
 import dev.assay.checker.exercise.RunHistory;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -57,12 +58,12 @@ final class WorthTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "0 | Thin run: 0 operations succeeded under faults, fewer than Assay needs to",
-        "1 | Thin run: 1 operation succeeded under faults, fewer than Assay needs to",
-        "19 | Thin run: 19 operations succeeded under faults, fewer than Assay needs to",
-        "20 | Thin run: 20 operations succeeded under faults. By Assay's measurements,"
+        "0 | 0 operations succeeded under faults, fewer than Assay needs to",
+        "1 | 1 operation succeeded under faults, fewer than Assay needs to",
+        "19 | 19 operations succeeded under faults, fewer than Assay needs to",
+        "20 | 20 operations succeeded under faults. By Assay's measurements,"
             + " that is enough to find 0 of the 3 seeded bugs",
-        "1999 | Thin run: 1,999 operations succeeded under faults. By Assay's measurements,"
+        "1999 | 1,999 operations succeeded under faults. By Assay's measurements,"
             + " that is enough to find 1 of the 3 seeded bugs",
         "2000 | 2,000 operations succeeded under faults. By Assay's measurements,"
             + " that is enough to find 2 of the 3 seeded bugs",
@@ -72,7 +73,9 @@ final class WorthTest {
   void aRunGetsTheDetectionRateOfTheDensestLevelItReaches(long density, String text) {
     Worth worth = MADE_UP.worth(density);
     assertThat(worth.text()).startsWith(text).contains("%,d operation".formatted(density));
-    assertThat(worth.thin()).isEqualTo(text.startsWith("Thin"));
+    assertThat(worth.thin()).isEqualTo(density < 2000);
+    assertThat(worth.warning().isPresent()).isEqualTo(worth.thin());
+    assertThat(worth.outageWarning().isPresent()).isEqualTo(density == 0);
     assertThat(worth.json())
         .containsEntry("thin", worth.thin())
         .containsEntry("text", worth.text());
@@ -120,10 +123,28 @@ final class WorthTest {
   @ValueSource(strings = {"process", "docker"})
   void aValidRunOnRealNodesReportsItsDetectionRate(String cluster) {
     Judgement judgement = judged(cluster, 1);
-    assertThat(judgement.worth().orElseThrow().text())
-        .startsWith("Thin run: 1 operation succeeded");
+    assertThat(judgement.worth().orElseThrow().text()).startsWith("1 operation succeeded");
     assertThat(JudgementJson.toLine(judgement, Map.of()))
         .contains("\"worth\":{\"thin\":true,\"operations\":1,\"of\":");
+  }
+
+  @Test
+  void aRunWhoseOperationsAllFailedUnderFaultsIsValidButGetsAWarning() {
+    Map<String, Object> run =
+        Map.of("kinds", List.of("write"), "faults", List.of("kill"), "cluster", "process");
+    RunHistory history =
+        new RunHistory()
+            .event("run", run)
+            .operation("write", 1L, EntryType.OK)
+            .fault(1, "kill", "begin", true)
+            .operation("write", 2L, EntryType.FAIL)
+            .fault(1, "kill", "end", true)
+            .ending();
+    Judgement judgement =
+        Judge.judge(history.build(), List.of(new ExercisedChecker()), Limits.DEFAULT);
+    assertThat(judgement.verdict()).isEqualTo(Verdict.VALID);
+    assertThat(judgement.worth().flatMap(Worth::outageWarning))
+        .contains("No operation succeeded under faults, so a bug is easily missed.");
   }
 
   @Test
@@ -140,6 +161,7 @@ final class WorthTest {
     var history = new RunHistory().event("run", Map.of("cluster", "process", "faults", List.of()));
     Worth worth = Worth.of(history.build(), Verdict.VALID, List.of()).orElseThrow();
     assertThat(worth.warning()).isEmpty();
+    assertThat(worth.outageWarning()).isEmpty();
     assertThat(worth.text()).startsWith("No faults were requested");
     assertThat(worth.json()).containsEntry("thin", true).containsEntry("faultsRequested", false);
   }

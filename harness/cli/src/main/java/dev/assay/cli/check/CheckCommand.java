@@ -395,7 +395,10 @@ public final class CheckCommand extends Subcommand.WithJson {
     checked
         .keys()
         .ifPresent(keys -> System.out.println("    " + keys.text(options.limits().allKeys())));
-    judgement.worth().flatMap(Worth::warning).ifPresent(text -> System.out.println("  " + text));
+    judgement
+        .worth()
+        .flatMap(Worth::outageWarning)
+        .ifPresent(text -> System.out.println("  " + text));
     checked.assumed().ifPresent(each -> System.out.println("    assumed " + shown(each)));
     checked.hints().orElseThrow().forEach(each -> System.out.println("    hint: " + shown(each)));
   }

@@ -57,14 +57,11 @@ final class VerdictTextTest {
   }
 
   @Test
-  void aThinRunIsCalledThin() {
-    assertThat(text(worth(new Worth(18, OptionalInt.empty(), 10))))
-        .startsWith("\nvalid, but thin: Fine.\n  Thin run: 18 operations succeeded under faults");
-    assertThat(text(worth(new Worth(9_000, OptionalInt.of(7), 10))))
+  void onlyARunWithoutASuccessUnderFaultsGetsAWarning() {
+    assertThat(text(worth(new Worth(0, OptionalInt.empty(), 10))))
+        .startsWith("\nvalid: Fine.\n  No operation succeeded under faults");
+    assertThat(text(worth(new Worth(1, OptionalInt.empty(), 10))))
         .startsWith("\nvalid: Fine.\n  0 operations ok");
-    assertThat(text(worth(new Worth(40, OptionalInt.of(2), 10))))
-        .contains("Thin run: 40 operations")
-        .doesNotContain("seeded bugs");
   }
 
   @Test
@@ -98,9 +95,9 @@ final class VerdictTextTest {
   }
 
   @Test
-  void aRunWithoutFaultsIsNotCalledThin() {
+  void aRunWithoutFaultsGetsNoWarning() {
     assertThat(text(worth(new Worth(0, OptionalInt.empty(), 10, false))))
-        .doesNotContainIgnoringCase("thin");
+        .doesNotContain("under faults");
   }
 
   @Test

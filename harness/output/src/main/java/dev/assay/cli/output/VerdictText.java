@@ -17,7 +17,6 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Prints the verdict of a run. */
@@ -38,7 +37,7 @@ public final class VerdictText {
     }
   }
 
-  /** For a run that only tries a set-up: it is meant to be thin, and tests no failover. */
+  /** For a run that only tries a set-up: it is short, and tests no failover. */
   public static void printTried(RunResult checked) {
     text(checked, System.out, Screen.OUT, true);
   }
@@ -53,16 +52,14 @@ public final class VerdictText {
     out.println();
     String word = judgement.verdict().word();
     String shown = judgement.verdict() == Verdict.INVALID ? word.toUpperCase(Locale.ROOT) : word;
-    Optional<String> thin = judgement.worth().flatMap(Worth::warning).filter(_ -> !tried);
     out.println(
-        screen.coloured(judgement.verdict(), shown)
-            + (thin.isPresent() ? screen.coloured(Verdict.UNKNOWN, ", but thin") : "")
-            + ": "
-            + TerminalText.line(judgement.reason()));
+        screen.coloured(judgement.verdict(), shown) + ": " + TerminalText.line(judgement.reason()));
     if (!bug.isEmpty()) {
       out.println("  the seeded bug " + bug + " is enabled");
     }
-    thin.ifPresent(text -> out.println("  " + text));
+    if (!tried) {
+      judgement.worth().flatMap(Worth::outageWarning).ifPresent(text -> out.println("  " + text));
+    }
     for (Guarantee each : ReportOrder.withoutRepeats(judgement.guarantees())) {
       boolean failover = each.name().equals("progress") && each.verdict() == Verdict.VALID;
       if (!(tried && (failover || (each.name().equals("recovers") && each.untested())))) {

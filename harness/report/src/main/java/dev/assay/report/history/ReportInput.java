@@ -57,16 +57,14 @@ public record ReportInput(
     stillBroken = List.copyOf(stillBroken);
   }
 
-  /** Whether the run is valid but, despite its faults, unlikely to have found a bug. */
-  public boolean thin() {
-    return worth.flatMap(Worth::warning).isPresent();
+  /** A warning if the run is valid, but no operation succeeded under its faults. */
+  public Optional<String> outageWarning() {
+    return worth.flatMap(Worth::outageWarning);
   }
 
-  /** The detection rate was measured on the reference server; others get only the thin warning. */
+  /** The detection rate, for the only system on which it was measured: the reference server. */
   public Optional<String> worthText() {
-    return spec.system().equals("reference")
-        ? worth.map(Worth::text)
-        : worth.flatMap(Worth::warning);
+    return worth.filter(_ -> spec.system().equals("reference")).map(Worth::text);
   }
 
   /** The kinds of fault that were planned, and those that stretches have injected. */

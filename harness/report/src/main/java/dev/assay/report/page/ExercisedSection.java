@@ -3,7 +3,6 @@ package dev.assay.report.page;
 import dev.assay.checker.exercise.MetGap;
 import dev.assay.checker.judge.OperationTally;
 import dev.assay.checker.judge.OperationTally.Outcomes;
-import dev.assay.checker.judge.Worth;
 import dev.assay.report.history.FaultEpisode;
 import dev.assay.report.history.NodeStory;
 import dev.assay.report.text.Html;
@@ -11,7 +10,6 @@ import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -28,9 +26,7 @@ record ExercisedSection(PageModel model) {
     }
     html.close();
     model.input().paceText().ifPresent(html::note);
-    // The first screen already has the warning of a thin run.
-    Optional<String> warning = model.input().worth().flatMap(Worth::warning);
-    model.input().worthText().filter(it -> !warning.equals(Optional.of(it))).ifPresent(html::note);
+    model.input().worthText().ifPresent(html::note);
     gaps(html, MetGap.all(model.input().history()));
   }
 

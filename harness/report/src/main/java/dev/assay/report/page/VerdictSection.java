@@ -2,7 +2,6 @@ package dev.assay.report.page;
 
 import dev.assay.checker.invariant.CatchesUp;
 import dev.assay.checker.judge.OperationTally;
-import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.checker.verdict.Words;
@@ -26,13 +25,11 @@ record VerdictSection(PageModel model) {
     stillBroken(html);
     ReportInput input = model.input();
     Verdict verdict = input.verdict();
-    html.open("div", "class", "verdict " + verdict.word() + (input.thin() ? " thin" : ""));
+    html.open("div", "class", "verdict " + verdict.word());
     VerdictBadge.large(html, verdict);
     html.open("div", "class", "verdict-words").open("h1");
     html.leaf("strong", Wording.title(verdict), "id", "verdict-word");
-    html.text(" ")
-        .leaf("span", (input.thin() ? "but coverage is thin; " : "") + headline(verdict))
-        .close();
+    html.text(" ").leaf("span", headline(verdict)).close();
     Optional<Violation> first =
         input.broken().stream().findFirst().map(it -> new Violation(model, it));
     first.ifPresentOrElse(it -> it.explain(html), () -> tested(html));
@@ -60,7 +57,7 @@ record VerdictSection(PageModel model) {
     if (!held.isEmpty()) {
       html.leaf("p", "Held: " + String.join(", ", held) + ".", "class", "promise");
     }
-    input.worth().flatMap(Worth::warning).ifPresent(text -> html.leaf("p", text, "class", "worth"));
+    input.outageWarning().ifPresent(text -> html.leaf("p", text, "class", "worth"));
   }
 
   private String work() {
