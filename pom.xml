@@ -646,6 +646,36 @@
         <tests.left />
       </properties>
     </profile>
+    <!-- Adds a shared fixture to the tests of each module in harness/systems. -->
+    <profile>
+      <id>transports</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../transports/src/test/java/dev/assay</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.1</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>../transports/src/test/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Runs only the mutation tests. harness/checker fails if they did not run. -->
     <profile>
       <id>mutants</id>

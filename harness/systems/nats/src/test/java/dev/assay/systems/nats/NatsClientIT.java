@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.core.machine.Machine;
-import dev.assay.core.machine.Transport;
 import dev.assay.core.spi.ClientSecurity;
 import dev.assay.core.spi.InstalledServer;
 import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.OperationClient;
+import dev.assay.systems.transports.Transport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

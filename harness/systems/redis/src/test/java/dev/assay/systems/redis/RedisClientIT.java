@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.assay.core.machine.Transport;
 import dev.assay.core.spi.InstalledServer;
 import dev.assay.plugin.NotDoneException;
 import dev.assay.plugin.OperationClient;
+import dev.assay.systems.transports.Transport;
 import java.io.BufferedReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,9 +2,9 @@ package dev.assay.systems.zookeeper.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.core.machine.Transport;
 import dev.assay.core.spi.Coordination;
 import dev.assay.core.spi.Coordination.Notice;
+import dev.assay.systems.transports.Transport;
 import dev.assay.systems.zookeeper.client.PretendedServer.Later;
 import java.io.IOException;
 import java.util.ArrayList;

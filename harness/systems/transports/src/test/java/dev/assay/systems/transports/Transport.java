@@ -1,4 +1,4 @@
-package dev.assay.core.machine;
+package dev.assay.systems.transports;
 
 import dev.assay.core.spi.Coordination;
 import java.util.concurrent.Callable;

@@ -1,5 +1,6 @@
-package dev.assay.core.machine;
+package dev.assay.systems.transports;
 
+import dev.assay.core.machine.Machine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
