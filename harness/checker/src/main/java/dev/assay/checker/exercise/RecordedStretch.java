@@ -1,5 +1,6 @@
 package dev.assay.checker.exercise;
 
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import java.util.ArrayList;
@@ -13,9 +14,6 @@ import java.util.stream.Stream;
  * @param nextLine the line of the next fault of any kind; {@link Long#MAX_VALUE} if there is none
  */
 record RecordedStretch(List<RecordedFault> faults, long nextLine) {
-  static final String AWAIT = "await";
-  static final String UNTIL = "until";
-
   static List<RecordedStretch> all(List<RecordedFault> faults) {
     List<RecordedStretch> all = new ArrayList<>();
     int from = 0;
@@ -37,7 +35,7 @@ record RecordedStretch(List<RecordedFault> faults, long nextLine) {
     return next.stretch() != number()
         || number() == 0
         || (next.kind.equals(first().f())
-            && Stream.of(AWAIT, UNTIL, "roles")
+            && Stream.of(FaultFields.AWAIT, FaultFields.UNTIL, "roles")
                 .allMatch(name ->
                     Objects.equals(
                         Events.fields(first()).get(name), Events.fields(next.asked).get(name)))

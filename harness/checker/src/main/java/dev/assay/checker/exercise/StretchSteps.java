@@ -3,6 +3,7 @@ package dev.assay.checker.exercise;
 import static dev.assay.checker.verdict.Words.list;
 
 import dev.assay.checker.fault.ActionNames;
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
@@ -49,8 +50,7 @@ public final class StretchSteps {
   /** The invocation that begins or heals a fault, or an election, which has no fault. */
   private record Step(long nanos, Entry line, @Nullable RecordedFault fault, boolean begins) {
     List<String> cues() {
-      return Events.texts(
-          Events.fields(line), begins ? RecordedStretch.AWAIT : RecordedStretch.UNTIL);
+      return Events.texts(Events.fields(line), begins ? FaultFields.AWAIT : FaultFields.UNTIL);
     }
   }
 
@@ -333,7 +333,7 @@ public final class StretchSteps {
       case "readonly" -> "allowed only reads";
       case "usual" -> "allowed all operations";
       case "burst" -> "started a burst of writes";
-      case "sweep" -> "read all keys from the leader";
+      case FaultFields.SWEEP -> "read all keys from the leader";
       case "compaction" -> "wrote until a node replaced a file";
       case "acted" -> "waited for the actions to end";
       case "changed" -> "waited for the change of members";

@@ -50,6 +50,15 @@ public final class FaultFields {
   /** The numbers of the clients that a fault of clients hits, from its invocation on. */
   public static final String CLIENTS = "clients";
 
+  /** In a stretch: the cues that precede the injection. */
+  public static final String AWAIT = "await";
+
+  /** In a stretch: the cues that precede the heal. */
+  public static final String UNTIL = "until";
+
+  /** Among those cues: the clients read all recent keys. */
+  public static final String SWEEP = "sweep";
+
   private FaultFields() {}
 
   /** The {@link #CLIENTS} among these fields; empty if there are none. */

@@ -2,6 +2,7 @@ package dev.assay.checker.judge;
 
 import static dev.assay.checker.verdict.AnomalyNames.MISSING_AT_END;
 
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.Events;
@@ -10,6 +11,9 @@ import dev.assay.checker.history.NodesAsked;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import dev.assay.checker.linear.OrderChecker;
+import dev.assay.checker.session.SessionOrderChecker;
+import dev.assay.checker.txn.Consistency;
+import dev.assay.checker.txn.TxnChecker;
 import dev.assay.checker.verdict.AnomalyNames;
 import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
@@ -40,8 +44,11 @@ final class MissingAtEnd {
           "linearizable", "counter", "append", "configuration", "revisions", "strict-serializable");
 
   /** Under these, such a read counts only if the counterexample is about its key and node. */
-  private static final String LAGGING =
-      "sequential|session-order|.*(serializable|snapshot-isolation|repeatable-read)";
+  private static final Set<String> LAGGING =
+      Stream.concat(
+              Stream.of(OrderChecker.SEQUENTIAL, SessionOrderChecker.NAME),
+              TxnChecker.REPEATABLE_MODELS.stream().map(Consistency::word))
+          .collect(Collectors.toUnmodifiableSet());
 
   private final List<KeyAccess> accesses;
   private final List<MissingWrite> losses = new ArrayList<>();
@@ -63,7 +70,7 @@ final class MissingAtEnd {
   static Guarantee addedTo(Guarantee result, List<Entry> history) {
     boolean applies =
         result.verdict() == Verdict.INVALID
-            && (FRESH.contains(result.name()) || result.name().matches(LAGGING))
+            && (FRESH.contains(result.name()) || LAGGING.contains(result.name()))
             && Events.finalPhase(history) < Long.MAX_VALUE
             && AnomalyNames.of(result).stream().noneMatch(AnomalyNames::isLasting);
     return applies ? new MissingAtEnd(history).named(result) : result;
@@ -72,8 +79,10 @@ final class MissingAtEnd {
   private static boolean hasSweep(List<Entry> history) {
     return history.stream()
         .map(Events::fields)
-        .flatMap(it -> Stream.of("await", "until").flatMap(key -> Events.texts(it, key).stream()))
-        .anyMatch("sweep"::equals);
+        .flatMap(it ->
+            Stream.of(FaultFields.AWAIT, FaultFields.UNTIL)
+                .flatMap(key -> Events.texts(it, key).stream()))
+        .anyMatch(FaultFields.SWEEP::equals);
   }
 
   /**

@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * shows the {@link Earliest} violation of all keys.
  */
 public final class OrderChecker<S, C> implements Checker {
+  /** The guarantee that {@link #sequential} checks. */
+  public static final String SEQUENTIAL = "sequential";
+
   /** The reason for the unknown verdict on a history with no operation to order. */
   public static final String NOTHING_SAID =
       "Nothing to check: no operation is known to have changed or read a value.";
@@ -79,7 +82,7 @@ public final class OrderChecker<S, C> implements Checker {
    * operations keep their order, but reads may be stale.
    */
   public static <S, C> OrderChecker<S, C> sequential(Model<S, C> model) {
-    return new OrderChecker<>("sequential", model, Order.SESSION, false);
+    return new OrderChecker<>(SEQUENTIAL, model, Order.SESSION, false);
   }
 
   /**
@@ -223,7 +226,7 @@ public final class OrderChecker<S, C> implements Checker {
 
   private static String explained(String guarantee, long keys, long operations) {
     String subject = keys == 1 ? "The history is" : "All " + keys + " keys are";
-    String property = guarantee.equals("sequential") ? "sequentially consistent" : guarantee;
+    String property = guarantee.equals(SEQUENTIAL) ? "sequentially consistent" : guarantee;
     return String.format(Locale.ROOT, "%s %s (%,d operations).", subject, property, operations);
   }
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * init}, {@code burst}) and anomalies. Time and memory are linear in the requests.
  */
 public final class SessionOrderChecker implements Checker {
-  static final String NAME = "session-order";
+  public static final String NAME = "session-order";
 
   /** Estimated memory per request, including its share of the ledgers. */
   private static final long STEP_BYTES = 400;

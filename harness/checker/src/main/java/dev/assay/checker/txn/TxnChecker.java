@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record TxnChecker(boolean lists, Consistency consistency, boolean witness)
     implements Checker {
+  /** The variants of repeatable read, snapshot isolation and serializability. */
+  public static final Set<Consistency> REPEATABLE_MODELS =
+      Set.of(
+          Consistency.REPEATABLE_READ,
+          Consistency.PARALLEL_SNAPSHOT_ISOLATION,
+          Consistency.SNAPSHOT_ISOLATION,
+          Consistency.STRONG_SESSION_SNAPSHOT_ISOLATION,
+          Consistency.STRONG_SNAPSHOT_ISOLATION,
+          Consistency.UPDATE_SERIALIZABLE,
+          Consistency.SERIALIZABLE,
+          Consistency.STRONG_SESSION_SERIALIZABLE,
+          Consistency.STRICT_SERIALIZABLE);
+
   private static final int LONGEST_WITNESS = 1_000_000;
 
   /** A copy whose valid results include the serial order, if the model requires one. */

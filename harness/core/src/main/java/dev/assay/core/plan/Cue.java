@@ -1,5 +1,6 @@
 package dev.assay.core.plan;
 
+import dev.assay.checker.fault.FaultFields;
 import dev.assay.core.steer.CueWaits;
 import dev.assay.core.steer.Mix;
 import java.util.List;
@@ -14,8 +15,8 @@ import java.util.stream.Stream;
  * Its text is the kind and, for some kinds, a number: {@code leader}, {@code writes:5}.
  */
 public record Cue(Kind kind, int number) implements Condition {
-  public static final String AWAIT = "await";
-  public static final String UNTIL = "until";
+  public static final String AWAIT = FaultFields.AWAIT;
+  public static final String UNTIL = FaultFields.UNTIL;
   static final Spelling BEFORE_INJECTION = spelling(Place.BEFORE_INJECTION, AWAIT);
   static final Spelling BEFORE_HEAL = spelling(Place.BEFORE_HEAL, UNTIL);
 
