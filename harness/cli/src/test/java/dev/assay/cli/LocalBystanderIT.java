@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.cluster.Capabilities;
-import dev.assay.cluster.disk.DataFaults;
+import dev.assay.cluster.disk.WipeAndRollbackFaults;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.process.ProcessCluster;
@@ -50,7 +50,7 @@ final class LocalBystanderIT {
     // It claims no clock drift, and sends no datagrams. Clock jumps and holds use the same means.
     actions.removeAll(Set.of(ActionKind.CLOCK_RATE, ActionKind.DATAGRAMS));
     // Nor does it claim to survive a loss of synced data. Those faults kill as the others do.
-    actions.removeAll(DataFaults.KINDS);
+    actions.removeAll(WipeAndRollbackFaults.KINDS);
     try (PausedRun run = PausedRun.begin(folder, actions, "--cluster " + cluster);
         LocalBystander bystander = LocalBystander.start()) {
       run.awaitPause();

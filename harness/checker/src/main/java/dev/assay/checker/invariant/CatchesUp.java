@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** After the last heal, every node reaches the {@linkplain CatchUp target} in time. */
+/** After the last heal, every node reaches the {@linkplain CatchUpTracker target} in time. */
 public final class CatchesUp extends Rule {
   private final String name;
 
@@ -45,13 +45,13 @@ public final class CatchesUp extends Rule {
 
   @Override
   Optional<Guarantee> finish(List<Entry> history) {
-    CatchUp nodes = follow(name, history).orElse(null);
+    CatchUpTracker nodes = follow(name, history).orElse(null);
     if (nodes == null) {
       return Optional.empty();
     }
     Entry heal = nodes.heal().orElseThrow();
     if (!nodes.late().isEmpty()) {
-      CatchUp.Lag lag = nodes.late().getFirst();
+      CatchUpTracker.Lag lag = nodes.late().getFirst();
       Guarantee violated = violated(lag, heal, recoveryMillis(history));
       return Optional.of(
           new GapExcuses(history).stall(violated, heal.time(), lag.own().entry().time()));
@@ -69,7 +69,7 @@ public final class CatchesUp extends Rule {
     return Optional.empty();
   }
 
-  private Guarantee violated(CatchUp.Lag lag, Entry heal, long recoveryMillis) {
+  private Guarantee violated(CatchUpTracker.Lag lag, Entry heal, long recoveryMillis) {
     String reason =
         "%s The claimed recovery time is %d ms."
             .formatted(sentence(name, lag, lag.own().entry(), heal), recoveryMillis);
@@ -90,13 +90,13 @@ public final class CatchesUp extends Rule {
       return Optional.empty();
     }
     String name = Positions.in(history).map(Positions::name).orElse("");
-    CatchUp nodes = name.isEmpty() ? null : follow(name, history).orElse(null);
+    CatchUpTracker nodes = name.isEmpty() ? null : follow(name, history).orElse(null);
     if (nodes == null) {
       return Optional.empty();
     }
     Entry heal = nodes.heal().orElseThrow();
     return nodes.behind().stream()
-        .filter(_ -> history.getLast().time() - heal.time() >= CatchUp.ANSWER_NANOS)
+        .filter(_ -> history.getLast().time() - heal.time() >= CatchUpTracker.ANSWER_NANOS)
         .findFirst()
         .map(lag ->
             "%s If the nodes' positions are comparable, claim \"%s: %s\" (docs/invariants.md)."
@@ -106,7 +106,7 @@ public final class CatchesUp extends Rule {
                     name));
   }
 
-  private static String sentence(String name, CatchUp.Lag lag, Entry seen, Entry heal) {
+  private static String sentence(String name, CatchUpTracker.Lag lag, Entry seen, Entry heal) {
     return "%s was still at %s=%s %d ms after the last heal, but %s had reached %s before the heal."
         .formatted(
             lag.node(),
@@ -118,7 +118,7 @@ public final class CatchesUp extends Rule {
   }
 
   /** Empty unless the run is complete, and its cluster was left whole and served. */
-  private static Optional<CatchUp> follow(String name, List<Entry> history) {
+  private static Optional<CatchUpTracker> follow(String name, List<Entry> history) {
     long recovery = recoveryMillis(history);
     boolean harnessFailed =
         Events.besideOperations(history)
@@ -129,7 +129,7 @@ public final class CatchesUp extends Rule {
         || RecordedFault.faults(history).stream().anyMatch(it -> !it.isOver())) {
       return Optional.empty();
     }
-    CatchUp nodes = new CatchUp(name, TimeUnit.MILLISECONDS.toNanos(recovery));
+    CatchUpTracker nodes = new CatchUpTracker(name, TimeUnit.MILLISECONDS.toNanos(recovery));
     Events.besideOperations(history).forEach(nodes::accept);
     return nodes.heal().map(_ -> nodes);
   }

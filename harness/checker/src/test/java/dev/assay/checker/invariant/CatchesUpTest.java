@@ -68,7 +68,7 @@ final class CatchesUpTest {
   }
 
   private static boolean isAwaited(String script, long second) {
-    CatchUp nodes = new CatchUp("applied", 10 * SECOND);
+    CatchUpTracker nodes = new CatchUpTracker("applied", 10 * SECOND);
     history("applied", script).forEach(nodes::accept);
     return nodes.isAwaited(second * SECOND);
   }

@@ -119,7 +119,7 @@ public final class NodeDisks implements AutoCloseable {
 
   /** These faults work on plain folders too. */
   public FaultFamily dataFaults(NodeFaults processes) {
-    return new DataFaults(disks, processes);
+    return new WipeAndRollbackFaults(disks, processes);
   }
 
   /** Unmounts the disks. The nodes must have exited. */

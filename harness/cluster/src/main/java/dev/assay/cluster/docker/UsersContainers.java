@@ -2,8 +2,8 @@ package dev.assay.cluster.docker;
 
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.clock.NodeClocks;
-import dev.assay.cluster.disk.DataFaults;
 import dev.assay.cluster.disk.NodeDisks;
+import dev.assay.cluster.disk.WipeAndRollbackFaults;
 import dev.assay.cluster.fault.DeadConnections;
 import dev.assay.core.fault.ActionKind;
 import java.util.List;
@@ -27,7 +27,7 @@ public record UsersContainers(List<String> ids, int clientPort) {
     Stream.of(
             NodeDisks.actions(),
             NodeClocks.actions(),
-            DataFaults.KINDS,
+            WipeAndRollbackFaults.KINDS,
             Set.of(ActionKind.UPGRADE, ActionKind.MEMBERSHIP, ActionKind.DATAGRAMS),
             DeadConnections.KINDS)
         .flatMap(Set::stream)

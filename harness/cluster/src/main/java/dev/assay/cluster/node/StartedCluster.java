@@ -8,8 +8,8 @@ import dev.assay.cluster.assertion.AssertionFile;
 import dev.assay.cluster.bounds.MemoryKills;
 import dev.assay.cluster.bounds.WatchedNode;
 import dev.assay.cluster.clock.NodeClocks;
-import dev.assay.cluster.disk.DataFaults;
 import dev.assay.cluster.disk.NodeDisks;
+import dev.assay.cluster.disk.WipeAndRollbackFaults;
 import dev.assay.cluster.fault.FaultDispatcher;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.FaultyNode;
@@ -118,7 +118,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   protected static Capabilities ofNodes(String noDisks, String noCgroups) {
     return Capabilities.of(Set.of(ActionKind.KILL, ActionKind.STOP, ActionKind.PAUSE), "")
         .and(Capabilities.of(Set.of(ActionKind.MEMBERSHIP, ActionKind.UPGRADE), ""))
-        .and(Capabilities.of(DataFaults.KINDS, ""))
+        .and(Capabilities.of(WipeAndRollbackFaults.KINDS, ""))
         .and(
             Capabilities.of(
                 Set.of(ActionKind.HOLD_THREAD, ActionKind.LATE_REQUEST),

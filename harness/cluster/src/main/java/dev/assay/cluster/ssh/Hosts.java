@@ -4,7 +4,7 @@ import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.client.ClientFaults;
-import dev.assay.cluster.disk.DataFaults;
+import dev.assay.cluster.disk.WipeAndRollbackFaults;
 import dev.assay.cluster.packet.LinkEnd;
 import dev.assay.cluster.packet.PacketRules;
 import dev.assay.core.fault.ActionKind;
@@ -47,7 +47,7 @@ public final class Hosts {
               lacking.putIfAbsent(kind, "on host " + each.host().name() + " " + why));
     }
     lacking.put(ActionKind.MEMBERSHIP, "it is not supported with --hosts");
-    Stream.concat(DataFaults.KINDS.stream(), ClientFaults.KINDS.stream())
+    Stream.concat(WipeAndRollbackFaults.KINDS.stream(), ClientFaults.KINDS.stream())
         .forEach(kind -> lacking.put(kind, "it is not supported with --hosts"));
     return connected.getFirst().facts.capabilities().without(lacking);
   }

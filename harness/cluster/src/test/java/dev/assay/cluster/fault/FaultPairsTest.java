@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.history.Events;
 import dev.assay.cluster.client.ClientFaults;
-import dev.assay.cluster.disk.DataFaults;
+import dev.assay.cluster.disk.WipeAndRollbackFaults;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.nemesis.FaultKinds;
@@ -40,7 +40,8 @@ class FaultPairsTest {
           .filter(kind -> kind != ActionKind.ACTION)
           .filter(kind -> kind != ActionKind.RING_CHANGE && kind != ActionKind.DATAGRAMS)
           .filter(kind -> kind != ActionKind.HOLD_THREAD && kind != ActionKind.DEAD_CONNECTION)
-          .filter(kind -> kind != ActionKind.LATE_REQUEST && !DataFaults.KINDS.contains(kind))
+          .filter(kind ->
+              kind != ActionKind.LATE_REQUEST && !WipeAndRollbackFaults.KINDS.contains(kind))
           .filter(kind -> !ClientFaults.KINDS.contains(kind))
           .toList();
 

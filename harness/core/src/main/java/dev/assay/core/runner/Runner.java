@@ -7,7 +7,7 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
-import dev.assay.checker.invariant.CatchUp;
+import dev.assay.checker.invariant.CatchUpTracker;
 import dev.assay.checker.invariant.TermLag;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.generator.Generators;
@@ -47,8 +47,8 @@ import org.jspecify.annotations.Nullable;
  *       probe succeeds on each. Event {@code serving} follows, unless the system's guaranteed
  *       recovery time passes first (see {@link RecoveryClock}).
  *   <li>Final phase: event {@code phase final}. New processes, or the {@link Residents}, read every
- *       node. The run waits for any node that has yet to {@linkplain CatchUp catch up}; event
- *       {@code end}.
+ *       node. The run waits for any node that has yet to {@linkplain CatchUpTracker catch up};
+ *       event {@code end}.
  * </ul>
  */
 public final class Runner implements Execution {
@@ -73,7 +73,7 @@ public final class Runner implements Execution {
 
   private final WorkloadTracker tracker;
   private final RecoveryClock recovery;
-  private final CatchUp catchUp;
+  private final CatchUpTracker catchUp;
   private final TermLag termLag;
   private final ErrorCounts probeErrors = new ErrorCounts();
   private final ClusterView view;
@@ -121,7 +121,7 @@ public final class Runner implements Execution {
     this.events = new ClusterEvents(parts.cluster(), turns, journal::event);
     this.view = new ClusterView(turns, parts.cluster());
     this.watch = new StatusWatch(view, journal);
-    this.catchUp = new CatchUp(settings.invariants().catchesUp(), settings.recoveryNanos());
+    this.catchUp = new CatchUpTracker(settings.invariants().catchesUp(), settings.recoveryNanos());
     this.termLag = new TermLag(settings.invariants());
     StateRecorder.attach(view, journal, settings.invariants(), catchUp::needsAnswer);
     this.recovery = new RecoveryClock(settings, parts.spec().concurrency());

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * restores an older copy of it. The copy is taken while the node is paused, like a snapshot of its
  * volume. As proof, the folder is read before and after the change. Healing restarts the node.
  */
-public final class DataFaults implements FaultFamily {
+public final class WipeAndRollbackFaults implements FaultFamily {
   public static final Set<ActionKind> KINDS =
       Set.of(ActionKind.DISK_WIPE, ActionKind.DISK_ROLLBACK);
 
@@ -47,7 +47,7 @@ public final class DataFaults implements FaultFamily {
   private final NodeFaults processes;
 
   /** Only some nodes, or none, may have one of the {@code disks}. */
-  DataFaults(Map<String, NodeDisk> disks, NodeFaults processes) {
+  WipeAndRollbackFaults(Map<String, NodeDisk> disks, NodeFaults processes) {
     this.disks = disks;
     this.processes = processes;
   }
@@ -170,7 +170,7 @@ public final class DataFaults implements FaultFamily {
       return true;
     }
     try (Stream<Path> top = Files.list(folder)) {
-      return top.map(Path::getFileName).allMatch(DataFaults::isOurs);
+      return top.map(Path::getFileName).allMatch(WipeAndRollbackFaults::isOurs);
     }
   }
 

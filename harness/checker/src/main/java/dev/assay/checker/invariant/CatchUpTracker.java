@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * it. So the target is no uncommitted tail, and reaching it needs no further write. A majority of
  * the voters must vouch for it, or else a leader that has advanced since the heal.
  */
-public final class CatchUp {
+public final class CatchUpTracker {
   /** An answer that arrives this long after the deadline was also given after it. */
   static final long ANSWER_NANOS = 3_000_000_000L;
 
@@ -89,7 +89,7 @@ public final class CatchUp {
   }
 
   /** Follows the reported value of this name. */
-  public CatchUp(String name, long recoveryNanos) {
+  public CatchUpTracker(String name, long recoveryNanos) {
     this.name = name;
     this.recoveryNanos = recoveryNanos;
   }
