@@ -1,5 +1,12 @@
 package dev.assay.nemesis;
 
+import static dev.assay.checker.fault.HeldCalls.ANY;
+import static dev.assay.checker.fault.HeldCalls.FILE;
+import static dev.assay.checker.fault.HeldCalls.LOG;
+import static dev.assay.checker.fault.HeldCalls.NAME;
+import static dev.assay.checker.fault.HeldCalls.SOCKET;
+import static dev.assay.checker.fault.HeldCalls.SYNC;
+import static dev.assay.checker.fault.HeldCalls.WAKE;
 import static dev.assay.core.plan.Cue.A_LEADER;
 import static dev.assay.core.plan.Cue.percentOfElection;
 import static dev.assay.core.plan.Cue.writes;
@@ -8,6 +15,7 @@ import static dev.assay.core.plan.Role.OTHER;
 import static dev.assay.core.plan.Role.PEER;
 
 import dev.assay.checker.fault.FaultKind;
+import dev.assay.checker.fault.HeldCalls;
 import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
 import dev.assay.nemesis.StretchBuilder.Way;
@@ -15,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What can go wrong at one event: a message from the <em>actor</em> to its <em>peer</em>, or a disk
@@ -57,6 +66,12 @@ public enum Deviation {
   THREAD_HELD(Span.LONG),
   /** Such a thread is still held when its node crashes. */
   THREAD_HELD_UNTIL_CRASH(Span.SHORT);
+
+  /**
+   * The calls at which a thread is held. Many races lie between a file's call and the next step.
+   */
+  private static final List<HeldCalls> HELD =
+      List.of(SYNC, NAME, FILE, FILE, FILE, SOCKET, LOG, WAKE, WAKE, ANY, ANY);
 
   private final Span span;
 
@@ -128,15 +143,76 @@ public enum Deviation {
         yield steps.remove(steps.crash(true), ACTOR);
       }
       case PEER_RESTARTS -> steps.remove(crash, PEER);
-      case ACTION -> new ActionMoves(steps, random).atEvent();
-      case THREAD_HELD -> new HeldThread(steps, random).hold();
-      case THREAD_HELD_UNTIL_CRASH -> new HeldThread(steps, random).holdAndCrash(crash);
+      case ACTION -> act(steps, random);
+      case THREAD_HELD -> holdThread(steps, null, random);
+      case THREAD_HELD_UNTIL_CRASH -> holdThread(steps, crash, random);
       case BOTH_RESTART ->
           steps.remove(
               crash, random.nextBoolean() ? List.of(ACTOR, PEER) : List.of(ACTOR, PEER, OTHER));
       case CLOCK_AHEAD ->
           steps.weaken(FaultKind.CLOCK_JUMP, List.of(ACTOR), Map.of("offsetMillis", 60_000L));
     };
+  }
+
+  /** Begins an action or two. The node may crash inside them or afterwards. */
+  private static List<Integer> act(StretchBuilder steps, RandomGenerator random) {
+    Role role = any(random, List.of(ACTOR, ACTOR, PEER));
+    Way crash = steps.crash(random.nextBoolean());
+    steps.act(role);
+    if (random.nextInt(3) == 0) {
+      steps.await(percentOfElection(random.nextInt(4)));
+      steps.act(any(random, List.of(role, ACTOR, PEER)));
+    }
+    if (random.nextInt(4) == 0) {
+      steps.await(Cue.watch(1 + random.nextInt(Occasion.EVENTS)), Cue.ACTED, Cue.EVENT);
+      return steps.remove(crash, ACTOR);
+    }
+    steps.await(Cue.ACTED);
+    if (random.nextBoolean()) {
+      return List.of();
+    }
+    steps.await(
+        any(
+            random,
+            List.<List<Cue>>of(
+                List.of(), List.of(percentOfElection(30)), List.of(writes(2), Cue.ALL_READ))));
+    return steps.remove(crash, role);
+  }
+
+  /**
+   * Holds a thread while clients may work, since a race needs a second party. A {@code crash}, when
+   * the other threads have run ahead, leaves states on the disk that a crash alone rarely does.
+   */
+  private static List<Integer> holdThread(
+      StretchBuilder steps, @Nullable Way crash, RandomGenerator random) {
+    Role role = random.nextBoolean() ? ACTOR : PEER;
+    Map<String, Object> parameters = any(random, HELD).draw(random);
+    if (crash != null) {
+      parameters.put(HeldCalls.HOLD_MILLIS, HeldCalls.LONGEST_MILLIS);
+    }
+    List<Integer> held = steps.weaken(FaultKind.HOLD_THREAD, List.of(role), parameters);
+    if (crash == null && random.nextInt(4) == 0) {
+      steps.act(role);
+    }
+    steps.await(
+        any(
+            random,
+            List.<List<Cue>>of(
+                List.of(),
+                List.of(Cue.unansweredWrites(2)),
+                List.of(Cue.unansweredWrites(2), percentOfElection(2), Cue.ONLY_READS),
+                List.of(Cue.USUAL_MIX, percentOfElection(10), Cue.IDLE_CLIENTS))));
+    if (crash == null) {
+      return held;
+    }
+    steps.await(percentOfElection(any(random, List.of(2, 15, 40))));
+    List<Integer> down = steps.remove(crash, role);
+    steps.heal(held);
+    return down;
+  }
+
+  private static <T> T any(RandomGenerator random, List<T> choices) {
+    return choices.get(random.nextInt(choices.size()));
   }
 
   private static List<Integer> lose(StretchBuilder steps, Role to, Role from, boolean datagrams) {
@@ -166,6 +242,6 @@ public enum Deviation {
                   List.of(percentOfElection(120), A_LEADER, writes(2)),
                   List.of(A_LEADER, writes(2)));
         };
-    return ends.get(random.nextInt(ends.size()));
+    return any(random, ends);
   }
 }

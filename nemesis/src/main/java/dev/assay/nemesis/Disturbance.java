@@ -11,6 +11,7 @@ import static dev.assay.core.plan.Cue.watch;
 import static dev.assay.core.plan.Cue.writes;
 import static dev.assay.core.plan.Role.ACTOR;
 import static dev.assay.core.plan.Role.LEADER;
+import static dev.assay.core.plan.Role.OTHER;
 import static dev.assay.core.plan.Role.PEER;
 
 import dev.assay.checker.fault.FaultKind;
@@ -84,44 +85,24 @@ final class Disturbance extends Moves {
     OTHER
   }
 
-  /** Unless it is {@code exact}, it waits for no event, and so suits real time. */
-  Disturbance(StretchBuilder steps, Walks.Server server, boolean exact, RandomGenerator random) {
-    this(steps, server, exact, new ClientFaultDraws(0, false), random);
+  Disturbance(StretchBuilder steps, Walks walks, RandomGenerator random) {
+    this(steps, walks, new ClientFaultDraws(0, false), random);
   }
 
-  Disturbance(
-      StretchBuilder steps,
-      Walks.Server server,
-      boolean exact,
-      ClientFaultDraws clients,
-      RandomGenerator random) {
+  Disturbance(StretchBuilder steps, Walks walks, ClientFaultDraws clients, RandomGenerator random) {
     super(steps, random);
     this.clients = clients;
-    this.server = server;
-    this.exact = exact;
+    this.server = walks.server();
+    this.exact = walks.exact();
   }
 
   /**
-   * Disturbs the operation that has just begun, and heals all its own faults.
+   * Disturbs an operation at the moment that has just been awaited, and heals all its own faults.
    *
-   * @param events about how many events the operation has
-   * @param end the cues that wait for the operation's end
    * @param subject the node that the operation is about
    * @param earlier the faults that have set it off, which are healed too
    */
-  void at(int events, List<Cue> end, Role subject, List<Integer> earlier) {
-    at(watch(1 + random.nextInt(events)), end, subject, earlier);
-  }
-
-  /** The same at the event of this watch. */
-  void at(Cue watch, List<Cue> end, Role subject, List<Integer> earlier) {
-    if (exact) {
-      steps.await(watch);
-      steps.await(end);
-      steps.await(EVENT);
-    } else {
-      steps.await(Cue.messages(Math.ceilDiv(watch.number(), 2)));
-    }
+  void at(Role subject, List<Integer> earlier) {
     steps.await(IDLE_CLIENTS);
     Stop stop =
         exact
@@ -329,7 +310,7 @@ final class Disturbance extends Moves {
     steps.await(any(List.of(), List.of(unansweredWrites(2)), List.of(A_LEADER, writes(2))));
     List<Integer> out = takeOutLeader();
     if (exact && random.nextBoolean()) {
-      steps.await(watch(1 + random.nextInt(Walk.EVENTS / 2)), percentOfElection(150), EVENT);
+      steps.await(watch(1 + random.nextInt(Occasion.EVENTS / 2)), percentOfElection(150), EVENT);
     } else {
       // Only a write that the new leader has acknowledged can be lost by the late operation.
       steps.await(percentOfElection(any(5, 120)), A_LEADER, writes(1));
@@ -351,7 +332,7 @@ final class Disturbance extends Moves {
     List<Role> victims = any(List.of(LEADER), List.of(exact ? ACTOR : Role.F1), server.all());
     for (int crashes = any(1, 1, 2); crashes > 0; crashes--) {
       steps.heal(steps.remove(steps.crash(random.nextBoolean()), victims));
-      steps.await(Cue.messages(1 + random.nextInt(Walk.EVENTS / 2)));
+      steps.await(Cue.messages(1 + random.nextInt(Occasion.EVENTS / 2)));
     }
   }
 

@@ -27,11 +27,11 @@ import dev.assay.core.plan.Cue;
 import dev.assay.core.plan.Role;
 import dev.assay.nemesis.StretchBuilder.Way;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 
 /**
  * The chains of faults that put a leader-based quorum protocol into its difficult situations. Each
@@ -45,7 +45,8 @@ final class FaultChains extends Moves {
   private static final List<Cue> NOTHING = List.of();
 
   private final List<Way> ways;
-  private final List<Role> all = new ArrayList<>(List.of(LEADER));
+  private final Walks walks;
+  private final List<Role> all;
   private final List<Role> voters;
   private final boolean slowRestarts;
 
@@ -55,10 +56,13 @@ final class FaultChains extends Moves {
   /** The faults that keep the former leader out. */
   private List<Integer> out = List.of();
 
-  FaultChains(StretchBuilder steps, int nodes, boolean slowRestarts, RandomGenerator random) {
+  FaultChains(StretchBuilder steps, Walks walks, boolean slowRestarts, RandomGenerator random) {
     super(steps, random);
+    int nodes = walks.server().nodes();
+    this.walks = walks;
+    this.all = walks.server().all();
     this.slowRestarts = slowRestarts;
-    IntStream.range(1, nodes).forEach(rank -> all.add(Role.follower(rank)));
+
     int needed = Math.min(nodes, nodes / 2 + 2);
     this.voters = List.copyOf(all.subList(Math.min(2, needed), needed));
     this.ways =
@@ -90,7 +94,7 @@ final class FaultChains extends Moves {
       chains.add(this::renewedLease);
     }
     if (steps.canAct()) {
-      chains.add(new ActionMoves(steps, random)::chain);
+      chains.add(() -> walk(Collections.nCopies(any(2, 3), Occasion.MAINTENANCE)));
     }
     if (steps.can(FaultKind.CLOCK_JUMP)) {
       chains.add(this::clockSetBack);
@@ -102,10 +106,13 @@ final class FaultChains extends Moves {
       chains.add(this::oldDatagrams);
     }
     if (steps.can(FaultKind.MEMBERSHIP)) {
-      chains.add(this::changeMembers);
+      chains.add(() -> walkWithAll(Occasion.REMOVAL, Occasion.JOIN));
     }
-    if (!LostDisk.kinds(steps).isEmpty()) {
-      chains.add(new LostDisk(steps, random)::write);
+    if (Occasion.LOST_DISK.isPossible(steps, walks.server())) {
+      chains.add(() -> walk(List.of(Occasion.LOST_DISK)));
+    }
+    if (Occasion.NON_VOTERS.isPossible(steps, walks.server())) {
+      chains.add(() -> walkWithAll(Occasion.NON_VOTERS));
     }
     return chains;
   }
@@ -142,16 +149,13 @@ final class FaultChains extends Moves {
     steps.await(writes(1));
   }
 
-  /** See {@link NonVoterMoves}. */
-  void leaderWith(List<String> nonVoters) {
-    steps.heal(spare);
-    NonVoterMoves.write(steps, nonVoters, random);
+  private void walk(List<Occasion> rows) {
+    new Walk(steps, walks, random).through(rows);
   }
 
-  /** See {@link MemberMoves}. */
-  private void changeMembers() {
+  private void walkWithAll(Occasion... rows) {
     steps.heal(spare);
-    new MemberMoves(steps, new Walks.Server(all.size(), false, true), false, random).write();
+    walk(List.of(rows));
   }
 
   /** Late replies keep a leader that checks its quorum from stepping down before it is replaced. */

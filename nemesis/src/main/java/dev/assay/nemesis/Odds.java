@@ -1,56 +1,79 @@
 package dev.assay.nemesis;
 
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 
 /**
- * How often the stretches of one trial make each optional move, in percent. Every trial draws its
- * own, and omits some moves altogether (swarm testing).
+ * How often the stretches of one trial make each choice. Every trial draws its own odds, and omits
+ * some choices altogether (swarm testing).
  *
- * @param maintenance a disturbed operation is a maintenance action
- * @param lostReply a walk begins with a {@link LostReply}
- * @param deadConnection a walk begins with a connection that dies silently
- * @param action a maintenance action begins before a wait
- * @param blackout a move of a walk cuts all nodes off from one another
- * @param deviation a move at an event is a {@link Deviation}, and not a turn
- * @param heldThread a deviation holds a thread, which has far more places than the others
- * @param voterRestart a turn restarts the node that two successive quorums share
- * @param stutter a turn begins by losing the datagrams of one write
- * @param oneWay a cut leaves one direction open
+ * @param byName the weight of each {@link Occasion} and the percentage of each {@link Move}, by
+ *     their names in lower camel case
  */
-public record Odds(
-    int maintenance,
-    int lostReply,
-    int deadConnection,
-    int action,
-    int blackout,
-    int deviation,
-    int heldThread,
-    int voterRestart,
-    int stutter,
-    int oneWay) {
+public record Odds(Map<String, Integer> byName) {
   /** The mean over all trials. */
-  public static final Odds MEAN = new Odds(25, 16, 16, 18, 10, 36, 16, 27, 13, 25);
+  public static final Odds MEAN = around(mean -> mean);
 
-  /** One trial in this many omits a move. */
+  /** One trial in this many omits a choice. */
   private static final int OMITTING = 4;
 
+  /** The optional moves of a {@link Walk}, with their mean percentages. */
+  enum Move {
+    /** A stretch strikes each of its operations with a {@link Disturbance}. */
+    DISTURBANCE(30),
+    /** Another stretch has only brief deviations in writes, which need no election. */
+    BRIEF(15),
+    /** In the remaining stretches, an event brings a {@link Deviation}, and not a turn. */
+    DEVIATION(36),
+    /** A deviation holds a thread, which has far more places than the others. */
+    HELD_THREAD(16),
+    /** A maintenance action begins before a wait. */
+    ACTION(18),
+    /** A turn restarts the node that two successive quorums share. */
+    VOTER_RESTART(27),
+    /** A turn begins by losing the datagrams of one write. */
+    STUTTER(13),
+    /** A cut leaves one direction open. */
+    ONE_WAY(25);
+
+    private final int mean;
+
+    Move(int mean) {
+      this.mean = mean;
+    }
+  }
+
   public static Odds draw(RandomGenerator random) {
-    IntUnaryOperator around =
-        mean ->
-            random.nextInt(OMITTING) == 0
-                ? 0
-                : 1 + random.nextInt(2 * mean * OMITTING / (OMITTING - 1));
-    return new Odds(
-        around.applyAsInt(MEAN.maintenance),
-        around.applyAsInt(MEAN.lostReply),
-        around.applyAsInt(MEAN.deadConnection),
-        around.applyAsInt(MEAN.action),
-        around.applyAsInt(MEAN.blackout),
-        around.applyAsInt(MEAN.deviation),
-        around.applyAsInt(MEAN.heldThread),
-        around.applyAsInt(MEAN.voterRestart),
-        around.applyAsInt(MEAN.stutter),
-        around.applyAsInt(MEAN.oneWay));
+    return around(mean ->
+        random.nextInt(OMITTING) == 0
+            ? 0
+            : 1 + random.nextInt(2 * mean * OMITTING / (OMITTING - 1)));
+  }
+
+  private static Odds around(IntUnaryOperator draw) {
+    Map<String, Integer> odds = new TreeMap<>();
+    for (Move each : Move.values()) {
+      odds.put(name(each), draw.applyAsInt(each.mean));
+    }
+    for (Occasion each : Occasion.values()) {
+      if (each.weight > 0) {
+        odds.put(name(each), draw.applyAsInt(each.weight));
+      }
+    }
+    return new Odds(odds);
+  }
+
+  int of(Enum<?> choice) {
+    return byName.getOrDefault(name(choice), 0);
+  }
+
+  private static String name(Enum<?> choice) {
+    return Pattern.compile("_(.)")
+        .matcher(choice.name().toLowerCase(Locale.ROOT))
+        .replaceAll(match -> match.group(1).toUpperCase(Locale.ROOT));
   }
 }

@@ -29,8 +29,9 @@ import java.util.stream.Stream;
  * #heal}.
  */
 final class StretchBuilder {
-  /** Awaits a snapshot. A server that needs more writes for one is too costly to test so. */
-  static final Cue COMPACTION = Cue.compaction(700);
+  /** The waits for nothing, which are left out. */
+  private static final List<Cue> EMPTY =
+      List.of(Cue.percentOfElection(0), Cue.unansweredWrites(0), Cue.ballast(0));
 
   /** Where that is allowed, one in this many crashes of a single node also empties its disk. */
   private static final int WIPED = 4;
@@ -45,8 +46,6 @@ final class StretchBuilder {
 
   /** The percentage of waits that a maintenance action precedes. */
   private int acting;
-
-  private List<Cue> compaction = List.of(COMPACTION);
 
   /**
    * A way to take nodes out of service, with the kinds that do so to the leader and to any node.
@@ -102,19 +101,15 @@ final class StretchBuilder {
   }
 
   void await(List<Cue> more) {
-    if (acting > 0 && !more.isEmpty() && random.nextInt(100) < acting) {
+    if (acting > 0 && !EMPTY.containsAll(more) && random.nextInt(100) < acting) {
       act(List.of(Role.LEADER, Role.F1, Role.F2).get(random.nextInt(3)));
     }
-    more.forEach(cue -> cues.addAll(cue.equals(COMPACTION) ? compaction : List.of(cue)));
+    more.stream().filter(cue -> !EMPTY.contains(cue)).forEach(cues::add);
   }
 
-  /**
-   * Replaces the waits for a snapshot by this many writes, after which a node that is out needs
-   * one. Some servers take a snapshot without renaming or deleting a file.
-   */
-  void snapshotsTake(int writes) {
-    compaction =
-        writes > COMPACTION.number() ? List.of() : List.of(Cue.WRITE_BURST, Cue.writes(writes));
+  /** Whether nothing has been awaited since the last step. */
+  boolean hasJustActed() {
+    return cues.isEmpty();
   }
 
   boolean canAct() {

@@ -46,19 +46,28 @@ public record Stretches(List<String> kinds, int voters, List<String> nonVoters, 
         .toList();
   }
 
+  /** This many successive stretches, after the first, have each chain once. */
+  public int round() {
+    RandomGenerator random = seed.random();
+    var chains = new FaultChains(new StretchBuilder(1, kinds, random), walks(), false, random);
+    return chains.common().size() + 2 + chains.rare().size();
+  }
+
+  private Walks walks() {
+    var server = new Walks.Server(voters, false, true, Walks.Snapshots.UNKNOWN, nonVoters);
+    return new Walks(kinds, server, false);
+  }
+
   @Override
   public Stretch draw(long number, boolean slowRestarts) {
     RandomGenerator random = seed.fork("stretch").fork(number).random();
     StretchBuilder steps = new StretchBuilder(number, kinds, random);
-    FaultChains chains = new FaultChains(steps, voters, slowRestarts, random);
+    FaultChains chains = new FaultChains(steps, walks(), slowRestarts, random);
     if (number == 1) {
       chains.deposedLeader();
     } else {
       steps.actNowAndThen();
       List<Runnable> all = chains.common();
-      if (NonVoterMoves.arePossible(steps, nonVoters)) {
-        all.add(() -> chains.leaderWith(nonVoters));
-      }
       int common = all.size();
       all.add(() -> chains.longAbsence(number == common + 2));
       all.add(chains::randomRounds);
@@ -71,7 +80,7 @@ public record Stretches(List<String> kinds, int voters, List<String> nonVoters, 
     if (steps.isEmpty()) {
       // The chain needs faults that the run lacks, such as a kill of other nodes than the leader.
       steps = new StretchBuilder(number, kinds, random);
-      new FaultChains(steps, voters, slowRestarts, random).randomRounds();
+      new FaultChains(steps, walks(), slowRestarts, random).randomRounds();
     }
     return steps.build();
   }

@@ -4,16 +4,16 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Role;
 import dev.assay.core.plan.Stretch;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /**
- * Draws stretches that know nothing of the protocol. They wait for exact events, and so need
- * virtual time.
+ * Draws stretches from the rows of {@link Occasion}, which know little of the protocol.
+ *
+ * @param exact whether they wait for single events, which needs virtual time
  */
-public record Walks(List<String> kinds, Server server, Odds odds) {
+public record Walks(List<String> kinds, Server server, boolean exact, Odds odds, Absence absence) {
   /** The kinds of fault that walks use, and chains do not. */
   public static final List<String> OWN_KINDS =
       FaultKind.words(
@@ -22,6 +22,10 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
               FaultKind.HOLD_THREAD,
               FaultKind.DEAD_CONNECTION,
               FaultKind.LATE_REQUEST));
+
+  public Walks(List<String> kinds, Server server, boolean exact) {
+    this(kinds, server, exact, Odds.MEAN, Absence.USUAL);
+  }
 
   /**
    * What earlier runs have shown of the server.
@@ -32,12 +36,8 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
    */
   public record Server(
       int nodes, boolean datagrams, boolean compacts, Snapshots snapshots, List<String> nonVoters) {
-    public Server(int nodes, boolean datagrams, boolean compacts, Snapshots snapshots) {
-      this(nodes, datagrams, compacts, snapshots, List.of());
-    }
-
     public Server(int nodes, boolean datagrams, boolean compacts) {
-      this(nodes, datagrams, compacts, Snapshots.UNKNOWN);
+      this(nodes, datagrams, compacts, Snapshots.UNKNOWN, List.of());
     }
 
     /** The roles of all voters. */
@@ -55,6 +55,9 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
    */
   public record Snapshots(int writes, boolean known) {
     public static final Snapshots UNKNOWN = new Snapshots(200, false);
+
+    /** A server that needs more writes is too costly to compact along the way. */
+    public static final int MOST_WRITES = 700;
   }
 
   /**
@@ -75,52 +78,23 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
         .toList();
   }
 
-  /** A run's first stretch, which measures an election. */
-  public Stretch election(long number, RandomGenerator random) {
-    return write(number, random, Walk::election);
+  public Walks with(Absence other) {
+    return new Walks(kinds, server, exact, odds, other);
   }
 
-  public Stretch random(long number, RandomGenerator random) {
-    return write(number, random, Walk::random);
+  /** A stretch of these rows. It is empty if the run lacks their faults. */
+  public Stretch of(List<Occasion> rows, RandomGenerator random) {
+    return write(random, steps -> new Walk(steps, this, random).through(rows));
   }
 
-  /**
-   * Installations of snapshots, with faults and actions in them. Unless {@code exact}, it suits
-   * real time.
-   */
-  public Stretch snapshots(long number, boolean exact, RandomGenerator random) {
-    return snapshots(number, Absence.USUAL, exact, random);
+  /** A stretch of rows that are drawn by the odds. */
+  public Stretch random(RandomGenerator random) {
+    return write(random, steps -> new Walk(steps, this, random).random());
   }
 
-  public Stretch snapshots(long number, Absence absence, boolean exact, RandomGenerator random) {
-    StretchBuilder steps = builder(number, random);
-    if (steps.canRemoveAny()) {
-      steps.actBeforeWaits(odds.action());
-      new SnapshotMoves(steps, server, absence, exact, random).write();
-    }
-    return steps.build();
-  }
-
-  /** Minutes pass while all nodes are paused, and a fault follows. It may be empty. */
-  public Stretch timeSkip(long number, RandomGenerator random) {
-    StretchBuilder steps = builder(number, random);
-    new TimeSkip(steps, server.nodes, random).write();
-    return steps.build();
-  }
-
-  /** Cuts the leader off together with the non-voters; empty if that is not possible. */
-  public Optional<Stretch> withNonVoters(long number, RandomGenerator random) {
-    StretchBuilder steps = builder(number, random);
-    if (!NonVoterMoves.arePossible(steps, server.nonVoters)) {
-      return Optional.empty();
-    }
-    NonVoterMoves.write(steps, server.nonVoters, random);
-    return Optional.of(steps.build());
-  }
-
-  /** Several operations of the cluster, each with a {@link Disturbance}. */
-  public Stretch disturbed(long number, RandomGenerator random) {
-    return write(number, random, Walk::disturbed);
+  /** See {@link UniformFaults}. */
+  public Stretch uniform(RandomGenerator random) {
+    return write(random, steps -> UniformFaults.write(steps, this, random));
   }
 
   /**
@@ -128,94 +102,24 @@ public record Walks(List<String> kinds, Server server, Odds odds) {
    * of the lease, so it runs only as a timed schedule.
    */
   public Stretch ofLease(ClientFaultDraws clients, boolean keepsData, RandomGenerator random) {
-    StretchBuilder steps = builder(1, random);
-    new Disturbance(steps, server, false, clients, random).ofLease(keepsData);
-    return steps.build();
-  }
-
-  /** Crashes and actions of a cluster's only node. The numbers 1 to 3 give each kind once. */
-  public Stretch alone(long number, RandomGenerator random) {
-    StretchBuilder steps = builder(number, random);
-    new LoneNode(steps, random).write(number);
-    return steps.build();
-  }
-
-  /** Many brief deviations, each in another write. */
-  public Stretch dense(long number, RandomGenerator random) {
-    return write(number, random, Walk::dense);
-  }
-
-  /**
-   * A write whose reply is lost, and a failover, a restart or a snapshot before its client retries.
-   * Some {@link #random} stretches begin with the same moves.
-   */
-  public Stretch lostReply(long number, RandomGenerator random) {
-    return write(number, random, Walk::lostReply);
-  }
-
-  /** A member of a bare quorum loses its disk; a {@link #random} stretch if that is not claimed. */
-  public Stretch lostDisk(long number, RandomGenerator random) {
-    return write(number, random, Walk::lostDisk);
-  }
-
-  /** A client's request arrives after its retry; empty if that is not possible. */
-  public Optional<Stretch> lateRequest(long number, RandomGenerator random) {
-    StretchBuilder steps = builder(number, random);
-    if (!steps.can(FaultKind.LATE_REQUEST)) {
-      return Optional.empty();
-    }
-    new LateRequest(steps, server.nodes, random).write();
-    return Optional.of(steps.build());
-  }
-
-  /** A first stretch that measures an election, and changes the members without another fault. */
-  public Stretch firstChange(long number, boolean exact, RandomGenerator random) {
-    StretchBuilder steps = builder(number, random);
-    MemberMoves moves = moves(steps, exact, random);
-    moves.election();
-    moves.plain();
-    return steps.build();
-  }
-
-  /** A change of members amid other faults. Unless it is {@code exact}, it suits real time too. */
-  public Stretch change(long number, boolean exact, RandomGenerator random) {
-    StretchBuilder steps = builder(number, random);
-    moves(steps, exact, random).write();
-    return steps.build();
-  }
-
-  /** A run's last stretch, which exposes the damage that the others have left. */
-  public Stretch tour(long number, RandomGenerator random) {
-    StretchBuilder steps = builder(number, random);
-    Tour.write(steps, server.nodes);
-    return steps.build();
+    return write(random, steps -> new Disturbance(steps, this, clients, random).ofLease(keepsData));
   }
 
   /** Only the steps of one deviation, to be inserted into a stretch. It may have none. */
-  public Stretch deviation(long number, RandomGenerator random) {
-    StretchBuilder steps = builder(number, random);
-    List<Deviation> possible = Deviation.possible(steps);
-    Deviation deviation = possible.get(random.nextInt(possible.size()));
-    var _ = deviation.begin(steps, server.datagrams, random);
-    steps.await(deviation.end(random));
+  public Stretch deviation(RandomGenerator random) {
+    return write(
+        random,
+        steps -> {
+          List<Deviation> possible = Deviation.possible(steps);
+          Deviation deviation = possible.get(random.nextInt(possible.size()));
+          var _ = deviation.begin(steps, server.datagrams, random);
+          steps.await(deviation.end(random));
+        });
+  }
+
+  private Stretch write(RandomGenerator random, Consumer<StretchBuilder> moves) {
+    StretchBuilder steps = new StretchBuilder(1, kinds, random);
+    moves.accept(steps);
     return steps.build();
-  }
-
-  private StretchBuilder builder(long number, RandomGenerator random) {
-    StretchBuilder steps = new StretchBuilder(number, kinds, random);
-    if (server.snapshots.known) {
-      steps.snapshotsTake(server.snapshots.writes);
-    }
-    return steps;
-  }
-
-  private Stretch write(long number, RandomGenerator random, Consumer<Walk> moves) {
-    StretchBuilder steps = builder(number, random);
-    moves.accept(new Walk(steps, server, odds, random));
-    return steps.build();
-  }
-
-  private MemberMoves moves(StretchBuilder steps, boolean exact, RandomGenerator random) {
-    return new MemberMoves(steps, server, exact, random);
   }
 }

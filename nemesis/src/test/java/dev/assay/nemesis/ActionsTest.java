@@ -18,6 +18,7 @@ import dev.assay.core.spi.NodeGroups;
 import dev.assay.nemesis.FaultKinds.Means;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,11 +94,15 @@ final class ActionsTest {
   @Test
   void walksBeginActionsAtEventsAndCrashNodesInsideThem() {
     List<String> kinds = Walks.usable(List.of("action-compact", "kill", "partition"));
-    Walks walks = new Walks(kinds, new Walks.Server(3, false, true), Odds.MEAN);
+    Walks walks = new Walks(kinds, new Walks.Server(3, false, true), true);
     RandomGenerator random = new Seed(1).random();
     List<Step.Begin> steps = new ArrayList<>();
     for (int at = 1; at <= 30; at++) {
-      for (Step step : Plan.of(new Plan(walks.disturbed(at, random).steps()).stored()).steps()) {
+      for (Step step :
+          Plan.of(
+                  new Plan(walks.of(Collections.nCopies(2, Occasion.MAINTENANCE), random).steps())
+                      .stored())
+              .steps()) {
         if (step instanceof Step.Begin inject && inject.conditions().contains(Cue.EVENT)) {
           steps.add(inject);
         }

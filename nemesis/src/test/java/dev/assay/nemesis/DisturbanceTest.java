@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class DisturbanceTest {
-  private static final int SEEDS = 400;
+  private static final int SEEDS = 2_000;
   private static final Walks.Server SERVER = new Walks.Server(3, false, true);
   private static final List<String> KINDS =
       List.of("kill", "partition-one", "partition-oneway", "membership", "action-a", "action-b");
@@ -30,8 +30,8 @@ final class DisturbanceTest {
     RandomGenerator random = new SplittableRandom(seed);
     StretchBuilder steps = new StretchBuilder(1, kinds, random);
     List<Integer> earlier = steps.takeOut(StretchBuilder.Way.CUT, List.of(Role.F2));
-    new Disturbance(steps, SERVER, exact, random)
-        .at(10, List.of(Cue.CHANGED), Role.MEMBER, earlier);
+    steps.await(exact ? List.of(Cue.watch(3), Cue.CHANGED, Cue.EVENT) : List.of());
+    new Disturbance(steps, new Walks(kinds, SERVER, exact), random).at(Role.MEMBER, earlier);
     // Any fault that it had left active would be healed after this one.
     steps.heal(steps.takeOut(StretchBuilder.Way.CUT, List.of(new Role("n1"))));
     return steps.build();
@@ -91,14 +91,19 @@ final class DisturbanceTest {
 
   @Test
   void joinsSnapshotsElectionsAndActionsAreAllDisturbedByIt() {
-    Walks walks = new Walks(KINDS, SERVER, Odds.MEAN);
+    Walks walks = new Walks(KINDS, SERVER, true);
     String heldOverARoundTrip =
         " @\\+(partition-oneway\\S+) \\+(partition-one\\[leader]) -\\2 \\+\\2 -\\2 -\\1.*";
-    assertThat(texts(seed -> walks.change(1, true, new SplittableRandom(seed))))
+    assertThat(
+            texts(seed ->
+                walks.of(List.of(Occasion.REMOVAL, Occasion.JOIN), new SplittableRandom(seed))))
         .anyMatch(it -> it.matches(".*-membership\\S+" + heldOverARoundTrip));
-    assertThat(texts(seed -> walks.snapshots(1, true, new SplittableRandom(seed))))
+    assertThat(texts(seed -> walks.of(List.of(Occasion.SNAPSHOT), new SplittableRandom(seed))))
         .anyMatch(it -> it.matches(".*\\[n\\d]" + heldOverARoundTrip));
-    assertThat(texts(seed -> walks.disturbed(1, new SplittableRandom(seed))))
+    assertThat(
+            texts(seed ->
+                walks.of(
+                    List.of(Occasion.MAINTENANCE, Occasion.ELECTION), new SplittableRandom(seed))))
         .anyMatch(it -> it.matches(".*\\+action-\\S+" + heldOverARoundTrip))
         .anyMatch(it -> it.matches(".*\\+kill\\[leader] @\\+partition-oneway.*"));
   }

@@ -35,7 +35,11 @@ final class WalksTest {
     Walks walks = walks("kill pause partition-one membership", 3);
     Set<String> seen = new TreeSet<>();
     for (int seed = 0; seed < 200; seed++) {
-      Plan plan = new Plan(walks.change(1, true, new SplittableRandom(seed)).steps());
+      Plan plan =
+          new Plan(
+              walks
+                  .of(List.of(Occasion.REMOVAL, Occasion.JOIN), new SplittableRandom(seed))
+                  .steps());
       assertThat(Plan.of(plan.stored()).stored()).as("seed %d", seed).isEqualTo(plan.stored());
       PlannedFault change =
           plan.stored().stream()
@@ -71,16 +75,28 @@ final class WalksTest {
 
   @Test
   void changesOfMembersOnRealTimeWaitForNoEvent() {
-    Walks walks = walks("kill pause partition-one membership", 5);
+    Walks walks = onRealTime(walks("kill pause partition-one membership", 5));
     for (int seed = 0; seed < 200; seed++) {
-      Plan plan = new Plan(walks.change(1, false, new SplittableRandom(seed)).steps());
+      Plan plan =
+          new Plan(
+              walks
+                  .of(List.of(Occasion.REMOVAL, Occasion.JOIN), new SplittableRandom(seed))
+                  .steps());
       assertThat(plan.needsEvents()).as("seed %d", seed).isFalse();
     }
   }
 
   private static Walks walks(String kinds, int nodes) {
     return new Walks(
-        Walks.usable(List.of(kinds.split(" "))), new Walks.Server(nodes, false, true), Odds.MEAN);
+        Walks.usable(List.of(kinds.split(" "))), new Walks.Server(nodes, false, true), true);
+  }
+
+  private static Walks onRealTime(Walks walks) {
+    return new Walks(walks.kinds(), walks.server(), false);
+  }
+
+  private static Stretch row(Walks walks, Occasion row, RandomGenerator random) {
+    return walks.of(List.of(row), random);
   }
 
   private static List<Fault> faults(Stretch stretch) {
@@ -108,12 +124,16 @@ final class WalksTest {
     Walks walks = walks(kinds, nodes);
     Stretches chains = new Stretches(walks.kinds(), nodes, new Seed(1));
     RandomGenerator random = new Seed(1).random();
-    List<Stretch> all = new ArrayList<>(List.of(walks.election(1, random), walks.tour(1, random)));
+    List<Stretch> all =
+        new ArrayList<>(
+            List.of(
+                walks.of(List.of(Occasion.FIRST_ELECTION), random),
+                walks.of(List.of(Occasion.TOUR), random)));
     for (int at = 1; at <= DRAWS; at++) {
-      all.add(walks.random(at, random));
-      all.add(walks.dense(at, random));
-      all.add(walks.disturbed(at, random));
-      all.add(walks.lostReply(at, random));
+      all.add(walks.random(random));
+      all.add(walks.random(random));
+      all.add(walks.random(random));
+      all.add(walks.of(List.of(Occasion.LOST_REPLY), random));
       all.add(chains.draw(at, at % 2 == 0));
     }
     for (Stretch stretch : all) {
@@ -131,7 +151,7 @@ final class WalksTest {
   void onlyDeviationsThatTheKindsAllowAreDrawn(String kinds) {
     RandomGenerator random = new Seed(1).random();
     for (int at = 1; at <= DRAWS; at++) {
-      assertThat(walks(kinds, 3).deviation(at, random).steps()).isNotEmpty();
+      assertThat(walks(kinds, 3).deviation(random).steps()).isNotEmpty();
     }
   }
 
@@ -139,7 +159,10 @@ final class WalksTest {
   @CsvSource({"partition, 3", "partition, 5", "kill, 3", "pause, 5", "kill, 7"})
   void theTourMakesEveryNodeLead(String kinds, int nodes) {
     Majority cluster = new Majority(nodes, kinds.equals("partition"));
-    walks(kinds, nodes).tour(1, new Seed(1).random()).steps().forEach(cluster::take);
+    walks(kinds, nodes)
+        .of(List.of(Occasion.TOUR), new Seed(1).random())
+        .steps()
+        .forEach(cluster::take);
     assertThat(cluster.swept).hasSize(nodes);
   }
 
@@ -147,7 +170,9 @@ final class WalksTest {
   void theStretchesOfASingleNodeNameOnlyThatNode() {
     Walks walks = walks("kill power-loss partition-one hold-thread action-compact", 1);
     for (int seed = 0; seed < DRAWS; seed++) {
-      assertThat(faults(walks.alone(1 + seed, new SplittableRandom(seed))))
+      List<Occasion> rows =
+          List.of(Occasion.LONE_WRITES, Occasion.LONE_ACTION, Occasion.LONE_BACKLOG);
+      assertThat(faults(walks.of(rows, new SplittableRandom(seed))))
           .as("seed %d", seed)
           .isNotEmpty()
           .allMatch(fault -> roles(fault).equals(List.of(new Role("n1"))));
@@ -158,22 +183,25 @@ final class WalksTest {
   void someStretchesOfASingleNodeRunItsActionsAfterBurstsAndWithoutACrash() {
     RandomGenerator random = new Seed(1).random();
     Walks walks = walks("kill action-compact", 1);
-    assertThat(IntStream.range(1, DRAWS).mapToObj(at -> walks.alone(at, random)))
-        .filteredOn(it -> faults(it).stream().noneMatch(fault -> fault.kind().equals("kill")))
-        .isNotEmpty()
+    assertThat(IntStream.range(1, DRAWS).mapToObj(at -> row(walks, Occasion.LONE_BACKLOG, random)))
+        .allMatch(it -> faults(it).stream().noneMatch(fault -> fault.kind().equals("kill")))
         .allMatch(it -> new Plan(it.steps()).cues().anyMatch(Cue.WRITE_BURST::equals));
   }
 
   @Test
-  void theFirstThreeStretchesOfASingleNodeAreOfDifferentKinds() {
-    Walks walks = walks("kill action-compact", 1);
-    for (int seed = 0; seed < DRAWS; seed++) {
-      RandomGenerator random = new SplittableRandom(seed);
-      assertThat(faults(walks.alone(1, random)))
-          .as("seed %d", seed)
-          .allMatch(fault -> fault.kind().equals("action-compact"));
-      assertThat(new Plan(walks.alone(2, random).steps()).cues()).contains(Cue.ONLY_AT_EVENT);
-      assertThat(new Plan(walks.alone(3, random).steps()).cues()).contains(Cue.ALL_READ);
+  void everyRowWritesFaultsWhereItIsPossibleAndSurvivesASchedule() {
+    String kinds =
+        "kill pause partition partition-one partition-bridge partition-oneway reset membership"
+            + " dead-connection late-request disk-wipe hold-thread action-compact";
+    var server = new Walks.Server(3, false, true, Walks.Snapshots.UNKNOWN, List.of("n4"));
+    Walks walks = new Walks(List.of(kinds.split(" ")), server, true);
+    for (Occasion row : Occasion.values()) {
+      for (int seed = 0; seed < DRAWS; seed++) {
+        List<Occasion> rows = row == Occasion.JOIN ? List.of(Occasion.REMOVAL, row) : List.of(row);
+        Plan plan = new Plan(walks.of(rows, new SplittableRandom(seed)).steps());
+        assertThat(plan.faults()).as("%s, seed %d", row, seed).isNotEmpty();
+        assertThat(Plan.of(plan.stored()).stored()).isEqualTo(plan.stored());
+      }
     }
   }
 
@@ -181,7 +209,7 @@ final class WalksTest {
   void aNodeMayCrashWhileOneOfItsThreadsIsHeld() {
     RandomGenerator random = new Seed(1).random();
     Walks walks = walks("kill hold-thread", 3);
-    assertThat(IntStream.range(1, DRAWS).mapToObj(at -> faults(walks.deviation(at, random))))
+    assertThat(IntStream.range(1, DRAWS).mapToObj(at -> faults(walks.deviation(random))))
         .anyMatch(some -> some.size() == 1 && some.getFirst().kind().equals("hold-thread"))
         .filteredOn(some -> some.size() == 2 && some.getFirst().kind().equals("hold-thread"))
         .isNotEmpty()
@@ -191,7 +219,7 @@ final class WalksTest {
   @Test
   void someWalksOnFiveNodesRemoveTheLeaderTogetherWithAFollower() {
     RandomGenerator random = new Seed(1).random();
-    assertThat(IntStream.range(1, DRAWS).mapToObj(at -> walks("partition", 5).random(at, random)))
+    assertThat(IntStream.range(1, DRAWS).mapToObj(at -> walks("partition", 5).random(random)))
         .flatMap(WalksTest::faults)
         .map(WalksTest::roles)
         .contains(List.of(Role.LEADER, Role.VOTER), List.of(Role.follower(4)));
@@ -248,15 +276,19 @@ final class WalksTest {
     List<String> kinds = List.of("kill", "pause", "partition-one", "reset", "action-compact");
     Walks walks =
         new Walks(
-            kinds, new Walks.Server(3, false, false, new Walks.Snapshots(250, true)), Odds.MEAN);
+            kinds,
+            new Walks.Server(3, false, false, new Walks.Snapshots(250, true), List.of()),
+            true);
     boolean aimed = false;
     for (int seed = 0; seed < DRAWS; seed++) {
-      Plan real = new Plan(walks.snapshots(1, false, new SplittableRandom(seed)).steps());
+      Plan real =
+          new Plan(row(onRealTime(walks), Occasion.SNAPSHOT, new SplittableRandom(seed)).steps());
       assertThat(real.needsEvents()).as("seed %d", seed).isFalse();
       assertThat(real.steps().stream().flatMap(step -> step.conditions().stream()))
           .as("seed %d", seed)
           .containsSubsequence(Cue.writes(100), Cue.writes(100), Cue.writes(50));
-      Plan exact = new Plan(walks.snapshots(1, true, new SplittableRandom(seed)).steps());
+      Plan exact =
+          new Plan(walks.of(List.of(Occasion.SNAPSHOT), new SplittableRandom(seed)).steps());
       assertThat(Plan.of(exact.stored()).stored()).as("seed %d", seed).isEqualTo(exact.stored());
       aimed |= exact.needsEvents();
     }
@@ -267,20 +299,21 @@ final class WalksTest {
   void eachTrialDrawsItsOwnOddsAroundTheMeanAndSomeOmitAMove() {
     RandomGenerator random = new Seed(1).random();
     List<Odds> drawn = Stream.generate(() -> Odds.draw(random)).limit(2_000).toList();
-    IntSummaryStatistics deviations = drawn.stream().mapToInt(Odds::deviation).summaryStatistics();
+    IntSummaryStatistics deviations =
+        drawn.stream().mapToInt(it -> it.of(Odds.Move.DEVIATION)).summaryStatistics();
     assertThat(deviations.getMin()).isZero();
     assertThat(deviations.getMax()).isBetween(90, 100);
-    assertThat(deviations.getAverage() - Odds.MEAN.deviation()).isBetween(-2.0, 2.0);
+    assertThat(deviations.getAverage() - Odds.MEAN.of(Odds.Move.DEVIATION)).isBetween(-2.0, 2.0);
   }
 
   @Test
   void aWalkMakesOnlyTheMovesThatItsOddsAllow() {
     List<String> kinds = List.of("partition-one", "partition-bridge", "dead-connection");
     var server = new Walks.Server(3, false, true);
-    for (Odds odds : List.of(Odds.MEAN, new Odds(0, 0, 0, 0, 0, 0, 0, 0, 0, 0))) {
+    for (Odds odds : List.of(Odds.MEAN, new Odds(Map.of()))) {
       RandomGenerator random = new Seed(1).random();
-      Walks walks = new Walks(kinds, server, odds);
-      assertThat(IntStream.range(1, DRAWS).mapToObj(at -> walks.random(at, random)))
+      Walks walks = new Walks(kinds, server, true, odds, Walks.Absence.USUAL);
+      assertThat(IntStream.range(1, DRAWS).mapToObj(at -> walks.random(random)))
           .flatMap(WalksTest::faults)
           .map(Fault::kind)
           .hasSameElementsAs(odds.equals(Odds.MEAN) ? kinds : List.of("partition-one"));

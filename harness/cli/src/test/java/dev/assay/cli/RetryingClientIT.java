@@ -16,7 +16,7 @@ import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.TestDefinition;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.RunRequest;
-import dev.assay.nemesis.Odds;
+import dev.assay.nemesis.Occasion;
 import dev.assay.nemesis.Walks;
 import java.io.IOException;
 import java.io.InputStream;
@@ -143,10 +143,11 @@ final class RetryingClientIT {
 
   private RunResult run(long seed) throws IOException, InterruptedException {
     RandomGenerator random = new Seed(seed).random();
-    Walks walks = new Walks(KINDS, new Walks.Server(3, true, true), Odds.MEAN);
+    Walks walks = new Walks(KINDS, new Walks.Server(3, true, true), true);
     List<PlannedFault> plan = new ArrayList<>();
     for (int number = 1; number <= STRETCHES; number++) {
-      Stretch stretch = number == 1 ? walks.election(1, random) : walks.lostReply(number, random);
+      Occasion row = number == 1 ? Occasion.FIRST_ELECTION : Occasion.LOST_REPLY;
+      Stretch stretch = new Stretch(number, walks.of(List.of(row), random).steps());
       plan.addAll(new Plan(stretch.executed(0, plan.size())).stored());
     }
     RunRequest request = new RunRequest();

@@ -8,8 +8,6 @@ import dev.assay.lab.explore.crash.StateTrials;
 import dev.assay.lab.explore.finding.Findings;
 import dev.assay.lab.explore.protocol.ChainTrials;
 import dev.assay.lab.explore.protocol.LeaseTrials;
-import dev.assay.lab.explore.protocol.LoneNodeTrials;
-import dev.assay.lab.explore.protocol.MemberTrials;
 import dev.assay.lab.explore.protocol.MixedTrials;
 import dev.assay.lab.explore.protocol.SnapshotTrials;
 import dev.assay.lab.explore.protocol.StartTrials;
@@ -23,26 +21,17 @@ import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.UnprovenFaults;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Function;
 
-/** The generators of a search, with their shares of its time, and the feedback that they share. */
+/** The generators of a search, and the feedback that they share. */
 final class Generators {
-  /** A generator's share of the time, relative to the others'. */
-  record Share(Purpose purpose, Generator generator, int weight) {}
-
-  /** About four times the sum of the other shares. */
-  private static final int MOST = 100;
-
-  /** The generators that trigger the most bugs for their time, and the shrinking. */
-  private static final int LARGE = 5;
-
-  /** Those for the bugs of snapshots and of recovery, which the others rarely reach. */
-  private static final int MEDIUM = 2;
-
-  /** Those that each reach a narrow class of bugs. */
-  private static final int SMALL = 1;
+  /** The benchmark sets this variable for its baseline, which has only uniformly random faults. */
+  static final String UNIFORM = "ASSAY_UNIFORM_BASELINE";
 
   final UnprovenFaults unproven = new UnprovenFaults();
   final GapTrials gaps = new GapTrials();
@@ -56,59 +45,42 @@ final class Generators {
   final CrashTrials crashes;
 
   /** Of two generators that are equally far behind, the earlier is next. */
-  final List<Share> shares;
+  final SequencedMap<Purpose, Generator> all = new LinkedHashMap<>();
 
   Generators(Hostings hostings, Shard shard, Findings findings) {
     this.hostings = hostings;
     this.findings = findings;
     Target target = hostings.of(Purpose.CRASH);
-    chains = new ChainTrials(hostings.of(Purpose.STRETCH), shard, unproven);
+    chains = new ChainTrials(hostings.of(Purpose.CHAINS), shard, unproven);
     states = new StateTrials(target, shard);
     corpus = new Corpus(target, states);
     learning = new LearningTrials(target, states, unproven);
     crashes = new CrashTrials(target, shard, corpus, states, learning);
-    var leases = new LeaseTrials(hostings.of(Purpose.LEASE), unproven);
-    Share shrinking = new Share(Purpose.SHRINK, findings, LARGE);
-    Share ofLeases = new Share(Purpose.LEASE, leases, leaseWeight(target));
-    shares =
-        target.lease().ofClient() ? List.of(ofLeases, shrinking) : all(shard, shrinking, ofLeases);
-  }
-
-  private List<Share> all(Shard shard, Share shrinking, Share ofLeases) {
-    var alone = new LoneNodeTrials(hostings.of(Purpose.ALONE), shard, unproven);
-    // Without virtual time, there are no walks, and a crash state costs far less than a stretch.
-    int recovery = hostings.usual().isDeterministic() ? MEDIUM : LARGE;
-    return List.of(
-        new Share(
-            Purpose.DEVIATE, new WalkTrials(hostings.of(Purpose.DEVIATE), shard, unproven), LARGE),
-        new Share(Purpose.STRETCH, chains, LARGE),
-        new Share(
-            Purpose.MEMBERS,
-            new MemberTrials(hostings.of(Purpose.MEMBERS), shard, unproven),
-            LARGE),
-        shrinking,
-        ofLeases,
-        new Share(Purpose.LEARN, learning, recovery),
-        new Share(Purpose.STATE, states, recovery),
-        new Share(Purpose.CRASH, crashes, recovery),
-        new Share(
-            Purpose.SNAPSHOTS,
-            new SnapshotTrials(hostings.of(Purpose.SNAPSHOTS), shard, unproven),
-            MEDIUM),
-        new Share(
-            Purpose.START, new StartTrials(hostings.of(Purpose.START), shard, unproven), SMALL),
-        new Share(Purpose.ALONE, alone, alone.hasActions() ? MEDIUM : SMALL),
-        new Share(
-            Purpose.MIX,
-            new MixedTrials(hostings.of(Purpose.MIX), unproven, learning::isDone),
-            SMALL));
-  }
-
-  private static int leaseWeight(Target target) {
-    if (target.workloads().stream().allMatch(target::locks)) {
-      return MOST;
+    if (Boolean.parseBoolean(System.getenv(UNIFORM))) {
+      add(Purpose.UNIFORM, it -> new WalkTrials(Purpose.UNIFORM, it, shard, unproven));
+      return;
     }
-    return target.lease().builtIn() ? SMALL : LARGE;
+    boolean ofServer = !target.lease().ofClient();
+    if (ofServer) {
+      add(Purpose.WALKS, it -> new WalkTrials(Purpose.WALKS, it, shard, unproven));
+      all.put(Purpose.CHAINS, chains);
+      add(Purpose.MEMBERS, it -> new WalkTrials(Purpose.MEMBERS, it, shard, unproven));
+    }
+    all.put(Purpose.SHRINK, findings);
+    add(Purpose.LEASE, it -> new LeaseTrials(it, unproven));
+    if (ofServer) {
+      all.put(Purpose.LEARN, learning);
+      all.put(Purpose.STATE, states);
+      all.put(Purpose.CRASH, crashes);
+      add(Purpose.SNAPSHOTS, it -> new SnapshotTrials(it, shard, unproven));
+      add(Purpose.START, it -> new StartTrials(it, shard, unproven));
+      add(Purpose.ALONE, it -> new WalkTrials(Purpose.ALONE, it, shard, unproven));
+      add(Purpose.MIX, it -> new MixedTrials(it, unproven, learning::isDone));
+    }
+  }
+
+  private void add(Purpose purpose, Function<Target, Generator> generator) {
+    all.put(purpose, generator.apply(hostings.of(purpose)));
   }
 
   /** A trial that decides whether a violation counts. These come before all others. */
@@ -122,7 +94,7 @@ final class Generators {
   }
 
   void started(Job job) {
-    shares.forEach(each -> each.generator.started(job));
+    all.values().forEach(each -> each.started(job));
   }
 
   /** Records a finished trial, and returns as much of its feedback as a resumed search needs. */
@@ -139,10 +111,7 @@ final class Generators {
             : corpus.add(outcome);
     gaps.add(outcome);
     unproven.ended(outcome);
-    shares.stream()
-        .map(Share::generator)
-        .filter(it -> !it.equals(findings))
-        .forEach(it -> it.ended(outcome));
+    all.values().stream().filter(it -> !it.equals(findings)).forEach(it -> it.ended(outcome));
     states.dropRepeats(findings::knows);
     return news;
   }

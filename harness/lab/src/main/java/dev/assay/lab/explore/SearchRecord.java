@@ -225,6 +225,7 @@ final class SearchRecord {
     List<String> notes = new ArrayList<>(generators.states.notes());
     generators.learning.note().ifPresent(notes::add);
     generators.gaps.note().ifPresent(notes::add);
+    notes.addAll(scheduler.shares.notes());
     notes.addAll(reach.notes(target));
     notes.addAll(errors.notes());
     notes.addAll(SearchLimits.of(target));

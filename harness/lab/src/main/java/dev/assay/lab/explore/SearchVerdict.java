@@ -25,8 +25,9 @@ record SearchVerdict(Verdict verdict, String reason) {
   /** The purposes of trials that alone leave a node's recovery from a crash untested. */
   private static final List<String> OF_THE_PROTOCOL =
       Stream.of(
-              Purpose.STRETCH,
-              Purpose.DEVIATE,
+              Purpose.CHAINS,
+              Purpose.WALKS,
+              Purpose.UNIFORM,
               Purpose.SNAPSHOTS,
               Purpose.MEMBERS,
               Purpose.START,

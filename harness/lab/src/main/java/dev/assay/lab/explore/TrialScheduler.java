@@ -16,17 +16,18 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next trial. A trial that checks a violation comes first, and then one that leads to
  * the first crash point. Otherwise, it comes from the generator that has had the least time for its
- * {@linkplain Generators.Share share}.
+ * {@linkplain Shares share}.
  */
 final class TrialScheduler {
-  /** Each generator starts with this much time, so that the larger shares have the first trials. */
-  private static final long FIRST_MILLIS = 3_000;
+  /** A running trial is charged at least this. */
+  private static final long LEAST_MILLIS = 3_000;
 
   /** The generators that lead to a crash point. A later one needs fewer trials to reach it. */
   private static final List<Purpose> TOWARDS_A_CRASH =
@@ -36,6 +37,7 @@ final class TrialScheduler {
   private static final int MAX_EARLY_TRIALS = 5;
 
   final TrialDurations durations;
+  final Shares shares;
   private final Hostings hostings;
   private final Lanes lanes;
   private final Generators generators;
@@ -57,6 +59,7 @@ final class TrialScheduler {
     this.generators = generators;
     this.avoidance = new Avoidance(hostings.combined(), generators.findings);
     this.durations = new TrialDurations();
+    this.shares = new Shares(hostings.combined());
   }
 
   /** Null if no trial may start before another ends. */
@@ -71,7 +74,7 @@ final class TrialScheduler {
       return check.alone() && !jobs.isEmpty() ? null : check;
     }
     Generator.Turn turn = new Generator.Turn(avoidance.next(jobs, random), budget::admits, random);
-    for (Generators.Share each : inTurn(jobs)) {
+    for (Purpose each : inTurn(jobs)) {
       Job job = proposal(each, turn);
       if (job != null && budget.admits(job)) {
         if (lanes.hasRoom(job, jobs, limits)) {
@@ -85,11 +88,11 @@ final class TrialScheduler {
     return null;
   }
 
-  private List<Generators.Share> inTurn(List<Job> jobs) {
+  private List<Purpose> inTurn(List<Job> jobs) {
     boolean early = needsCrashPoint(jobs);
-    Comparator<Generators.Share> urgency =
-        Comparator.comparingInt(each -> early ? TOWARDS_A_CRASH.indexOf(each.purpose()) : 0);
-    return generators.shares.stream()
+    Comparator<Purpose> urgency =
+        Comparator.comparingInt(each -> early ? TOWARDS_A_CRASH.indexOf(each) : 0);
+    return generators.all.keySet().stream()
         .sorted(urgency.reversed().thenComparingDouble(this::usage))
         .toList();
   }
@@ -105,19 +108,19 @@ final class TrialScheduler {
         && generators.crashes.table().stream().noneMatch(SearchSummary.Point::hit);
   }
 
-  private @Nullable Job proposal(Generators.Share share, Generator.Turn turn) {
+  private @Nullable Job proposal(Purpose purpose, Generator.Turn turn) {
     try {
-      Job job = errors.hasGivenUp(share.purpose()) ? null : share.generator().next(turn);
+      Generator generator = Objects.requireNonNull(generators.all.get(purpose));
+      Job job = errors.hasGivenUp(purpose) ? null : generator.next(turn);
       return job == null ? null : generators.placed(job);
     } catch (RuntimeException | AssertionError | StackOverflowError error) {
-      errors.failed(share.purpose(), error);
+      errors.failed(purpose, error);
       return null;
     }
   }
 
-  private double usage(Generators.Share share) {
-    long spent = FIRST_MILLIS + spentMillis.getOrDefault(share.purpose(), 0L);
-    return (double) spent / share.weight();
+  private double usage(Purpose generator) {
+    return spentMillis.getOrDefault(generator, 0L) / shares.of(generator);
   }
 
   /** Beside trials on virtual time, one on real time mostly waits, and so counts half. */
@@ -126,7 +129,7 @@ final class TrialScheduler {
   }
 
   void started(Job job) {
-    long expected = charged(job, Math.max(FIRST_MILLIS, durations.expectedMillis(job)));
+    long expected = charged(job, Math.max(LEAST_MILLIS, durations.expectedMillis(job)));
     running.add(new Running(job, expected));
     spentMillis.merge(job.purpose(), expected, Long::sum);
     crashSearchTrials += job.purpose().searchesCrashes() ? 1 : 0;
@@ -141,6 +144,7 @@ final class TrialScheduler {
     long cost = charged(job, outcome.costMillis(hostings.usual()));
     spentMillis.merge(job.purpose(), cost - trial.chargedMillis, Long::sum);
     Feedback news = generators.ended(outcome);
+    shares.add(outcome, news, cost);
     avoidance.ended(outcome);
     durations.ended(outcome);
     return news;

@@ -31,6 +31,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record MeasuredAssay(Path launcher, String label, String commit, List<String> unknownKeys) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
+
+  /** Under this label, a build searches only with uniformly random faults, as a baseline. */
+  static final String UNIFORM = "uniform";
+
   static final String OUTPUT = "output.txt";
   private static final int LONGEST_MESSAGE = 160;
 
@@ -116,7 +120,9 @@ public record MeasuredAssay(Path launcher, String label, String commit, List<Str
     List<String> words = new ArrayList<>(List.of(launcher.toString()));
     words.addAll(arguments);
     words.addAll(List.of("--out", "" + out));
-    return new ProcessBuilder(words);
+    ProcessBuilder command = new ProcessBuilder(words);
+    command.environment().put("ASSAY_UNIFORM_BASELINE", "" + label.equals(UNIFORM));
+    return command;
   }
 
   private Optional<MutantRow.Result> measure(

@@ -54,7 +54,7 @@ class ChainTrialsTest {
   private static List<Trial> stretches(List<Outcome> outcomes) {
     return outcomes.stream()
         .map(Outcome::job)
-        .filter(job -> job.purpose() == Purpose.STRETCH)
+        .filter(job -> job.purpose() == Purpose.CHAINS)
         .map(Job::trial)
         .toList();
   }

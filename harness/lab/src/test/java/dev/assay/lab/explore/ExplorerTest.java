@@ -249,7 +249,7 @@ class ExplorerTest {
     SearchSummary table = search.run(ofMinutes(20));
     assertThat(search.outcomes)
         .extracting(each -> each.job().purpose())
-        .containsExactly(Purpose.DEVIATE, Purpose.SHRINK);
+        .containsExactly(Purpose.WALKS, Purpose.SHRINK);
     assertThat(table.findings().getFirst().source()).isEqualTo("walks");
     assertThat(table.findings().getFirst().state()).endsWith("then shrunk");
   }
@@ -266,6 +266,6 @@ class ExplorerTest {
     assertThat(search.outcomes).allMatch(each -> kinds.containsAll(each.job().trial().kinds()));
     assertThat(search.outcomes)
         .extracting(each -> each.job().purpose())
-        .contains(Purpose.STRETCH, Purpose.DEVIATE, Purpose.MIX);
+        .contains(Purpose.CHAINS, Purpose.WALKS, Purpose.MIX);
   }
 }

@@ -93,7 +93,7 @@ class FindingsTest {
             .plus(
                 new Stretch(
                     1, Trial.of("").begin(FaultKind.named(kind), List.of("f1")).end().steps()));
-    return Searches.invalid(new Job(Purpose.STRETCH, trial), "durable: lost", "");
+    return Searches.invalid(new Job(Purpose.CHAINS, trial), "durable: lost", "");
   }
 
   @Test

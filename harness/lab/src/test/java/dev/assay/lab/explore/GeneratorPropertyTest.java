@@ -78,8 +78,7 @@ final class GeneratorPropertyTest {
     int searches = Integer.getInteger("assay.searches", 40);
     // A crash state has no schedule, and a finding's trials repeat those of the others.
     Set<Purpose> untested = EnumSet.noneOf(Purpose.class);
-    new OneLane(Searches.virtual(), new Shard(1, 1))
-        .generators.shares.forEach(each -> untested.add(each.purpose()));
+    untested.addAll(new OneLane(Searches.virtual(), new Shard(1, 1)).generators.all.keySet());
     untested.removeAll(List.of(Purpose.STATE, Purpose.SHRINK));
     for (int at = 0; at < searches || (!untested.isEmpty() && at < 1_000); at++) {
       try {
@@ -96,13 +95,13 @@ final class GeneratorPropertyTest {
     Hostings hostings = hostings(random);
     Target target = hostings.combined();
     var generators = new Generators(hostings, new Shard(1, 1), new Findings(WaiverCheck.NONE));
-    List<Generators.Share> shares = new ArrayList<>(generators.shares);
+    List<Generator> all = List.copyOf(generators.all.values());
     for (int turn = 0; turn < TRIALS; turn++) {
       Generator next =
           switch (random.nextInt(4)) {
             case 0 -> generators.learning;
             case 1 -> generators.crashes;
-            default -> any(shares, random).generator();
+            default -> any(all, random);
           };
       Job job = next.next(new Generator.Turn(omission(target, random), _ -> true, random));
       if (job != null) {

@@ -32,7 +32,7 @@ class JournalTest {
   private static final Job CRASH =
       new Job(Purpose.CRASH, TRIAL, 0, false, null, new CrashAim(Crash.KILL, POINT));
   private static final Job ALONE = new Job(Purpose.REPLAY, TRIAL, 1, true, null, null);
-  private static final Job STRETCH = new Job(Purpose.STRETCH, TRIAL);
+  private static final Job STRETCH = new Job(Purpose.CHAINS, TRIAL);
 
   @TempDir private Path folder;
   private Journal journal;
@@ -100,7 +100,7 @@ class JournalTest {
     }
     assertThat(all)
         .extracting(Job::purpose)
-        .contains(Purpose.STRETCH, Purpose.DEVIATE, Purpose.LEARN, Purpose.CRASH, Purpose.MIX);
+        .contains(Purpose.CHAINS, Purpose.WALKS, Purpose.LEARN, Purpose.CRASH, Purpose.MIX);
     assertThat(jobs())
         .zipSatisfy(
             all,

@@ -11,6 +11,7 @@ import dev.assay.lab.explore.crash.CrashMutator;
 import dev.assay.lab.explore.crash.Scenarios;
 import dev.assay.lab.explore.trial.Crash;
 import dev.assay.lab.explore.trial.CrashPoint;
+import dev.assay.lab.explore.trial.Feedback;
 import dev.assay.lab.explore.trial.Generator;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Omission;
@@ -26,7 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,7 +45,7 @@ class LiveTrialsTest {
     while (jobs.size() < trials) {
       Job job = search.start();
       search.end(Searches.valid(job, target));
-      if (job.purpose() != Purpose.STRETCH) {
+      if (job.purpose() != Purpose.CHAINS) {
         jobs.add(job);
       }
     }
@@ -159,7 +160,7 @@ class LiveTrialsTest {
 
   @Test
   void aServerThatIgnoresItsClocksGetsEachClockFaultTwice() {
-    List<String> kinds = clockFaults(_ -> true);
+    List<String> kinds = clockFaults((_, _) -> true);
     assertThat(kinds).isNotEmpty().allMatch(kind -> Collections.frequency(kinds, kind) == 2);
   }
 
@@ -170,13 +171,13 @@ class LiveTrialsTest {
 
   @Test
   void oneUnprovenClockFaultEndsNoKind() {
-    assertThat(clockFaults(soFar -> soFar.size() == 1).stream().skip(1))
+    assertThat(clockFaults((_, earlier) -> earlier == 0).stream().skip(3))
         .contains("clock-jump", "clock-skew", "clock-drift");
   }
 
   @Test
   void aClockFaultThatIsNeverProvenEndsOnlyItsOwnKind() {
-    List<String> kinds = clockFaults(soFar -> soFar.getLast().equals("clock-drift"));
+    List<String> kinds = clockFaults((kind, _) -> kind.equals("clock-drift"));
     assertThat(kinds).filteredOn("clock-drift"::equals).hasSize(2);
     assertThat(kinds.subList(kinds.lastIndexOf("clock-drift"), kinds.size()))
         .contains("clock-jump", "clock-skew");
@@ -186,7 +187,7 @@ class LiveTrialsTest {
   void stretchesGiveUpAClockFaultAfterFourTrialsWithoutAProof() {
     assertThat(clockTrials(Status.VALID))
         .filteredOn(
-            job -> job.purpose() == Purpose.STRETCH && job.trial().kinds().contains("clock-jump"))
+            job -> job.purpose() == Purpose.CHAINS && job.trial().kinds().contains("clock-jump"))
         .hasSize(4);
   }
 
@@ -228,7 +229,7 @@ class LiveTrialsTest {
     OneLane search = new OneLane(target, new Shard(1, 1));
     var _ = search.generators.states.add(List.of(StateTrialsTest.CONTROL), true);
     List<String> crashes =
-        search(search, target, 60).stream()
+        search(search, target, 100).stream()
             .filter(job -> job.purpose() == Purpose.CRASH)
             .limit(20)
             .map(job -> Objects.requireNonNull(job.aim()).key())
@@ -302,26 +303,27 @@ class LiveTrialsTest {
       Outcome outcome =
           failed
               ? Outcome.of(job, failure, failure == Status.VALID, "", 1_000)
+                  .with(Feedback.NONE.with(null, Searches.valid(job, target).feedback().activity()))
               : Searches.valid(job, target);
       search.end(Searches.missing(outcome, clockKinds(job)::contains));
     }
     return jobs;
   }
 
-  /**
-   * The clock faults of a search's mixes. {@code fails} sees those so far, and decides on the last.
-   */
-  private static List<String> clockFaults(Predicate<List<String>> fails) {
+  /** The clock faults of a search's mixes. {@code fails} sees a kind and how many came before. */
+  private static List<String> clockFaults(BiPredicate<String, Integer> fails) {
     Target target = Searches.target(3, true).withoutChains();
     OneLane search = new OneLane(target, new Shard(1, 1));
     List<String> kinds = new ArrayList<>();
-    for (int trial = 0; trial < 200; trial++) {
+    for (int trial = 0; trial < 400; trial++) {
       Job job = search.start();
-      boolean failed =
-          job.purpose() == Purpose.MIX && kinds.addAll(clockKinds(job)) && fails.test(kinds);
+      List<String> own = job.purpose() == Purpose.MIX ? clockKinds(job) : List.of();
+      int earlier = kinds.size();
+      kinds.addAll(own);
       search.end(
           Searches.missing(
-              Searches.valid(job, target), kind -> failed && clockKinds(job).contains(kind)));
+              Searches.valid(job, target),
+              kind -> own.contains(kind) && fails.test(kind, earlier)));
     }
     return kinds;
   }

@@ -42,7 +42,7 @@ class SearchVerdictTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"STRETCH", "DEVIATE", "SNAPSHOTS", "MEMBERS"})
+  @EnumSource(names = {"CHAINS", "WALKS", "SNAPSHOTS", "MEMBERS"})
   void stretchesAloneSufficeOnlyIfTheSearchMayNotKill(Purpose purpose) {
     assertThat(verdictOf(purpose, "pause", "partition")).isEqualTo("valid");
     assertThat(verdictOf(purpose, "pause", "kill")).isEqualTo("unknown");

@@ -91,10 +91,23 @@ final class Searches {
     Feedback seen =
         Feedback.of(
             job.trial().plan().runsDuringStart() ? List.of() : points, List.of(), "0", 1_000, null);
-    boolean stretches =
-        List.of(Purpose.STRETCH, Purpose.DEVIATE, Purpose.MEMBERS).contains(job.purpose());
+    boolean stretches = !job.trial().stretches().isEmpty();
     long millis = stretches ? 20_000 : 1_000;
-    return Outcome.of(job, Status.VALID, true, "", millis).with(seen);
+    return Outcome.of(job, Status.VALID, true, "", millis).with(seen.with(null, reached(job)));
+  }
+
+  /** Each stretch has five elections, and all else that its generator aims at. */
+  private static Activity reached(Job job) {
+    long stretches = job.trial().stretches().size();
+    return new Activity(
+        5 * stretches,
+        0,
+        job.purpose() == Purpose.SNAPSHOTS ? stretches : 0,
+        job.purpose() == Purpose.MEMBERS ? stretches / 2 : 0,
+        0,
+        job.trial().kinds().stream().collect(Collectors.toMap(it -> it, _ -> 1L)),
+        Map.of(),
+        List.of());
   }
 
   /** A turn without a deadline. */
@@ -122,12 +135,13 @@ final class Searches {
     Map<Boolean, Map<String, Long>> counts =
         outcome.job().trial().kinds().stream()
             .collect(Collectors.partitioningBy(kinds, Collectors.toMap(it -> it, _ -> 1L)));
+    Activity own = outcome.feedback().activity();
     Activity activity =
         new Activity(
+            own.elections(),
             0,
-            0,
-            0,
-            0,
+            own.snapshotsInstalled(),
+            own.membershipChanges(),
             0,
             counts.getOrDefault(false, Map.of()),
             counts.getOrDefault(true, Map.of()),

@@ -14,14 +14,18 @@ import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.nemesis.Walks;
+import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SuiteTable.Status;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,7 +52,7 @@ class TrialSchedulerTest {
       later.add(job.purpose());
     }
     assertThat(wasted).isEqualTo(1);
-    assertThat(later).contains(Purpose.DEVIATE, Purpose.START, Purpose.MIX, Purpose.CRASH);
+    assertThat(later).contains(Purpose.WALKS, Purpose.START, Purpose.MIX, Purpose.CRASH);
   }
 
   private static List<Purpose> firstSlowTrials(int count, boolean hitsPoints) {
@@ -69,14 +73,14 @@ class TrialSchedulerTest {
   void aSlowServerGetsACrashRightAfterItsFirstTrial() {
     assertThat(firstSlowTrials(5, true))
         .containsExactly(
-            Purpose.DEVIATE, Purpose.LEARN, Purpose.CRASH, Purpose.STRETCH, Purpose.MEMBERS);
+            Purpose.WALKS, Purpose.LEARN, Purpose.CRASH, Purpose.CHAINS, Purpose.MEMBERS);
   }
 
   @Test
   void crashesThatMissTheirPointsDelayTheOtherGeneratorsByFiveTrials() {
     List<Purpose> order = firstSlowTrials(8, false);
     assertThat(order.subList(1, 6)).allMatch(Purpose::searchesCrashes);
-    assertThat(order).endsWith(Purpose.STRETCH, Purpose.MEMBERS);
+    assertThat(order).endsWith(Purpose.CHAINS, Purpose.MEMBERS);
   }
 
   @Test
@@ -92,15 +96,61 @@ class TrialSchedulerTest {
     assertThat(firstTrials.getFirst()).hasSizeGreaterThan(20).isEqualTo(firstTrials.getLast());
   }
 
+  /** The seconds of each generator in a search whose trials reach what {@code reached} leaves. */
+  private static Map<Purpose, Long> seconds(OneLane lane, UnaryOperator<Outcome> reached) {
+    Map<Purpose, Long> millis = new EnumMap<>(Purpose.class);
+    while (millis.values().stream().mapToLong(it -> it).sum() < 1_800_000) {
+      Job job = lane.start();
+      Outcome outcome = reached.apply(Searches.valid(job, Searches.virtual()));
+      outcome = job.trial().stretches().isEmpty() ? outcome.in("", 5_000, null) : outcome;
+      lane.end(outcome);
+      millis.merge(job.purpose(), outcome.millis(), Long::sum);
+    }
+    millis.replaceAll((_, each) -> each / 1_000);
+    return millis;
+  }
+
   @Test
-  void theGeneratorsThatHaveTrialsDivideTheTimeByTheirShares() {
-    FakeMachine machine = new FakeMachine(Searches.target(3, true), 2_000);
-    machine.search(ofMinutes(30));
-    assertThat(machine.seconds(Purpose.STRETCH, 900, 1_800)).isCloseTo(900 * 5 / 17, within(40L));
-    assertThat(machine.seconds(Purpose.MEMBERS, 900, 1_800)).isCloseTo(900 * 5 / 17, within(40L));
-    assertThat(machine.seconds(Purpose.START, 900, 1_800)).isCloseTo(900 * 1 / 17, within(40L));
-    assertThat(machine.seconds(Purpose.CRASH, 900, 1_800)).isCloseTo(900 * 5 / 17, within(40L));
-    assertThat(machine.seconds(Purpose.MIX, 900, 1_800)).isCloseTo(900 * 1 / 17, within(40L));
+  void aGeneratorThatReachesNothingKeepsOnlyTheFloorAndTheUserLearnsWhatItLacks() {
+    OneLane usual = new OneLane(Searches.virtual(), new Shard(1, 1));
+    OneLane barren = new OneLane(Searches.virtual(), new Shard(1, 1));
+    Map<Purpose, Long> before = seconds(usual, it -> it);
+    Map<Purpose, Long> after =
+        seconds(barren, it -> it.job().purpose() == Purpose.MEMBERS ? it.with(Feedback.NONE) : it);
+    assertThat(barren.scheduler.shares.of(Purpose.MEMBERS)).isCloseTo(Shares.FLOOR, within(0.01));
+    assertThat(after.get(Purpose.MEMBERS))
+        .isBetween(20L, before.getOrDefault(Purpose.MEMBERS, 0L) / 2);
+    assertThat(after.get(Purpose.WALKS)).isGreaterThan(before.get(Purpose.WALKS));
+    assertThat(usual.scheduler.shares.notes()).isEmpty();
+    assertThat(barren.scheduler.shares.notes()).singleElement().asString().contains("`membership`");
+  }
+
+  @Test
+  void aGeneratorThatNeedsTwiceTheTimeForAsMuchGetsHalfTheShare() {
+    Shares shares = new Shares(Searches.virtual());
+    var activity = new Activity(900, 0, 0, 0, 0, Map.of(), Map.of(), List.of());
+    for (Purpose each : List.of(Purpose.WALKS, Purpose.CHAINS)) {
+      Outcome outcome = Outcome.of(new Job(each, Trial.of("set")), Status.VALID, true, "", 1);
+      shares.add(
+          outcome, Feedback.NONE.with(null, activity), each == Purpose.WALKS ? 300_000 : 600_000);
+    }
+    assertThat(shares.of(Purpose.WALKS)).isEqualTo(1);
+    assertThat(shares.of(Purpose.CHAINS)).isCloseTo(0.5, within(0.02));
+    assertThat(shares.of(Purpose.START)).as("without a trial").isEqualTo(1);
+  }
+
+  @Test
+  void aSearchOfTenMinutesTriesEveryKindOfFault() {
+    Target real = Searches.target(3, true);
+    for (Hostings hostings :
+        List.of(Hostings.only(real), Hostings.sharing(Searches.virtual(), real, false))) {
+      FakeMachine machine = new FakeMachine(hostings, 2_000);
+      machine.lanes = hostings.areTwo() ? new Parallelism(2, 3, 3, () -> 1) : machine.lanes;
+      machine.search(ofMinutes(10));
+      List<String> possible = new ArrayList<>(real.kinds());
+      possible.removeAll(hostings.areTwo() ? List.of() : Walks.OWN_KINDS);
+      assertThat(machine.outcomes).flatMap(it -> it.job().trial().kinds()).containsAll(possible);
+    }
   }
 
   @ParameterizedTest
@@ -110,39 +160,12 @@ class TrialSchedulerTest {
         new FakeMachine(
             Hostings.sharing(Searches.virtual(), Searches.target(3, true), false), 2_000);
     machine.lanes = new Parallelism(cores, cores * 3 / 2, cores * 3 / 2, () -> 1);
-    long seconds = 1_200 / cores;
+    long seconds = 4_800 / cores;
     machine.search(Duration.ofSeconds(seconds + 60));
     assertThat(LongStream.range(0, seconds).map(machine::virtualAt)).containsOnly((long) cores);
-    assertThat(machine.seconds(Purpose.MIX, 0, seconds)).isBetween(1L, seconds * cores / 10);
-  }
-
-  private static int shareOfSingleNodes(Target target) {
-    return new OneLane(target, new Shard(1, 1))
-        .generators.shares.stream()
-            .filter(each -> each.purpose() == Purpose.ALONE)
-            .mapToInt(Generators.Share::weight)
-            .sum();
-  }
-
-  @Test
-  void actionsDoubleTheShareOfSingleNodes() {
-    Target plain = Searches.virtual();
-    List<String> kinds = Stream.concat(plain.kinds().stream(), Stream.of("action-a")).toList();
-    Target acting =
-        new Target(plain.place(), plain.workloads(), kinds, true, plain.states(), plain.catalog());
-    assertThat(shareOfSingleNodes(plain)).isEqualTo(1);
-    assertThat(shareOfSingleNodes(acting)).isEqualTo(2);
-  }
-
-  @Test
-  void theManualHasTheShares() throws Exception {
-    String manual = Files.readString(Path.of("../../docs/internals/search.md"));
-    List<Generators.Share> shares =
-        new OneLane(Searches.virtual(), new Shard(1, 1)).generators.shares;
-    for (Generators.Share each : shares) {
-      assertThat(manual)
-          .containsPattern(
-              "(?m)^\\| %s \\|.*\\| %d \\|$".formatted(each.purpose().source(), each.weight()));
-    }
+    // The first mixes try the kinds of fault that no stretch has.
+    assertThat(machine.seconds(Purpose.MIX, seconds / 2, seconds))
+        .isLessThan((long) (seconds * cores * Shares.FLOOR));
+    assertThat(machine.seconds(Purpose.MIX, 0, seconds)).isPositive();
   }
 }

@@ -6,6 +6,7 @@ import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunSpec;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.protocol.WalkTrials;
+import dev.assay.lab.explore.trial.Feedback;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Omission;
 import dev.assay.lab.explore.trial.Outcome;
@@ -45,7 +46,7 @@ final class WalkTrialsTest {
   @Test
   void realTimeHasNoDeviations() {
     assertThat(
-            new WalkTrials(Searches.target(3, true), WHOLE, new UnprovenFaults())
+            new WalkTrials(Purpose.WALKS, Searches.target(3, true), WHOLE, new UnprovenFaults())
                 .next(Searches.turn(Omission.NONE)))
         .isNull();
   }
@@ -53,7 +54,7 @@ final class WalkTrialsTest {
   @Test
   void aSeedRepeatsTheSameTrialsInOrderHoweverLongTheyTake() {
     assertThat(jobs(search(new OneLane(TARGET, WHOLE), 30, 1)))
-        .anyMatch(job -> job.purpose() == Purpose.DEVIATE)
+        .anyMatch(job -> job.purpose() == Purpose.WALKS)
         .isEqualTo(jobs(search(new OneLane(TARGET, WHOLE), 30, 2)));
   }
 
@@ -69,21 +70,22 @@ final class WalkTrialsTest {
 
   @Test
   void shardsDrawDifferentTrials() {
-    assertThat(next(new WalkTrials(TARGET, new Shard(1, 2), new UnprovenFaults())))
-        .isNotEqualTo(next(new WalkTrials(TARGET, new Shard(2, 2), new UnprovenFaults())));
+    assertThat(next(new WalkTrials(Purpose.WALKS, TARGET, new Shard(1, 2), new UnprovenFaults())))
+        .isNotEqualTo(
+            next(new WalkTrials(Purpose.WALKS, TARGET, new Shard(2, 2), new UnprovenFaults())));
   }
 
   @Test
   void withoutChainsNoTrialHasOne() {
     assertThat(jobs(search(new OneLane(TARGET.withoutChains(), WHOLE), 40, 1)))
-        .anyMatch(job -> job.purpose() == Purpose.DEVIATE)
+        .anyMatch(job -> job.purpose() == Purpose.WALKS)
         .noneMatch(
-            job -> job.purpose() == Purpose.STRETCH || job.trial().lines().contains("campaign"));
+            job -> job.purpose() == Purpose.CHAINS || job.trial().lines().contains("campaign"));
   }
 
   @Test
   void walksDrawEachKindOfMove() {
-    WalkTrials source = new WalkTrials(TARGET, WHOLE, new UnprovenFaults());
+    WalkTrials source = new WalkTrials(Purpose.WALKS, TARGET, WHOLE, new UnprovenFaults());
     StringBuilder schedules = new StringBuilder();
     for (int trial = 0; trial < 12; trial++) {
       Job job = next(source);
@@ -112,7 +114,7 @@ final class WalkTrialsTest {
           List.of("kill", "pause", "partition-one", "dead-connection", "hold-thread", "clock-jump");
       Target target =
           new Target(place, TARGET.workloads(), kinds, true, TARGET.states(), TARGET.catalog());
-      WalkTrials source = new WalkTrials(target, WHOLE, new UnprovenFaults());
+      WalkTrials source = new WalkTrials(Purpose.WALKS, target, WHOLE, new UnprovenFaults());
       assertThat(List.of(next(source), next(source)))
           .as("seed %d", seed)
           .flatMap(job -> job.trial().kinds())
@@ -131,7 +133,7 @@ final class WalkTrialsTest {
       RunSpec place = TARGET.place().withNodes(nodes).withSeed(seed);
       Target target =
           new Target(place, TARGET.workloads(), allowed, true, TARGET.states(), TARGET.catalog());
-      WalkTrials source = new WalkTrials(target, WHOLE, new UnprovenFaults());
+      WalkTrials source = new WalkTrials(Purpose.WALKS, target, WHOLE, new UnprovenFaults());
       for (int drawn = 0; drawn < 5; drawn++) {
         Job job = next(source);
         Trial trial = job.trial();
@@ -145,7 +147,8 @@ final class WalkTrialsTest {
   }
 
   private static Outcome valid(Job job, long millis) {
-    return Searches.exact(Outcome.of(job, Status.VALID, true, "", millis));
+    Feedback seen = Feedback.NONE.with(null, Searches.valid(job, TARGET).feedback().activity());
+    return Searches.exact(Outcome.of(job, Status.VALID, true, "", millis).with(seen));
   }
 
   /** Each trial takes a random time. */
@@ -175,7 +178,7 @@ final class WalkTrialsTest {
 
   @Test
   void theFirstTrialOfEachWorkloadIsShortHoweverLateItComes() {
-    WalkTrials source = new WalkTrials(TARGET, WHOLE, new UnprovenFaults());
+    WalkTrials source = new WalkTrials(Purpose.WALKS, TARGET, WHOLE, new UnprovenFaults());
     Map<String, List<Integer>> lengths = new HashMap<>();
     for (int trial = 0; trial < 16; trial++) {
       Job job = next(source);
@@ -192,7 +195,7 @@ final class WalkTrialsTest {
   @Test
   void laterTrialsAreLongerAndDifferInTheirNodesClientsAndTiming() {
     Target free = TARGET.withFreeSize();
-    WalkTrials source = new WalkTrials(free, WHOLE, new UnprovenFaults());
+    WalkTrials source = new WalkTrials(Purpose.WALKS, free, WHOLE, new UnprovenFaults());
     List<Trial> trials = new ArrayList<>();
     while (trials.size() < 30) {
       Job job = next(source);

@@ -140,6 +140,7 @@ public final class CrashTrials implements Generator {
             + (point.phase().equals(Phases.FIRST_START) ? EMPTY : 0)
             + (point.repeated() ? DEEPER : 0)
             + (isComputed(point, aim.crash()) ? COMPUTED : 0)
+            - (lacksDamage(aim) ? DEEPER : 0)
             - (lacksFailedWriteBack(aim) ? Likeness.POINT.cost : 0)
             - (lacksKill(aim) ? Likeness.POINT.cost / 2 : 0)
             + misses.getOrDefault(point.key(), 0);
@@ -172,6 +173,12 @@ public final class CrashTrials implements Generator {
         && states.isOn()
         && !states.covers(aim.point().key())
         && 4 * uses(Likeness.KIND, aim) <= 3 * results.size();
+  }
+
+  /** No other generator damages files, so each such fault comes early, once. */
+  private boolean lacksDamage(CrashAim aim) {
+    return (aim.crash() == Crash.BIT_FLIP || aim.crash() == Crash.TRUNCATION)
+        && uses(Likeness.KIND, aim) == 0;
   }
 
   /** No computed state stands for this crash, so it comes first, once. */

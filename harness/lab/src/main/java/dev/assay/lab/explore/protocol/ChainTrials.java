@@ -11,6 +11,7 @@ import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.nemesis.Stretches;
+import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
@@ -19,9 +20,6 @@ import java.util.stream.LongStream;
  * time, it mutates some of them with a deviation at an exact event.
  */
 public final class ChainTrials extends StretchTrials {
-  /** So many successive stretches have each chain. */
-  private static final int ROUND = 20;
-
   /** A chain exposes its bug only sometimes, so it is new until it was tried this often. */
   private static final int FIRST_ROUNDS = 4;
 
@@ -42,12 +40,17 @@ public final class ChainTrials extends StretchTrials {
   /** Whether the opening has shown a violation, which would end every further trial early. */
   private boolean openingFails;
 
+  /** This many successive stretches have each chain. */
+  private final int round;
+
   public ChainTrials(Target target, Shard shard, UnprovenFaults unproven) {
-    super(Purpose.STRETCH, target, shard, unproven);
+    super(Purpose.CHAINS, target, shard, unproven);
+    List<String> kinds = target.stretchKinds();
+    round = kinds.isEmpty() ? 1 : new Stretches(kinds, target.place().nodes(), seed).round();
   }
 
   @Override
-  boolean isPossible() {
+  boolean isPossible(List<String> kinds) {
     return target.scope().chains();
   }
 
@@ -63,7 +66,7 @@ public final class ChainTrials extends StretchTrials {
 
   /** Whether the chains are still new, and so worth idle processors on real time. */
   public boolean areNew() {
-    return drawn() > 0 && drawn() < FIRST_ROUNDS * ROUND;
+    return drawn() > 0 && drawn() < FIRST_ROUNDS * round;
   }
 
   /** Whether these trials leave the processors mostly idle on real time. */
@@ -87,7 +90,7 @@ public final class ChainTrials extends StretchTrials {
       return chains.draw(2 + index, false);
     }
     Stretch chain = chains.draw(1 + index, startsSlowly());
-    if (isLong(chain) && index / ROUND % LONG_ROUNDS > 0) {
+    if (isLong(chain) && index / round % LONG_ROUNDS > 0) {
       // No round has this chain, which opens the trials on real time.
       chain = chains(draw, seed.fork(index)).draw(1, startsSlowly());
     }
@@ -95,12 +98,12 @@ public final class ChainTrials extends StretchTrials {
     if (draw.walks().server().datagrams() && index % 4 == 3) {
       chain = withDatagrams(chains, index, chain);
     }
-    return index < ROUND || chain.steps().isEmpty() || random.nextBoolean()
+    return index < round || chain.steps().isEmpty() || random.nextBoolean()
         ? chain
         : chain.deviating(
             random.nextInt(chain.steps().size()),
             1 + random.nextInt(EVENTS),
-            draw.walks().deviation(number, random));
+            draw.walks().deviation(random));
   }
 
   private static boolean isLong(Stretch chain) {
@@ -119,9 +122,9 @@ public final class ChainTrials extends StretchTrials {
   }
 
   /** Few chains delay datagrams, so a server that uses them gets these chains more often. */
-  private static Stretch withDatagrams(Stretches chains, long index, Stretch otherwise) {
-    return LongStream.range(0, 2L * ROUND)
-        .mapToObj(at -> chains.draw(2 + 2 * ROUND * index + at, false))
+  private Stretch withDatagrams(Stretches chains, long index, Stretch otherwise) {
+    return LongStream.range(0, 2L * round)
+        .mapToObj(at -> chains.draw(2 + 2 * round * index + at, false))
         .filter(each -> Trial.of("").plus(each).kinds().contains(FaultKind.DATAGRAMS.word()))
         .findFirst()
         .orElse(otherwise);
@@ -131,6 +134,6 @@ public final class ChainTrials extends StretchTrials {
   public void ended(Outcome outcome) {
     super.ended(outcome);
     openingFails |=
-        outcome.job().purpose() == Purpose.STRETCH && outcome.feedback().suspects().contains(1L);
+        outcome.job().purpose() == Purpose.CHAINS && outcome.feedback().suspects().contains(1L);
   }
 }

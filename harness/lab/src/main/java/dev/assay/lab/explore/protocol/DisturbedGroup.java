@@ -15,7 +15,6 @@ import dev.assay.engine.system.Descriptions;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.nemesis.ClientFaultDraws;
-import dev.assay.nemesis.Odds;
 import dev.assay.nemesis.Walks;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,7 +45,7 @@ record DisturbedGroup(Target target, String group, List<String> allowed) {
             .map(QualifiedName::word)
             .toList();
     List<String> roles = roles(random);
-    var walks = new Walks(kinds, new Walks.Server(roles.size(), false, false), Odds.MEAN);
+    var walks = new Walks(kinds, new Walks.Server(roles.size(), false, false), false);
     Map<Integer, Fault> begun = new HashMap<>();
     Trial trial = before;
     for (Step step : walks.ofLease(clients, target.keepsData(), random).steps()) {

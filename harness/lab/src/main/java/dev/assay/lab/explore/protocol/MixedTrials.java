@@ -19,9 +19,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -44,12 +46,14 @@ public final class MixedTrials implements Generator {
 
   /** These need steps around them, which other generators provide. */
   private static final List<FaultKind> UNMIXED =
-      List.of(
-          FaultKind.CORE,
-          FaultKind.MEMBERSHIP,
-          FaultKind.BIT_FLIP,
-          FaultKind.TRUNCATE,
-          FaultKind.LATE_REQUEST);
+      List.of(FaultKind.MEMBERSHIP, FaultKind.BIT_FLIP, FaultKind.TRUNCATE, FaultKind.LATE_REQUEST);
+
+  /** These choose their own nodes. */
+  private static final List<FaultKind> CHOOSING =
+      List.of(FaultKind.KILL_ALL, FaultKind.CORE, FaultKind.RING_CHANGE);
+
+  /** A mix also has up to this many kinds that no trial of the search has had. */
+  private static final int UNTRIED = 12;
 
   /** The length of a fault that need not outlast an election, and the least of one that must. */
   private static final long BRIEF_MILLIS = 1_500;
@@ -69,6 +73,7 @@ public final class MixedTrials implements Generator {
   /** The mixes with each workload and kind of fault. */
   private final Map<List<String>, Integer> uses = new HashMap<>();
 
+  private final Set<String> tried = new HashSet<>();
   private int mixes;
 
   /** The shortest election of a learning trial; 0 if there was none. */
@@ -112,7 +117,8 @@ public final class MixedTrials implements Generator {
         partial.stream()
             .filter(cut -> turn.omission().allows(cut) && !unproven.isFutile(cut))
             .findFirst()
-            .orElseGet(() -> learned.getAsBoolean() ? mix(turn) : Trial.of(""));
+            .orElseGet(
+                () -> electionMillis > 0 || learned.getAsBoolean() ? mix(turn) : Trial.of(""));
     return trial.faults().isEmpty() ? null : new Job(Purpose.MIX, trial);
   }
 
@@ -131,15 +137,16 @@ public final class MixedTrials implements Generator {
     trial = random.nextBoolean() ? trial.withBusyClients() : trial;
     long outage = Math.clamp(electionMillis * 5 / 4, BRIEF_MILLIS, PlanCodec.MOST_WAIT_MILLIS);
     long outages = 0;
-    for (Track track : shuffled(MIX, random)) {
-      FaultKind kind = leastUsed(trial, track, allowed, random).orElse(null);
-      boolean brief = kind != null && kind.effect() == FaultKind.Effect.WEAKENS;
-      if (kind != null && (brief || outages < MOST_OUTAGE_MILLIS)) {
+    for (FaultKind kind : kinds(workload, allowed, random)) {
+      boolean brief = kind.effect() == FaultKind.Effect.WEAKENS;
+      if (brief || outages < MOST_OUTAGE_MILLIS * (tried.contains(kind.word()) ? 1 : 2)) {
+        Map<String, Object> figures = FaultSchedule.figures(kind, random);
+        long deadline = figures.get(Parameters.DEADLINE_MILLIS) instanceof Long it ? it : 0;
         outages += brief ? 0 : outage;
         trial =
             trial
-                .begin(kind, victims(kind, random), FaultSchedule.figures(kind, random))
-                .work(brief ? BRIEF_MILLIS : outage)
+                .begin(kind, victims(kind, random), figures)
+                .work(deadline + (brief ? BRIEF_MILLIS : outage))
                 .end()
                 .untilServing(target.roles(false))
                 .work(PAUSE_MILLIS);
@@ -148,23 +155,33 @@ public final class MixedTrials implements Generator {
     return trial;
   }
 
-  /** Skips kinds that the trial has. On a tie, prefers a kind that always hits the leader. */
-  private Optional<FaultKind> leastUsed(
-      Trial trial, Track track, Target allowed, RandomGenerator random) {
-    List<String> kinds = unproven.worthTrying(allowed.kinds(), false);
-    return shuffled(List.of(FaultKind.values()), random).stream()
-        .filter(kind -> kind.track() == track && kinds.contains(kind.word()) && !kind.rolls())
-        .filter(kind -> !UNMIXED.contains(kind) && !trial.kinds().contains(kind.word()))
-        .filter(kind -> target.keepsData() || !kind.has(FaultKind.Trait.RESTARTS))
-        .min(
-            Comparator.comparingInt((FaultKind kind) -> uses(trial.workload(), kind.word()))
-                .thenComparing(kind -> !kind.hitsLeader() && kind != FaultKind.CLOCK_JUMP));
+  /** Among the least used kinds of a track, it prefers one that always hits the leader. */
+  private Set<FaultKind> kinds(String workload, Target allowed, RandomGenerator random) {
+    List<String> words = unproven.worthTrying(allowed.kinds(), false);
+    List<FaultKind> possible =
+        shuffled(List.of(FaultKind.values()), random).stream()
+            .filter(kind ->
+                words.contains(kind.word()) && !UNMIXED.contains(kind) && !kind.hitsClient())
+            .filter(kind -> target.keepsData() || !kind.has(FaultKind.Trait.RESTARTS))
+            .sorted(
+                Comparator.comparingInt((FaultKind kind) -> uses(workload, kind.word()))
+                    .thenComparing(kind -> !kind.hitsLeader() && kind != FaultKind.CLOCK_JUMP))
+            .toList();
+    Set<FaultKind> kinds = new LinkedHashSet<>();
+    possible.stream().filter(it -> !tried.contains(it.word())).limit(UNTRIED).forEach(kinds::add);
+    for (Track track : shuffled(MIX, random)) {
+      possible.stream()
+          .filter(kind -> kind.track() == track && !kinds.contains(kind))
+          .findFirst()
+          .ifPresent(kinds::add);
+    }
+    return kinds;
   }
 
   /** The first leader, half of the time. A clock jump hits all nodes, including any leader. */
   private List<String> victims(FaultKind kind, RandomGenerator random) {
     List<String> roles = target.roles(false);
-    if (kind.hitsLeader() || kind == FaultKind.KILL_ALL) {
+    if (kind.hitsLeader() || kind.rolls() || CHOOSING.contains(kind)) {
       return List.of();
     }
     boolean mayHitAll = kind == FaultKind.POWER_LOSS || kind.track() == Track.CLOCK;
@@ -187,6 +204,7 @@ public final class MixedTrials implements Generator {
   @Override
   public void started(Job job) {
     Trial trial = job.trial().unplaced();
+    tried.addAll(trial.kinds());
     if (job.purpose() == Purpose.MIX && !partial.remove(trial)) {
       mixes++;
       workloads.started(trial);

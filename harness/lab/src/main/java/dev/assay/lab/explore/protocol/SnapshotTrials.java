@@ -8,10 +8,14 @@ import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.UnprovenFaults;
+import dev.assay.nemesis.Occasion;
 import dev.assay.nemesis.Walks;
 import dev.assay.report.suite.SuiteTable.Status;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.random.RandomGenerator;
 
 /**
  * Proposes trials whose stretches install snapshots, under the {@link Load} that this takes. Once
@@ -20,6 +24,9 @@ import java.util.List;
 public final class SnapshotTrials extends StretchTrials {
   /** The stretch after the opening one. Only it has the load, which bounds a trial's cost. */
   private static final long LOADED = 2;
+
+  /** A stretch has only as many installations as cost about this many writes. */
+  private static final int WRITES = 150;
 
   /** The workload with the largest values; empty if none gets stretches. */
   private final String roomiest;
@@ -53,7 +60,7 @@ public final class SnapshotTrials extends StretchTrials {
 
   /** A server that compacts often may just not log its installations. */
   @Override
-  boolean isPossible() {
+  boolean isPossible(List<String> kinds) {
     return loads.next().isPresent() || (target.isDeterministic() && mayCompact());
   }
 
@@ -97,11 +104,17 @@ public final class SnapshotTrials extends StretchTrials {
       // The usual waits for a compaction follow, unless they are known to be in vain.
       boolean outruns = needed && (!exact || !mayCompact() || load.quietSeconds() > 0);
       var absence = new Walks.Absence(load.ballast(), load.quietSeconds(), outruns);
-      return draw.walks().snapshots(number, absence, exact, draw.random());
+      return rounds(draw.walks().with(absence), draw.random());
     }
-    return needed
-        ? new Stretch(number, List.of())
-        : draw.walks().snapshots(number, exact, draw.random());
+    return needed ? new Stretch(number, List.of()) : rounds(draw.walks(), draw.random());
+  }
+
+  private static Stretch rounds(Walks walks, RandomGenerator random) {
+    int most = walks.absence().ballast() > 0 ? 1 : random.nextInt(3, 7);
+    int rounds = Math.clamp(WRITES / walks.server().snapshots().writes(), 1, most);
+    List<Occasion> rows = new ArrayList<>(Collections.nCopies(rounds, Occasion.SNAPSHOT));
+    rows.add(Occasion.EACH_FOLLOWER);
+    return walks.of(rows, random);
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.assay.lab.explore.trial.TrialSchedule;
 import dev.assay.lab.explore.trial.TrialSetup;
 import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.lab.explore.trial.WorkloadTurns;
+import dev.assay.nemesis.Occasion;
 import dev.assay.nemesis.Odds;
 import dev.assay.nemesis.Walks;
 import dev.assay.report.suite.SuiteTable.Status;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -70,11 +72,11 @@ abstract class StretchTrials implements Generator {
   private static final int AWAITED_SNAPSHOTS = 3;
 
   /** While a kind of fault is untried, each stretch is chosen from this many. */
-  private static final int DRAWS = 6;
+  private static final int DRAWS = 12;
 
   final Target target;
   final Seed seed;
-  private final Purpose purpose;
+  final Purpose purpose;
   private final UnprovenFaults unproven;
 
   /** Counts the stretches of all generators. */
@@ -97,7 +99,11 @@ abstract class StretchTrials implements Generator {
   private long spentMillis;
 
   /** What one trial draws its stretches from. */
-  record Draw(Walks walks, RandomGenerator random) {}
+  record Draw(Walks walks, RandomGenerator random) {
+    Stretch of(Occasion... rows) {
+      return walks.of(List.of(rows), random);
+    }
+  }
 
   StretchTrials(Purpose purpose, Target target, Shard shard, UnprovenFaults unproven) {
     this.purpose = purpose;
@@ -107,20 +113,15 @@ abstract class StretchTrials implements Generator {
     this.workloads = new WorkloadTurns(target, seed.fork("workloads"));
   }
 
-  /** Whether the hosting and the user's options allow these trials. */
-  abstract boolean isPossible();
-
-  /** Whether these kinds of fault suffice for its stretches. */
-  boolean canUse(List<String> kinds) {
-    return !kinds.isEmpty();
-  }
+  /** Whether the hosting, the user's options and these kinds of fault allow its trials. */
+  abstract boolean isPossible(List<String> kinds);
 
   /** The generator's stretch with this index, counted over all its trials. It may be empty. */
   abstract Stretch stretch(long index, long number, Draw draw);
 
   /** The steps that open a trial. They measure an election, which later cues refer to. */
   Trial opening(Trial empty, Draw draw) {
-    return empty.plus(draw.walks.election(1, draw.random));
+    return empty.plus(draw.of(Occasion.FIRST_ELECTION));
   }
 
   /**
@@ -128,6 +129,11 @@ abstract class StretchTrials implements Generator {
    */
   final boolean mayCompact() {
     return compacts || missedCompactions < MOST_FAILURES;
+  }
+
+  /** Whether the user has left the size to the search, and no such cluster has failed to start. */
+  final boolean mayHave(int nodes) {
+    return target.scope().moreNodes() && !failedSizes.contains(nodes);
   }
 
   final boolean startsSlowly() {
@@ -151,12 +157,10 @@ abstract class StretchTrials implements Generator {
 
   @Override
   public final @Nullable Job next(Turn turn) {
-    if (!isPossible() || failures >= MOST_FAILURES) {
-      return null;
-    }
+
     Target allowed = turn.omission().from(target);
     List<String> kinds = Walks.usable(kinds(allowed));
-    if (!canUse(kinds)) {
+    if (kinds.isEmpty() || !isPossible(kinds) || failures >= MOST_FAILURES) {
       return null;
     }
     RandomGenerator random = seed.fork(started).random();
@@ -173,7 +177,10 @@ abstract class StretchTrials implements Generator {
     }
     var server =
         new Walks.Server(nodes.size() - others.size(), datagrams, mayCompact(), snapshots, others);
-    Draw draw = new Draw(new Walks(kinds, server, Odds.draw(random)), random);
+    Odds odds = started == 0 ? Odds.MEAN : Odds.draw(random);
+    var draw =
+        new Draw(
+            new Walks(kinds, server, target.isDeterministic(), odds, Walks.Absence.USUAL), random);
     // The first trial of each further workload is short, so that all get theirs early.
     boolean brief = !workloads.hasRun(workload) && started > 0;
     Job job = filled(opening(empty, draw), brief ? leastStretches() : count(), draw, turn);
@@ -182,10 +189,14 @@ abstract class StretchTrials implements Generator {
   }
 
   /** A reset needs connections. Where restarts are expensive, every second trial has none. */
-  List<String> kinds(Target allowed) {
+  private List<String> kinds(Target allowed) {
     List<String> kinds = new ArrayList<>(unproven.worthTrying(allowed.walkKinds(), true));
     if (!hasRun || datagrams || !target.isDeterministic()) {
       kinds.remove(FaultKind.RESET.word());
+    }
+    if (purpose == Purpose.ALONE) {
+      // The only node cannot lose its disk.
+      kinds.remove(FaultKind.DISK_WIPE.word());
     }
     List<String> cheap =
         kinds.stream().filter(it -> !FaultKind.named(it).has(FaultKind.Trait.RESTARTS)).toList();
@@ -198,11 +209,7 @@ abstract class StretchTrials implements Generator {
       return TrialSetup.USUAL;
     }
     int size = MORE_NODES.get(random.nextInt(MORE_NODES.size()));
-    boolean larger =
-        random.nextInt(LARGER) == 0
-            && target.scope().moreNodes()
-            && size > target.place().nodes()
-            && !failedSizes.contains(size);
+    boolean larger = random.nextInt(LARGER) == 0 && size > target.place().nodes() && mayHave(size);
     Integer nodes = larger ? size : null;
     Variety variety = random.nextBoolean() ? Variety.draw(random) : Variety.USUAL;
     if (!target.isDeterministic()) {
@@ -219,9 +226,10 @@ abstract class StretchTrials implements Generator {
   /** Adds stretches until the trial has its length, or would not fit the budget or a schedule. */
   private Job filled(Trial opening, long count, Draw draw, Turn turn) {
     boolean virtual = target.isDeterministic();
-    Stretch tour = virtual ? draw.walks.tour(1, draw.random) : new Stretch(1, List.of());
+    Stretch tour = virtual ? draw.of(Occasion.TOUR) : new Stretch(1, List.of());
     int bytes = new TrialSchedule(target, opening).text().length() + bytes(tour);
     Trial trial = opening;
+    Map<String, Integer> odds = purpose == Purpose.WALKS ? draw.walks.odds().byName() : null;
     Job job = null;
     for (int more = 0; more < count; more++) {
       long number = 2L + more;
@@ -229,7 +237,7 @@ abstract class StretchTrials implements Generator {
       trial = trial.plus(next);
       bytes += bytes(next);
       Trial whole = trial.plus(new Stretch(number + 1, tour.steps()));
-      Job longer = new Job(purpose, whole, 0, false, null, null, draw.walks.odds());
+      Job longer = new Job(purpose, whole, 0, false, null, null, odds);
       if (job != null && (bytes > FaultSchedule.MOST_BYTES * 9 / 10 || !turn.fits().test(longer))) {
         break;
       }

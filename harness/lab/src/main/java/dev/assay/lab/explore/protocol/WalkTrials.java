@@ -1,51 +1,89 @@
 package dev.assay.lab.explore.protocol;
 
+import dev.assay.checker.fault.ActionNames;
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.plan.Stretch;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.TrialSetup;
 import dev.assay.lab.explore.trial.UnprovenFaults;
-import dev.assay.nemesis.Walks;
-import java.util.Optional;
+import dev.assay.nemesis.Occasion;
+import java.util.Collections;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Proposes trials of walks, which know nothing of the protocol and deviate at exact events. They
- * need virtual time.
+ * Proposes the trials whose stretches consist of the rows of {@link Occasion}: random walks,
+ * changes of members, single nodes, and the benchmark's baseline.
  */
 public final class WalkTrials extends StretchTrials {
-  public WalkTrials(Target target, Shard shard, UnprovenFaults unproven) {
-    super(Purpose.DEVIATE, target, shard, unproven);
+  private static final int LONE_CLIENTS = 4;
+
+  /** The stretches of a single node take turns, since a search has few of these trials. */
+  private static final List<List<Occasion>> LONE =
+      List.of(
+          Collections.nCopies(16, Occasion.LONE_ACTION),
+          Collections.nCopies(8, Occasion.LONE_BACKLOG),
+          Collections.nCopies(16, Occasion.LONE_ACTION),
+          Collections.nCopies(3, Occasion.LONE_WRITES));
+
+  public WalkTrials(Purpose purpose, Target target, Shard shard, UnprovenFaults unproven) {
+    super(purpose, target, shard, unproven);
+  }
+
+  /** A single node needs a free number of nodes, and a system that starts alone. */
+  @Override
+  boolean isPossible(List<String> kinds) {
+    return switch (purpose) {
+      case MEMBERS -> kinds.contains(FaultKind.MEMBERSHIP.word());
+      case ALONE ->
+          target.isDeterministic()
+              && !startsSlowly()
+              && mayHave(1)
+              && target.triesCrashes()
+              && kinds.contains(FaultKind.KILL.word());
+      default -> target.isDeterministic();
+    };
   }
 
   @Override
-  boolean isPossible() {
-    return target.isDeterministic();
+  TrialSetup shape(RandomGenerator random) {
+    TrialSetup usual = super.shape(random);
+    return purpose == Purpose.ALONE
+        ? new TrialSetup(1, LONE_CLIENTS, null, usual.variety(), null)
+        : usual;
   }
 
-  /**
-   * Of ten stretches, three disturb operations, and one is dense. One cuts the leader off with the
-   * non-voters, and two lose a disk, where that is possible. One skips minutes or has a late
-   * request, which cost several times as much as the others. The rest are random walks.
-   */
+  @Override
+  Trial opening(Trial empty, Draw draw) {
+    return switch (purpose) {
+      case MEMBERS -> empty.plus(draw.of(Occasion.FIRST_ELECTION, Occasion.PLAIN_CHANGE));
+      case ALONE -> empty.plus(stretch(0, 1, draw));
+      default -> super.opening(empty, draw);
+    };
+  }
+
+  @Override
+  int leastStretches() {
+    return purpose == Purpose.ALONE ? (hasActions(target.kinds()) ? 2 : 1) : super.leastStretches();
+  }
+
+  private static boolean hasActions(List<String> kinds) {
+    return !ActionNames.among(kinds).isEmpty();
+  }
+
   @Override
   Stretch stretch(long index, long number, Draw draw) {
-    Walks walks = draw.walks();
-    RandomGenerator random = draw.random();
-    Optional<Stretch> special =
-        switch ((int) (index % 10)) {
-          case 0, 5 -> Optional.of(walks.lostDisk(number, random));
-          case 1, 4, 8 -> Optional.of(walks.disturbed(number, random));
-          case 2 -> Optional.of(walks.dense(number, random));
-          case 3 -> walks.withNonVoters(number, random);
-          case 6 ->
-              index % 20 < 10
-                  ? walks.lateRequest(number, random)
-                  : Optional.of(walks.timeSkip(number, random));
-          default -> Optional.empty();
-        };
-    return special
-        .filter(it -> !it.steps().isEmpty())
-        .orElseGet(() -> walks.random(number, random));
+    return switch (purpose) {
+      case MEMBERS -> draw.of(Occasion.REMOVAL, Occasion.JOIN);
+      case ALONE -> {
+        boolean acts = hasActions(draw.walks().kinds());
+        yield draw.walks().of(acts ? LONE.get((int) (number % 4)) : LONE.getLast(), draw.random());
+      }
+      case UNIFORM -> draw.walks().uniform(draw.random());
+      default -> draw.walks().random(draw.random());
+    };
   }
 }

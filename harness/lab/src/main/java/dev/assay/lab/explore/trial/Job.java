@@ -3,9 +3,9 @@ package dev.assay.lab.explore.trial;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.assay.nemesis.Odds;
 import dev.assay.report.suite.SearchSummary;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public record Job(
     boolean alone,
     @Nullable StateCut state,
     @Nullable CrashAim aim,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Odds odds) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Integer> odds) {
   public Job(
       Purpose purpose,
       Trial trial,
@@ -53,7 +53,7 @@ public record Job(
       @Nullable Boolean alone,
       @Nullable StateCut state,
       @Nullable CrashAim aim,
-      @Nullable Odds odds,
+      @Nullable Map<String, Integer> odds,
       @Nullable List<String> features) {
     if (features == null) {
       return new Job(purpose, script, finding, Boolean.TRUE.equals(alone), state, aim, odds);
@@ -87,7 +87,7 @@ public record Job(
                   : " with " + String.join(", ", trial.kinds()));
       case START ->
           trial.workload() + " after a first start with " + String.join(", ", trial.kinds());
-      case STRETCH, ALONE, SNAPSHOTS, DEVIATE, MEMBERS -> {
+      case CHAINS, ALONE, SNAPSHOTS, WALKS, MEMBERS, UNIFORM -> {
         int count = trial.stretches().size();
         Integer nodes = trial.shape().nodes();
         yield "%s with %d %s (%s)%s"

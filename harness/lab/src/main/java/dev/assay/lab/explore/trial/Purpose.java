@@ -12,8 +12,11 @@ public enum Purpose {
   CRASH("live crashes"),
   MIX("mixed faults"),
   @JsonProperty("SWARM")
-  STRETCH("chains"),
-  DEVIATE("walks"),
+  CHAINS("chains"),
+  @JsonProperty("DEVIATE")
+  WALKS("walks"),
+  /** Only in the benchmark, as its baseline. */
+  UNIFORM("uniform faults"),
   ALONE("single nodes"),
   SNAPSHOTS("snapshots"),
   MEMBERS("membership changes"),
@@ -49,7 +52,7 @@ public enum Purpose {
 
   /** Its name among the trials in {@code explore.json}. */
   public String word() {
-    return this == STRETCH ? "swarm" : name().toLowerCase(Locale.ROOT);
+    return this == CHAINS ? "swarm" : this == WALKS ? "deviate" : name().toLowerCase(Locale.ROOT);
   }
 
   /** Whether it belongs to the crash search. */
@@ -59,6 +62,6 @@ public enum Purpose {
 
   /** Whether its trials on real time search with faults that need idle processors. */
   public boolean dependsOnTiming() {
-    return Set.of(STRETCH, MEMBERS, START, SNAPSHOTS, CRASH, MIX, LEASE).contains(this);
+    return Set.of(CHAINS, MEMBERS, START, SNAPSHOTS, CRASH, MIX, LEASE).contains(this);
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-final class NonVoterMovesTest {
+final class NonVoterChainTest {
   private static final FaultTarget SIDE =
       new FaultTarget.Current(List.of(Role.LEADER, new Role("n4"), new Role("n5")), List.of());
 

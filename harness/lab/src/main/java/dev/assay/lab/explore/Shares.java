@@ -1,0 +1,145 @@
+package dev.assay.lab.explore;
+
+import dev.assay.lab.explore.trial.Feedback;
+import dev.assay.lab.explore.trial.Job;
+import dev.assay.lab.explore.trial.Load;
+import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Target;
+import dev.assay.lab.explore.trial.Trial;
+import dev.assay.report.suite.Activity;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Divides a search's time among its generators. Each exists to reach something, and its share is
+ * proportional to its <em>yield</em>: the worth of what its trials have reached, per unit of their
+ * cost. All of this follows from the outcomes, so a seed and a resumed search give the same shares.
+ */
+final class Shares {
+  /** No generator gets less than this part of the largest share. */
+  static final double FLOOR = 1.0 / 16;
+
+  /** Each generator begins with this cost at the best yield, so one trial does not decide. */
+  private static final long CREDIT_MILLIS = 3_000;
+
+  private final Target target;
+  private final Map<Purpose, Account> accounts = new EnumMap<>(Purpose.class);
+  private final Set<Object> seen = new HashSet<>(Set.of(Load.NONE));
+
+  /** {@code reached} counts the generator's aim, and {@code worth} is in elections. */
+  private record Account(int trials, long millis, long reached, double worth) {
+    static final Account NONE = new Account(0, 0, 0, 0);
+
+    Account plus(Account other) {
+      return new Account(
+          trials + other.trials,
+          millis + other.millis,
+          reached + other.reached,
+          worth + other.worth);
+    }
+  }
+
+  /** How often a trial has reached its aim, and how many elections each time is worth. */
+  private record Reach(long count, double worth) {}
+
+  Shares(Target target) {
+    this.target = target;
+  }
+
+  /** Books a finished trial with its cost, and with the {@code news} among its feedback. */
+  void add(Outcome outcome, Feedback news, long millis) {
+    Reach reach = reach(outcome, news);
+    double worth = reach.count * reach.worth;
+    Trial trial = outcome.job().trial();
+    if (unseen(trial.kinds()) + unseen(Set.of(Load.of(trial))) > 0) {
+      // The first trial of a kind of fault or of a load is worth its time, whatever it reaches.
+      worth = Math.max(worth, best() * millis);
+    }
+    accounts.merge(
+        outcome.job().purpose(), new Account(1, millis, reach.count, worth), Account::plus);
+  }
+
+  private Reach reach(Outcome outcome, Feedback news) {
+    Job job = outcome.job();
+    Activity activity = news.activity();
+    long faults = activity.proven().values().stream().mapToLong(it -> it).sum();
+    long proven = outcome.proven() ? 1 : 0;
+    return switch (job.purpose()) {
+      case WALKS, CHAINS, UNIFORM -> new Reach(activity.elections(), 1);
+      case MEMBERS -> new Reach(activity.membershipChanges(), 8);
+      case SNAPSHOTS -> new Reach(activity.snapshotsInstalled(), 2);
+      case LEASE -> new Reach(faults, worthOfLease());
+      case ALONE -> new Reach(faults, 0.05);
+      case START -> new Reach(proven, 0.5);
+      case MIX -> new Reach(faults, 0.1);
+      case LEARN -> new Reach(proven, 4);
+      case STATE -> new Reach(Math.min(1, unseen(Objects.requireNonNull(job.state()).points())), 1);
+      case CRASH ->
+          new Reach(proven * unseen(Set.of(Objects.requireNonNull(job.aim()).key())), 2.5);
+      case SHRINK -> new Reach(outcome.shrunk() != null && outcome.shrunk().minimal() ? 1 : 0, 10);
+      case REPLAY, VARY, DIAGNOSE -> new Reach(0, 0);
+    };
+  }
+
+  /** A fault amid leases matters most to those who have described nothing else. */
+  private double worthOfLease() {
+    return target.workloads().stream().allMatch(target::locks)
+        ? 20
+        : target.lease().builtIn() ? 0.2 : 1;
+  }
+
+  private long unseen(Collection<?> things) {
+    return things.stream().filter(seen::add).count();
+  }
+
+  private double best() {
+    return accounts.values().stream()
+        .mapToDouble(it -> it.worth / (CREDIT_MILLIS + it.millis))
+        .max()
+        .orElse(0);
+  }
+
+  /** The generator's share, relative to the largest. */
+  double of(Purpose generator) {
+    Account own = accounts.getOrDefault(generator, Account.NONE);
+    double best = best();
+    double credit = best == 0 ? 1 : own.worth / best;
+    return Math.clamp((CREDIT_MILLIS + credit) / (CREDIT_MILLIS + own.millis), FLOOR, 1);
+  }
+
+  /** A sentence for each generator that has reached nothing in several trials. */
+  List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    accounts.forEach((generator, account) -> {
+      String lack = lack(generator);
+      if (account.trials >= 2 && account.reached == 0 && !lack.isEmpty()) {
+        notes.add(
+            "The %d trials of %s got little time, because %s."
+                .formatted(account.trials, generator.source(), lack));
+      }
+    });
+    return notes;
+  }
+
+  private static String lack(Purpose generator) {
+    return switch (generator) {
+      case WALKS, CHAINS ->
+          "no new leader was seen; check the description's `leads`, and that the nodes reach one"
+              + " another through Assay's addresses";
+      case MEMBERS -> "no member was removed and added; check the hooks under `membership`";
+      case SNAPSHOTS ->
+          "no node was seen to install a snapshot; make the server compact its log early, and"
+              + " describe that with `snapshot-after` and `snapshot-log`";
+      case LEASE -> "none of their faults was proven; check that the clients use Assay's addresses";
+      case CRASH -> "no node reached a crash point; keep the server's files in {{data}}";
+      default -> "";
+    };
+  }
+}
