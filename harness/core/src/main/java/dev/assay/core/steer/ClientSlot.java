@@ -45,6 +45,13 @@ final class ClientSlot {
   /** How many writes had been acknowledged when it last had a turn. */
   long seenWrites;
 
+  /**
+   * Its operations in a row that were not served under the present leader, and when the last ended.
+   */
+  int unserved;
+
+  long unservedNanos;
+
   /** When its node was last unable to serve. */
   long absentNanos;
 

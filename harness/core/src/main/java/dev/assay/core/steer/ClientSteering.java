@@ -38,6 +38,11 @@ public final class ClientSteering implements Generator {
   /** Reads are dropped from the workload's mix at most this often in a row. */
   private static final int MOST_SKIPPED = 20;
 
+  /** In a search, a client whose node has not served it this often retries only after a pause. */
+  private static final int PROMPT_RETRIES = 5;
+
+  private static final long RETRY_PAUSE_NANOS = 100 * Steering.MILLI;
+
   final ServingNodes nodes;
   final WantedWrites wanted;
   final BlockedClients blocked;
@@ -151,6 +156,7 @@ public final class ClientSteering implements Generator {
   void elected() {
     newKeys |= keys > 0;
     nodes.elected();
+    slots.forEach(slot -> slot.unserved = 0);
     if (searching) {
       unread.elected(view.leader());
     } else {
@@ -220,6 +226,7 @@ public final class ClientSteering implements Generator {
     long now = context.nowNanos();
     List<Integer> free = new ArrayList<>(pacing.hasBudget(now) ? context.free() : List.of());
     free.removeIf(process -> backoff.holds(process % slots.size(), now));
+    free.removeIf(process -> pauses(slots.get(process % slots.size()), now));
     Collections.rotate(free, random.nextInt(slots.size()));
     // Readers come first, so that a long tail includes the leader's.
     free.sort(Comparator.comparing(process -> !slots.get(process % slots.size()).reader));
@@ -234,6 +241,14 @@ public final class ClientSteering implements Generator {
       }
     }
     return new Next.Pending(pacing.retryNanos(now), this);
+  }
+
+  /** Without a leader it never pauses, since only its writes may show the next one. */
+  private boolean pauses(ClientSlot slot, long nowNanos) {
+    return searching
+        && view.isLed()
+        && slot.unserved >= PROMPT_RETRIES
+        && nowNanos < slot.unservedNanos + RETRY_PAUSE_NANOS;
   }
 
   /** The run's variety overrides the number in a cue, unless that asks for one hot key. */
@@ -363,6 +378,8 @@ public final class ClientSteering implements Generator {
     } else if (!Boolean.TRUE.equals(entry.answered())) {
       elections.askSoon(List.of(view.leader()));
     }
+    slot.unserved = ok || Boolean.TRUE.equals(entry.answered()) ? 0 : slot.unserved + 1;
+    slot.unservedNanos = entry.time();
     slot.checking = false;
     slot.spared = false;
     slot.answeredBy = Objects.requireNonNullElse(entry.answeredBy(), "");

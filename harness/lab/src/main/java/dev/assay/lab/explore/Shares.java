@@ -6,7 +6,6 @@ import dev.assay.lab.explore.trial.Load;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
-import dev.assay.lab.explore.trial.Trial;
 import dev.assay.report.suite.Activity;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,11 +26,11 @@ final class Shares {
   static final double FLOOR = 1.0 / 16;
 
   /** Each generator begins with this cost at the best yield, so one trial does not decide. */
-  private static final long CREDIT_MILLIS = 3_000;
+  private static final long CREDIT_MILLIS = 1_000;
 
   private final Target target;
   private final Map<Purpose, Account> accounts = new EnumMap<>(Purpose.class);
-  private final Set<Object> seen = new HashSet<>(Set.of(Load.NONE));
+  private final Set<Object> seen = new HashSet<>();
 
   /** {@code reached} counts the generator's aim, and {@code worth} is in elections. */
   private record Account(int trials, long millis, long reached, double worth) {
@@ -57,13 +56,26 @@ final class Shares {
   void add(Outcome outcome, Feedback news, long millis) {
     Reach reach = reach(outcome, news);
     double worth = reach.count * reach.worth;
-    Trial trial = outcome.job().trial();
-    if (unseen(trial.kinds()) + unseen(Set.of(Load.of(trial))) > 0) {
-      // The first trial of a kind of fault or of a load is worth its time, whatever it reaches.
+    if (triesSomethingNew(outcome.job())) {
       worth = Math.max(worth, best() * millis);
     }
     accounts.merge(
         outcome.job().purpose(), new Account(1, millis, reach.count, worth), Account::plus);
+  }
+
+  /**
+   * A mix with an untried kind of fault is worth its time, whatever it reaches. So is each new
+   * load, until one has brought a snapshot.
+   */
+  private boolean triesSomethingNew(Job job) {
+    boolean newKind = unseen(job.trial().kinds()) > 0;
+    return switch (job.purpose()) {
+      case MIX -> newKind;
+      case SNAPSHOTS ->
+          seen.add(Load.of(job.trial()))
+              && accounts.getOrDefault(Purpose.SNAPSHOTS, Account.NONE).reached == 0;
+      default -> false;
+    };
   }
 
   private Reach reach(Outcome outcome, Feedback news) {

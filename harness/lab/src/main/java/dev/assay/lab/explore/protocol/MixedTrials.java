@@ -117,8 +117,7 @@ public final class MixedTrials implements Generator {
         partial.stream()
             .filter(cut -> turn.omission().allows(cut) && !unproven.isFutile(cut))
             .findFirst()
-            .orElseGet(
-                () -> electionMillis > 0 || learned.getAsBoolean() ? mix(turn) : Trial.of(""));
+            .orElseGet(() -> learned.getAsBoolean() ? mix(turn) : Trial.of(""));
     return trial.faults().isEmpty() ? null : new Job(Purpose.MIX, trial);
   }
 
