@@ -55,6 +55,19 @@ final class ClientSteeringTest {
   }
 
   @Test
+  void inASearchTheClientsOfANodeThatKeepsRefusingRetryTenTimesASecondUntilItServes() {
+    steering.search();
+    steering.mix(Mix.READONLY);
+    clients.refusing.add("n3");
+    steering.check(false);
+    assertThat(of(2, clients.run(2_000))).hasSizeBetween(20, 26);
+    assertThat(steering.checked()).isFalse();
+    clients.refusing.clear();
+    clients.run(150);
+    assertThat(steering.checked()).isTrue();
+  }
+
+  @Test
   void aQuotaIsWrittenExactlyByTheLeadersWriter() {
     steering.mix(Mix.IDLE);
     steering.wanted.quota(7, clients.now());

@@ -1,5 +1,9 @@
 package dev.assay.core.steer;
 
+import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.spi.Cluster.NodeStatus;
+import dev.assay.core.spi.Workload.Ability;
+
 import dev.assay.checker.Checker;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
@@ -46,6 +50,9 @@ final class SteeredClients {
 
   final ClientSteering steering;
   final Set<String> deaf = new HashSet<>();
+
+  /** The nodes whose requests fail at once. */
+  final Set<String> refusing = new HashSet<>();
 
   /** The invocations that have no answer, by client. */
   final Map<Integer, Entry> open = new TreeMap<>();
@@ -127,7 +134,8 @@ final class SteeredClients {
   }
 
   private Entry answer(int client) {
-    return Objects.requireNonNull(open.remove(client)).withType(EntryType.OK).withTime(now());
+    EntryType type = refusing.contains(node(client)) ? EntryType.FAIL : EntryType.OK;
+    return Objects.requireNonNull(open.remove(client)).withType(type).withTime(now());
   }
 
   private Context context() {

@@ -64,13 +64,13 @@ final class Shares {
   }
 
   /**
-   * A mix with an untried kind of fault is worth its time, whatever it reaches. So is each new
+   * A mix or a crash with an untried kind of fault is worth its time, whatever it reaches. So is each new
    * load, until one has brought a snapshot.
    */
   private boolean triesSomethingNew(Job job) {
     boolean newKind = unseen(job.trial().kinds()) > 0;
     return switch (job.purpose()) {
-      case MIX -> newKind;
+      case MIX, CRASH -> newKind;
       case SNAPSHOTS ->
           seen.add(Load.of(job.trial()))
               && accounts.getOrDefault(Purpose.SNAPSHOTS, Account.NONE).reached == 0;
@@ -91,7 +91,7 @@ final class Shares {
       case ALONE -> new Reach(faults, 0.05);
       case START -> new Reach(proven, 0.5);
       case MIX -> new Reach(faults, 0.1);
-      case LEARN -> new Reach(proven, 4);
+      case LEARN -> new Reach(proven, 3);
       case STATE -> new Reach(Math.min(1, unseen(Objects.requireNonNull(job.state()).points())), 1);
       case CRASH ->
           new Reach(proven * unseen(Set.of(Objects.requireNonNull(job.aim()).key())), 2.5);

@@ -1,5 +1,7 @@
 package dev.assay.lab.explore.protocol;
 
+import dev.assay.lab.explore.trial.TrialSetup;
+
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
@@ -63,6 +65,9 @@ public final class MixedTrials implements Generator {
 
   private static final long PAUSE_MILLIS = 400;
 
+  /** On virtual time no threads race, and the operations are most of a mix's cost. */
+  private static final long VIRTUAL_RATE = 20;
+
   private final Target target;
   private final UnprovenFaults unproven;
   private final BooleanSupplier learned;
@@ -117,7 +122,7 @@ public final class MixedTrials implements Generator {
         partial.stream()
             .filter(cut -> turn.omission().allows(cut) && !unproven.isFutile(cut))
             .findFirst()
-            .orElseGet(() -> learned.getAsBoolean() ? mix(turn) : Trial.of(""));
+            .orElseGet(() -> electionMillis > 0 || learned.getAsBoolean() ? mix(turn) : Trial.of(""));
     return trial.faults().isEmpty() ? null : new Job(Purpose.MIX, trial);
   }
 
@@ -132,8 +137,13 @@ public final class MixedTrials implements Generator {
         mixes < special.size()
             ? special.get(mixes)
             : workloads.next(allowed.workloads(), mixes - special.size());
-    Trial trial = target.varied(Trial.of(workload), random).work(2 * PAUSE_MILLIS);
-    trial = random.nextBoolean() ? trial.withBusyClients() : trial;
+    Trial trial = Trial.of(workload);
+    if (target.isDeterministic()) {
+      trial = trial.with(new TrialSetup(null, null, VIRTUAL_RATE, null, null));
+    } else if (random.nextBoolean()) {
+      trial = trial.withBusyClients();
+    }
+    trial = target.varied(trial, random).work(2 * PAUSE_MILLIS);
     long outage = Math.clamp(electionMillis * 5 / 4, BRIEF_MILLIS, PlanCodec.MOST_WAIT_MILLIS);
     long outages = 0;
     for (FaultKind kind : kinds(workload, allowed, random)) {
