@@ -32,6 +32,7 @@ final class MutantsCommand extends Subcommand {
   private static final int MOST_JOBS = 64;
   private static final String TRIGGERS = "triggers";
   private static final String REPLAYS = "replays";
+  private static final String CURVES = "curves";
 
   private final Path home = Path.of(System.getProperty("assay.home", ""));
   private final Path libraries = home.resolve("examples", "mutants");
@@ -88,7 +89,7 @@ final class MutantsCommand extends Subcommand {
     List<MeasurementMode> chosen =
         UsageException.unlessGiven(() ->
             modes.stream()
-                .filter(mode -> !mode.equals(TRIGGERS) && !mode.equals(REPLAYS))
+                .filter(mode -> !List.of(TRIGGERS, REPLAYS, CURVES).contains(mode))
                 .map(MeasurementMode::named)
                 .distinct()
                 .toList());
@@ -128,11 +129,13 @@ final class MutantsCommand extends Subcommand {
         launchers.size() != labels.size() || Set.copyOf(labels).size() != labels.size(),
         "to compare builds, give each --assay a --label of its own");
     UsageException.refuse(
-        !seeds.isEmpty() && !countsTriggers(), "--seeds needs --modes triggers or replays");
+        !seeds.isEmpty() && !countsTriggers(), "--seeds needs --modes triggers, replays or curves");
+    UsageException.refuse(
+        modes.contains(CURVES) && modes.size() > 1, "the mode curves takes hours: give it alone");
   }
 
   private boolean countsTriggers() {
-    return modes.contains(TRIGGERS) || modes.contains(REPLAYS);
+    return modes.contains(TRIGGERS) || modes.contains(REPLAYS) || modes.contains(CURVES);
   }
 
   /** Whether the counts of triggers say nothing about a mutant that may be looked at. */
@@ -156,8 +159,9 @@ final class MutantsCommand extends Subcommand {
     UsageException.refuse(
         servers.isEmpty(), "no selected library has a canary: pass other --modes");
     List<Integer> each = seeds.isEmpty() ? List.of(1) : seeds.stream().distinct().toList();
-    var benchmark =
-        new TriggerBenchmark(builds, servers, each, results.resolveSibling("triggers.jsonl"), out);
+    boolean curves = modes.contains(CURVES);
+    Path file = results.resolveSibling(curves ? "curves.jsonl" : "triggers.jsonl");
+    var benchmark = new TriggerBenchmark(builds, servers, each, file, out, curves);
     if (!list) {
       benchmark.measure(builder, again, modes.contains(REPLAYS));
     }

@@ -1,9 +1,5 @@
 package dev.assay.core.steer;
 
-import dev.assay.core.spi.Cluster.NodeEvent;
-import dev.assay.core.spi.Cluster.NodeStatus;
-import dev.assay.core.spi.Workload.Ability;
-
 import dev.assay.checker.Checker;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
@@ -19,11 +15,14 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Cluster;
+import dev.assay.core.spi.Cluster.NodeEvent;
+import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Generator.Next;
 import dev.assay.core.spi.Operation;
 import dev.assay.core.spi.Workload;
+import dev.assay.core.spi.Workload.Ability;
 import dev.assay.core.view.ClusterView;
 import dev.assay.core.view.Elections;
 import java.util.ArrayList;

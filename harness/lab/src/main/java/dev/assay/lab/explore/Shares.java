@@ -64,8 +64,8 @@ final class Shares {
   }
 
   /**
-   * A mix or a crash with an untried kind of fault is worth its time, whatever it reaches. So is each new
-   * load, until one has brought a snapshot.
+   * A mix or a crash with an untried kind of fault is worth its time, whatever it reaches. So is
+   * each new load, until one has brought a snapshot.
    */
   private boolean triesSomethingNew(Job job) {
     boolean newKind = unseen(job.trial().kinds()) > 0;

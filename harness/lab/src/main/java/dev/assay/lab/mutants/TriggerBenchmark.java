@@ -20,20 +20,22 @@ import java.util.function.BooleanSupplier;
  *
  * @param libraries for each, all of its mutants, as {@link Mutant#readLibrary} returns them
  * @param out the folder for the searches' files
+ * @param curves whether the searches are long ones, which show when each bug is first triggered
  */
 public record TriggerBenchmark(
     List<MeasuredAssay> builds,
     List<List<Mutant>> libraries,
     List<Integer> seeds,
     Path file,
-    Path out) {
+    Path out,
+    boolean curves) {
 
   /** The builds take turns, so that a change in the machine's speed affects them alike. */
   private List<TriggerSearch> searches() {
     List<TriggerSearch> all = new ArrayList<>();
     for (int seed : seeds) {
       for (List<Mutant> library : libraries) {
-        builds.forEach(build -> all.add(new TriggerSearch(build, library, seed, out)));
+        builds.forEach(build -> all.add(new TriggerSearch(build, library, seed, out, curves)));
       }
     }
     return all;

@@ -1,5 +1,6 @@
 package dev.assay.lab.mutants;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.assay.engine.NoInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param generators by the names that {@code trials.jsonl} has for them
  * @param alarms the violations that the search reported
  * @param replays by bug; null until the trials with a trigger have been replayed
+ * @param firstMillis the processor time up to each bug's first trigger; null in older lines
  */
 record TriggerCounts(
     String label,
@@ -32,7 +34,8 @@ record TriggerCounts(
     String canaries,
     SortedMap<String, Yield> generators,
     SortedSet<String> alarms,
-    @Nullable SortedMap<String, Replays> replays) {
+    @Nullable SortedMap<String, Replays> replays,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SortedMap<String, Long> firstMillis) {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   /** Some trials, their cost, and for each bug the number of those with a trigger. */
@@ -68,7 +71,8 @@ record TriggerCounts(
   }
 
   TriggerCounts with(SortedMap<String, Replays> done) {
-    return new TriggerCounts(label, library, seed, commit, canaries, generators, alarms, done);
+    return new TriggerCounts(
+        label, library, seed, commit, canaries, generators, alarms, done, firstMillis);
   }
 
   /** A missing file has no lines. */

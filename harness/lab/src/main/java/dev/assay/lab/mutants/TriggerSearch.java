@@ -22,13 +22,18 @@ import java.util.stream.Collectors;
  *
  * @param all the mutants of the server's library, the last of which is its unmodified form
  * @param results the folder that holds the folders of all searches
+ * @param curve whether it goes on until it has triggered every bug, for at most {@link #CURVE}
  */
-record TriggerSearch(MeasuredAssay assay, List<Mutant> all, int seed, Path results) {
+record TriggerSearch(MeasuredAssay assay, List<Mutant> all, int seed, Path results, boolean curve) {
   /** The search is stopped after the trial in which it reaches this much processor time. */
   private static final Duration CPU = Duration.ofMinutes(3);
 
+  static final Duration CURVE = Duration.ofHours(1);
+
   /** A busy machine may stop it earlier, which leaves fewer trials for the same rates. */
   private static final Duration LIMIT = Duration.ofSeconds(570);
+
+  private static final Duration CURVE_LIMIT = Duration.ofHours(3);
 
   /**
    * With these options, the seed determines the trials, and each has the processor time between two
@@ -36,7 +41,7 @@ record TriggerSearch(MeasuredAssay assay, List<Mutant> all, int seed, Path resul
    */
   private static final List<String> COMMAND =
       List.of(
-          "explore --cluster virtual --parallel 1 --time-budget 1h --start-date 2030-06-01"
+          "explore --cluster virtual --parallel 1 --time-budget 4h --start-date 2030-06-01"
               .split(" ", -1));
 
   Mutant server() {
@@ -44,7 +49,11 @@ record TriggerSearch(MeasuredAssay assay, List<Mutant> all, int seed, Path resul
   }
 
   String name() {
-    return String.join("/", assay.label(), all.getLast().library().name(), "triggers-" + seed);
+    return String.join(
+        "/",
+        assay.label(),
+        all.getLast().library().name(),
+        (curve ? "curve-" : "triggers-") + seed);
   }
 
   Path folder() {
@@ -59,14 +68,18 @@ record TriggerSearch(MeasuredAssay assay, List<Mutant> all, int seed, Path resul
     ProcessBuilder command = assay.command(words, folder());
     Path output = folder().resolve(MeasuredAssay.OUTPUT);
     Set<String> bugs = all.stream().map(Mutant::name).collect(Collectors.toSet());
+    long canaries = all.stream().filter(it -> it.canary() != null).count();
     try (ProcessorUse cpu = new ProcessorUse();
         TriggerWatch watch = new TriggerWatch(folder(), bugs, cpu)) {
       BooleanSupplier enough =
           () -> {
             OutputException.unlessWritten(folder(), watch::poll);
-            return cancelled.getAsBoolean() || watch.cpuMillis() >= CPU.toMillis();
+            return cancelled.getAsBoolean()
+                || watch.cpuMillis() >= (curve ? CURVE : CPU).toMillis()
+                || (curve && watch.firstMillis.size() == canaries);
           };
-      int code = ChildProcess.run(cpu.including(command), output, LIMIT, TriggerWatch.POLL, enough);
+      Duration limit = curve ? CURVE_LIMIT : LIMIT;
+      int code = ChildProcess.run(cpu.including(command), output, limit, TriggerWatch.POLL, enough);
       if (cancelled.getAsBoolean() || MeasuredAssay.INTERRUPTED.contains(code)) {
         return Optional.empty();
       }
@@ -83,7 +96,8 @@ record TriggerSearch(MeasuredAssay assay, List<Mutant> all, int seed, Path resul
               server().hash(),
               watch.generators,
               watch.alarms,
-              null));
+              null,
+              watch.firstMillis));
     }
   }
 

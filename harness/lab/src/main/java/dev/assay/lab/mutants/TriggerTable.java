@@ -23,6 +23,8 @@ public final class TriggerTable {
   /** A bug that was never triggered would otherwise make the geometric mean zero. */
   private static final double NEVER = 0.5;
 
+  private static final List<Integer> CURVE_MINUTES = List.of(1, 3, 10, 20, 40, 60);
+
   private final TriggerBenchmark benchmark;
   private final List<TriggerCounts> counts;
   private final List<String> labels;
@@ -46,9 +48,11 @@ public final class TriggerTable {
 
   /** The rates by bug, those by generator for each build, the summary, and any alarms. */
   public String text() {
-    StringBuilder text = new StringBuilder(byBug());
-    labels.forEach(label -> text.append(byGenerator(label)));
-    text.append(summary());
+    StringBuilder text = new StringBuilder(benchmark.curves() ? curves() : byBug());
+    if (!benchmark.curves()) {
+      labels.forEach(label -> text.append(byGenerator(label)));
+      text.append(summary());
+    }
     for (TriggerCounts each : counts) {
       for (String alarm : each.alarms()) {
         String where = "%s, %s, seed %d".formatted(each.label(), each.library(), each.seed());
@@ -57,6 +61,34 @@ public final class TriggerTable {
       }
     }
     return text.toString().strip();
+  }
+
+  /** For each search, the distinct bugs that it had triggered after some minutes. */
+  private String curves() {
+    List<List<String>> columns = new ArrayList<>();
+    columns.add(
+        MarkdownTable.column(
+            "bugs triggered after CPU minutes",
+            counts.stream()
+                .map(it -> "%s, %s, seed %d".formatted(it.label(), it.library(), it.seed()))));
+    for (int minutes : CURVE_MINUTES) {
+      columns.add(
+          MarkdownTable.column("" + minutes, counts.stream().map(it -> triggered(it, minutes))));
+    }
+    columns.add(MarkdownTable.column("of", counts.stream().map(it -> "" + canaries(it))));
+    return MarkdownTable.of(columns);
+  }
+
+  private long canaries(TriggerCounts search) {
+    return bugs.stream().filter(bug -> bug.library().name().equals(search.library())).count();
+  }
+
+  private String triggered(TriggerCounts search, int minutes) {
+    Map<String, Long> first = Objects.requireNonNullElse(search.firstMillis(), Map.of());
+    long count = first.values().stream().filter(millis -> millis <= 60_000L * minutes).count();
+    return search.total().minutes() >= minutes || count == canaries(search)
+        ? "" + count
+        : NOT_MEASURED;
   }
 
   private List<TriggerCounts> searches(String label, Mutant bug, List<Integer> seeds) {

@@ -48,6 +48,7 @@ final class TriggerWatch implements AutoCloseable {
   private static final JsonMapper JSON = JsonMapper.builder().build();
 
   final SortedMap<String, Yield> generators = new TreeMap<>();
+  final SortedMap<String, Long> firstMillis = new TreeMap<>();
   final SortedSet<String> alarms = new TreeSet<>();
 
   private final Path out;
@@ -163,6 +164,7 @@ final class TriggerWatch implements AutoCloseable {
     String generator = trial.at("/job/purpose").asString("");
     generators.merge(generator, new Yield(1, millis, triggered), Yield::plus);
     cpuMillis += millis;
+    triggered.keySet().forEach(bug -> firstMillis.putIfAbsent(bug, cpuMillis));
     // A trial on a crash state cannot be repeated without that state.
     if (run.runJson != null && status.equals("valid") && !trial.at("/job/state").isObject()) {
       keep(run.runJson, triggered.keySet());

@@ -99,7 +99,8 @@ final class TriggerBenchmarkTest {
         List.of(Mutant.readLibrary(folder)),
         List.of(seeds),
         home.resolve("triggers.jsonl"),
-        home.resolve("out"));
+        home.resolve("out"),
+        false);
   }
 
   private void measure(TriggerBenchmark benchmark, boolean replays)
@@ -119,7 +120,7 @@ final class TriggerBenchmarkTest {
   private void store(TriggerBenchmark benchmark, int seed, Map<String, Integer> triggered) {
     String hash = benchmark.libraries().getFirst().getLast().hash();
     var yields = new TreeMap<>(Map.of("SWARM", new Yield(9, 120_000, new TreeMap<>(triggered))));
-    new TriggerCounts("new", "tiny", seed, "c", hash, yields, new TreeSet<>(), null)
+    new TriggerCounts("new", "tiny", seed, "c", hash, yields, new TreeSet<>(), null, null)
         .store(benchmark.file());
   }
 
@@ -132,6 +133,7 @@ final class TriggerBenchmarkTest {
     TriggerCounts counts = benchmark.counts().getFirst();
     assertThat(counts.total().trials()).isEqualTo(4);
     assertThat(counts.total().triggered()).isEqualTo(Map.of("often", 3, "seldom", 1));
+    assertThat(counts.firstMillis()).containsOnlyKeys("often", "seldom");
     assertThat(counts.generators().values()).allMatch(each -> each.cpuMillis() > 0);
     assertThat(table(benchmark)).contains("| new, by generator | NEWER | chains | replays |");
     assertThat(benchmark.verdict(false)).isEqualTo(Verdict.VALID);
@@ -143,6 +145,22 @@ final class TriggerBenchmarkTest {
         .isEqualTo(Map.of("often", new Replays(2, 1), "seldom", new Replays(1, 0)));
     assertThat(table(benchmark)).endsWith("| 1 of 3 |");
     assertThat(benchmark.verdict(true)).isEqualTo(Verdict.VALID);
+  }
+
+  @Test
+  void aCurveCountsEachBugFromItsFirstTriggerAndOnlyAsFarAsItsSearchWent()
+      throws IOException, InterruptedException {
+    TriggerBenchmark usual = benchmark(LIBRARY, 1);
+    var curves =
+        new TriggerBenchmark(
+            usual.builds(), usual.libraries(), usual.seeds(), usual.file(), usual.out(), true);
+    String hash = usual.libraries().getFirst().getLast().hash();
+    var yields = new TreeMap<>(Map.of("SWARM", new Yield(9, 700_000, new TreeMap<>())));
+    var first = new TreeMap<>(Map.of("often", 5_000L, "seldom", 200_000L));
+    new TriggerCounts("new", "tiny", 1, "c", hash, yields, new TreeSet<>(), null, first)
+        .store(usual.file());
+    assertThat(table(curves))
+        .endsWith("| 1 | 1 | 2 | not measured | not measured | not measured | 3 |");
   }
 
   @Test

@@ -1,7 +1,5 @@
 package dev.assay.lab.explore.protocol;
 
-import dev.assay.lab.explore.trial.TrialSetup;
-
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Track;
 import dev.assay.checker.fault.Parameters;
@@ -14,6 +12,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.TrialSetup;
 import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.lab.explore.trial.WorkloadTurns;
 import dev.assay.workloads.Workloads;
@@ -122,7 +121,8 @@ public final class MixedTrials implements Generator {
         partial.stream()
             .filter(cut -> turn.omission().allows(cut) && !unproven.isFutile(cut))
             .findFirst()
-            .orElseGet(() -> electionMillis > 0 || learned.getAsBoolean() ? mix(turn) : Trial.of(""));
+            .orElseGet(
+                () -> electionMillis > 0 || learned.getAsBoolean() ? mix(turn) : Trial.of(""));
     return trial.faults().isEmpty() ? null : new Job(Purpose.MIX, trial);
   }
 
