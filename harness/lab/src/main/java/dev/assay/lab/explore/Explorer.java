@@ -62,7 +62,7 @@ public final class Explorer {
   /** A finding is shrunk for this long: on virtual time, and on real time. */
   private static final long EXACT_SHRINK_MILLIS = 60_000;
 
-  private static final long REAL_SHRINK_MILLIS = 120_000;
+  static final long REAL_SHRINK_MILLIS = 120_000;
 
   /** With less time left, a search gains nothing by beginning again on real time. */
   private static final long LEAST_REAL_MILLIS = 20_000;
@@ -281,7 +281,7 @@ public final class Explorer {
      * groups then share the time that is left for shrinking.
      */
     private @Nullable Task nextAfterSearch() {
-      Job check = record.generators.nextCheck().filter(budget::admitsCheck).orElse(null);
+      Job check = record.generators.nextCheck(_ -> false).filter(budget::admitsCheck).orElse(null);
       if (check != null && !isLeaving() && (check.finding() > 0 || !hasEnough())) {
         return start(check, 1, 0, false);
       }

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The generators of a search, and the feedback that they share. */
 final class Generators {
@@ -83,9 +84,17 @@ final class Generators {
     all.put(purpose, generator.apply(hostings.of(purpose)));
   }
 
-  /** A trial that decides whether a violation counts. These come before all others. */
-  Optional<Job> nextCheck() {
-    return findings.nextReplay().or(states::nextAlone).map(this::placed);
+  /**
+   * A trial that decides whether a violation counts. These come before all others, except for the
+   * replays that {@code mayWait}.
+   */
+  Optional<Job> nextCheck(Predicate<Job> mayWait) {
+    return findings
+        .dueReplays()
+        .filter(mayWait.negate())
+        .findFirst()
+        .or(states::nextAlone)
+        .map(this::placed);
   }
 
   /** A proposed trial with its hosting. */

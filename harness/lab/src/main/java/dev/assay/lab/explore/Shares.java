@@ -28,6 +28,11 @@ final class Shares {
   /** Each generator begins with this cost at the best yield, so one trial does not decide. */
   private static final long CREDIT_MILLIS = 1_000;
 
+  /**
+   * Real time cannot aim at the events of an election, so the crash search is worth this much more.
+   */
+  private static final double ON_REAL_TIME = 3;
+
   private final Target target;
   private final Map<Purpose, Account> accounts = new EnumMap<>(Purpose.class);
   private final Set<Object> seen = new HashSet<>();
@@ -52,10 +57,17 @@ final class Shares {
     this.target = target;
   }
 
-  /** Books a finished trial with its cost, and with the {@code news} among its feedback. */
+  /**
+   * Books a finished trial with its cost, and with the {@code news} among its feedback. A violation
+   * ends a trial early or waits for a deadline, and so says nothing about the yield.
+   */
   void add(Outcome outcome, Feedback news, long millis) {
+    if (!outcome.anomaly().isEmpty() && outcome.job().finding() == 0) {
+      return;
+    }
     Reach reach = reach(outcome, news);
-    double worth = reach.count * reach.worth;
+    boolean favoured = outcome.job().purpose().searchesCrashes() && !target.isDeterministic();
+    double worth = reach.count * reach.worth * (favoured ? ON_REAL_TIME : 1);
     if (triesSomethingNew(outcome.job())) {
       worth = Math.max(worth, best() * millis);
     }
@@ -92,7 +104,8 @@ final class Shares {
       case START -> new Reach(proven, 0.5);
       case MIX -> new Reach(faults, 0.1);
       case LEARN -> new Reach(proven, 3);
-      case STATE -> new Reach(Math.min(1, unseen(Objects.requireNonNull(job.state()).points())), 1);
+      case STATE ->
+          new Reach(unseen(Set.of(Objects.requireNonNull(job.state()).starting(List.of()))), 1);
       case CRASH ->
           new Reach(proven * unseen(Set.of(Objects.requireNonNull(job.aim()).key())), 2.5);
       case SHRINK -> new Reach(outcome.shrunk() != null && outcome.shrunk().minimal() ? 1 : 0, 10);

@@ -36,6 +36,9 @@ final class TrialScheduler {
   /** If this many of their trials have hit no crash point, they wait for their turns. */
   private static final int MAX_EARLY_TRIALS = 5;
 
+  /** See {@link #mayWait}: that part is one of this many. */
+  private static final int ALONE_PARTS = 8;
+
   final TrialDurations durations;
   final Shares shares;
   private final Hostings hostings;
@@ -49,6 +52,7 @@ final class TrialScheduler {
   private final List<Running> running = new ArrayList<>();
 
   private int crashSearchTrials;
+  private long aloneMillis;
 
   private record Running(Job job, long chargedMillis) {}
 
@@ -69,31 +73,68 @@ final class TrialScheduler {
         || jobs.size() >= lanes.open(limits, budget, jobs.size())) {
       return null;
     }
-    Job check = generators.nextCheck().filter(budget::admitsCheck).orElse(null);
+    Job check =
+        generators.nextCheck(it -> mayWait(it, budget)).filter(budget::admitsCheck).orElse(null);
     if (check != null) {
       return check.alone() && !jobs.isEmpty() ? null : check;
     }
     Generator.Turn turn = new Generator.Turn(avoidance.next(jobs, random), budget::admits, random);
-    for (Purpose each : inTurn(jobs)) {
+    boolean early = needsCrashPoint(jobs);
+    Job next = null;
+    double least = Double.MAX_VALUE;
+    for (Purpose each : inTurn(early)) {
+      if (next != null && (early || usage(each, 0) >= least)) {
+        break;
+      }
       Job job = proposal(each, turn);
-      if (job != null && budget.admits(job)) {
-        if (lanes.hasRoom(job, jobs, limits)) {
-          return job;
-        } else if (hostings.isVirtual(job)) {
-          // The room that is left is for real time, which must still wait for its turn.
-          return null;
-        }
+      if (job == null || !budget.admits(job)) {
+        continue;
+      }
+      if (lanes.hasRoom(job, jobs, limits)) {
+        double after = usage(each, plannedMillis(job));
+        next = after < least ? job : next;
+        least = Math.min(least, after);
+      } else if (hostings.isVirtual(job)) {
+        // The room that is left is for real time, which must still wait for its turn.
+        break;
       }
     }
-    return null;
+    return next;
   }
 
-  private List<Purpose> inTurn(List<Job> jobs) {
-    boolean early = needsCrashPoint(jobs);
+  /**
+   * On real time, a long trial keeps many short ones from its lane, so its length counts in
+   * advance. On virtual time, the order of the trials must not depend on measured durations.
+   */
+  private long plannedMillis(Job job) {
+    if (hostings.usual().isDeterministic()) {
+      return 0;
+    }
+    return job.purpose() == Purpose.SHRINK ? Explorer.REAL_SHRINK_MILLIS : expectedMillis(job);
+  }
+
+  /** Even the first trial of its kind takes as long as its plan, unless time is virtual. */
+  private long expectedMillis(Job job) {
+    long planned = hostings.isVirtual(job) ? 0 : job.trial().workMillis();
+    return Math.max(planned, durations.expectedMillis(job));
+  }
+
+  /**
+   * A replay of a missed deadline keeps all other trials waiting for as long as that deadline. Once
+   * the search is invalid anyway, such replays get only a part of its time.
+   */
+  private boolean mayWait(Job replay, TimeBudget budget) {
+    long millis = aloneMillis + generators.findings.numbered(replay.finding()).smallest().millis();
+    return replay.alone()
+        && generators.findings.count() > 0
+        && ALONE_PARTS * millis > budget.elapsedMillis();
+  }
+
+  private List<Purpose> inTurn(boolean early) {
     Comparator<Purpose> urgency =
         Comparator.comparingInt(each -> early ? TOWARDS_A_CRASH.indexOf(each) : 0);
     return generators.all.keySet().stream()
-        .sorted(urgency.reversed().thenComparingDouble(this::usage))
+        .sorted(urgency.reversed().thenComparingDouble(each -> usage(each, 0)))
         .toList();
   }
 
@@ -119,8 +160,8 @@ final class TrialScheduler {
     }
   }
 
-  private double usage(Purpose generator) {
-    return spentMillis.getOrDefault(generator, 0L) / shares.of(generator);
+  private double usage(Purpose generator, long moreMillis) {
+    return (spentMillis.getOrDefault(generator, 0L) + moreMillis) / shares.of(generator);
   }
 
   /** Beside trials on virtual time, one on real time mostly waits, and so counts half. */
@@ -129,7 +170,7 @@ final class TrialScheduler {
   }
 
   void started(Job job) {
-    long expected = charged(job, Math.max(LEAST_MILLIS, durations.expectedMillis(job)));
+    long expected = charged(job, Math.max(LEAST_MILLIS, expectedMillis(job)));
     running.add(new Running(job, expected));
     spentMillis.merge(job.purpose(), expected, Long::sum);
     crashSearchTrials += job.purpose().searchesCrashes() ? 1 : 0;
@@ -145,6 +186,7 @@ final class TrialScheduler {
     spentMillis.merge(job.purpose(), cost - trial.chargedMillis, Long::sum);
     Feedback news = generators.ended(outcome);
     shares.add(outcome, news, cost);
+    aloneMillis += job.alone() ? outcome.millis() : 0;
     avoidance.ended(outcome);
     durations.ended(outcome);
     return news;

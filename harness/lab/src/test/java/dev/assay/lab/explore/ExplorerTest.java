@@ -206,7 +206,8 @@ class ExplorerTest {
   void aFindingIsReportedBeforeAnyReplayAndOnlyOnce() throws Exception {
     search.server = _ -> LOST;
     var _ = search.run(ofMinutes(2));
-    assertThat(search.found).startsWith(LOST + " after trial 1").doesNotHaveDuplicates();
+    assertThat(search.found).startsWith(LOST + " after trial 1");
+    assertThat(search.foundNumbers).doesNotHaveDuplicates();
   }
 
   @Test

@@ -35,6 +35,7 @@ final class FakeSearch {
   final List<Outcome> outcomes = new ArrayList<>();
   final List<String> lines = new CopyOnWriteArrayList<>();
   final List<String> found = new ArrayList<>();
+  final List<Integer> foundNumbers = new ArrayList<>();
   Waivers waivers = Waivers.NONE;
   Duration startup = Duration.ZERO;
   int mostFindings = Findings.MOST;
@@ -84,6 +85,7 @@ final class FakeSearch {
     @Override
     public void found(SearchSummary.Finding finding) {
       found.add(finding.name() + " after trial " + outcomes.size());
+      foundNumbers.add(finding.number());
     }
   }
 

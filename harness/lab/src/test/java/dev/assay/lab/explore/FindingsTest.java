@@ -37,7 +37,8 @@ class FindingsTest {
     Supplier<Optional<Job>> due =
         () ->
             findings
-                .nextReplay()
+                .dueReplays()
+                .findFirst()
                 .or(() -> Optional.ofNullable(findings.next(Searches.turn(Omission.NONE))));
     for (Optional<Job> next = due.get(); next.isPresent(); next = due.get()) {
       Job job = next.get();

@@ -47,7 +47,7 @@ final class ScopeTest {
     var _ =
         search(
             target,
-            60,
+            200,
             (job, valid) -> {
               if (job.purpose() != Purpose.LEARN || !Scenarios.isSustained(job.trial())) {
                 return valid;

@@ -140,6 +140,31 @@ class TrialSchedulerTest {
   }
 
   @Test
+  void aTrialThatHasWaitedForAMissedDeadlineCostsItsGeneratorNoShare() {
+    Shares shares = new Shares(Searches.virtual());
+    Job start = new Job(Purpose.START, Trial.of("set"));
+    shares.add(Outcome.of(start, Status.VALID, true, "", 1), Feedback.NONE, 1_000);
+    double before = shares.of(Purpose.START);
+    shares.add(Searches.invalid(start, "recovers: no-recovery", ""), Feedback.NONE, 60_000);
+    assertThat(shares.of(Purpose.START)).isEqualTo(before).isEqualTo(1);
+  }
+
+  @Test
+  void aMissedDeadlineIsReplayedAloneAtOnceOnlyWhileTheSearchHasNoOtherFinding() {
+    for (boolean another : List.of(false, true)) {
+      OneLane lane = new OneLane(Searches.target(3, true), new Shard(1, 1));
+      Job cut = new Job(Purpose.MIX, Trial.of("set").work(100));
+      List<String> anomalies = new ArrayList<>(List.of("recovers: no-recovery"));
+      anomalies.addAll(another ? List.of("durable: lost") : List.of());
+      for (String anomaly : anomalies) {
+        lane.scheduler.started(cut);
+        lane.end(Searches.invalid(cut, anomaly, ""));
+      }
+      assertThat(lane.start().alone()).isEqualTo(!another);
+    }
+  }
+
+  @Test
   void aSearchOfTenMinutesTriesEveryKindOfFault() {
     Target real = Searches.target(3, true);
     for (Hostings hostings :

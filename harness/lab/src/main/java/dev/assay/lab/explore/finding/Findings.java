@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -73,14 +72,13 @@ public final class Findings implements Generator {
   }
 
   /**
-   * A replay that is due during the search. An exact run is replayed as it is shrunk. A specific
-   * anomaly is not avoided, so its replay can wait.
+   * The replays that are due during the search. An exact run is replayed as it is shrunk. A
+   * specific anomaly is not avoided, so its replay can wait.
    */
-  public Optional<Job> nextReplay() {
+  public Stream<Job> dueReplays() {
     return idle()
         .filter(each -> each.needsReplay() && (each.ofState() || !each.smallest().isExact()))
         .filter(each -> !each.first().hasSpecificAnomaly())
-        .findFirst()
         .map(Finding::replay);
   }
 
