@@ -35,11 +35,7 @@ final class WalksTest {
     Walks walks = walks("kill pause partition-one membership", 3);
     Set<String> seen = new TreeSet<>();
     for (int seed = 0; seed < 200; seed++) {
-      Plan plan =
-          new Plan(
-              walks
-                  .of(List.of(Occasion.REMOVAL, Occasion.JOIN), new SplittableRandom(seed))
-                  .steps());
+      Plan plan = change(walks, seed);
       assertThat(Plan.of(plan.stored()).stored()).as("seed %d", seed).isEqualTo(plan.stored());
       PlannedFault change =
           plan.stored().stream()
@@ -77,11 +73,7 @@ final class WalksTest {
   void changesOfMembersOnRealTimeWaitForNoEvent() {
     Walks walks = onRealTime(walks("kill pause partition-one membership", 5));
     for (int seed = 0; seed < 200; seed++) {
-      Plan plan =
-          new Plan(
-              walks
-                  .of(List.of(Occasion.REMOVAL, Occasion.JOIN), new SplittableRandom(seed))
-                  .steps());
+      Plan plan = change(walks, seed);
       assertThat(plan.needsEvents()).as("seed %d", seed).isFalse();
     }
   }
@@ -89,6 +81,11 @@ final class WalksTest {
   private static Walks walks(String kinds, int nodes) {
     return new Walks(
         Walks.usable(List.of(kinds.split(" "))), new Walks.Server(nodes, false, true), true);
+  }
+
+  private static Plan change(Walks walks, int seed) {
+    List<Occasion> rows = List.of(Occasion.REMOVAL, Occasion.JOIN);
+    return new Plan(walks.of(rows, new SplittableRandom(seed)).steps());
   }
 
   private static Walks onRealTime(Walks walks) {

@@ -41,7 +41,7 @@ public final class ChainTrials extends StretchTrials {
   private boolean openingFails;
 
   /** This many successive stretches have each chain. */
-  private final int round;
+  private final long round;
 
   public ChainTrials(Target target, Shard shard, UnprovenFaults unproven) {
     super(Purpose.CHAINS, target, shard, unproven);
