@@ -45,6 +45,9 @@ final class ClientLink implements AutoCloseable {
   private final Map<Integer, CompletableFuture<LostReply>> losses = new ConcurrentHashMap<>();
   private final AtomicInteger cuts = new AtomicInteger();
 
+  /** Keeps another cut from swallowing the test message that precedes a cut. */
+  private final Object cutting = new Object();
+
   /** A process in the client's network namespace. */
   private volatile long namespace = HARNESS;
 
@@ -103,10 +106,14 @@ final class ClientLink implements AutoCloseable {
     }
     try (Probe out = proxy.probeRequests();
         Probe in = proxy.probeReplies()) {
-      boolean wasCut = proxy.isCut();
-      long before = wasCut ? -1 : out.send(LIMIT);
-      cuts.incrementAndGet();
-      proxy.cut(fault);
+      boolean wasCut;
+      long before;
+      synchronized (cutting) {
+        wasCut = proxy.isCut();
+        before = wasCut ? -1 : out.send(LIMIT);
+        cuts.incrementAndGet();
+        proxy.cut(fault);
+      }
       boolean silent =
           Parallel.map(List.of(out, in), probe -> probe.send(SILENCE)).equals(List.of(-1L, -1L));
       String proof =
