@@ -48,6 +48,12 @@ final class TrialScheduler {
   private final Avoidance avoidance;
   private final Map<Purpose, Long> spentMillis = new EnumMap<>(Purpose.class);
 
+  /**
+   * The planned length of each generator's last proposal that has not started. It keeps a long
+   * trial, which is costly to draw, from being drawn and declined at every turn.
+   */
+  private final Map<Purpose, Long> proposedMillis = new EnumMap<>(Purpose.class);
+
   /** Each is charged its expected time at the start, which is corrected at the end. */
   private final List<Running> running = new ArrayList<>();
 
@@ -83,15 +89,16 @@ final class TrialScheduler {
     Job next = null;
     double least = Double.MAX_VALUE;
     for (Purpose each : inTurn(early)) {
-      if (next != null && (early || usage(each, 0) >= least)) {
+      if (next != null && (early || usage(each) >= least)) {
         break;
       }
       Job job = proposal(each, turn);
       if (job == null || !budget.admits(job)) {
         continue;
       }
+      proposedMillis.put(each, plannedMillis(job));
       if (lanes.hasRoom(job, jobs, limits)) {
-        double after = usage(each, plannedMillis(job));
+        double after = usage(each);
         next = after < least ? job : next;
         least = Math.min(least, after);
       } else if (hostings.isVirtual(job)) {
@@ -134,7 +141,7 @@ final class TrialScheduler {
     Comparator<Purpose> urgency =
         Comparator.comparingInt(each -> early ? TOWARDS_A_CRASH.indexOf(each) : 0);
     return generators.all.keySet().stream()
-        .sorted(urgency.reversed().thenComparingDouble(each -> usage(each, 0)))
+        .sorted(urgency.reversed().thenComparingDouble(this::usage))
         .toList();
   }
 
@@ -160,8 +167,9 @@ final class TrialScheduler {
     }
   }
 
-  private double usage(Purpose generator, long moreMillis) {
-    return (spentMillis.getOrDefault(generator, 0L) + moreMillis) / shares.of(generator);
+  private double usage(Purpose generator) {
+    long proposed = proposedMillis.getOrDefault(generator, 0L);
+    return (spentMillis.getOrDefault(generator, 0L) + proposed) / shares.of(generator);
   }
 
   /** Beside trials on virtual time, one on real time mostly waits, and so counts half. */
@@ -172,6 +180,7 @@ final class TrialScheduler {
   void started(Job job) {
     long expected = charged(job, Math.max(LEAST_MILLIS, expectedMillis(job)));
     running.add(new Running(job, expected));
+    proposedMillis.remove(job.purpose());
     spentMillis.merge(job.purpose(), expected, Long::sum);
     crashSearchTrials += job.purpose().searchesCrashes() ? 1 : 0;
     generators.started(job);
