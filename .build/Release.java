@@ -21,11 +21,11 @@ final class Release {
 
   /** The manual, and everything that its links and commands name. */
   private static final List<String> MANUAL =
-      List.of(":(glob)*.md", "LICENSE", "docs", "examples", "results");
+      List.of(":(glob)*.md", "LICENSE", "docs", "examples", "results", "reference-server/docs");
 
   /** A link to Assay's own sources, which are not packed. Only its text remains. */
   private static final String SOURCE_LINK =
-      "\\[([^]]+)]\\((?:\\.\\./)*(?:harness|nemesis|reference-server|workloads)/[^)]*\\)";
+      "\\[([^]]+)]\\((?:\\.\\./)*(?:harness|nemesis|reference-server(?!/docs)|workloads)/[^)]*\\)";
 
   private static final long MOST_BYTES = 150_000_000;
   private static final Path FLAGS =

@@ -1,5 +1,5 @@
 // A key-value server on hashicorp/raft and raft-boltdb. It speaks the line protocol of client.py.
-// docs/raft-library.md explains it.
+// docs/guides/raft-library.md explains it.
 package main
 
 import (

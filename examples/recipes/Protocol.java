@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Assay's lines of JSON, for the client programs in Java. See docs/clients.md. */
+/** Assay's lines of JSON, for the client programs in Java. See docs/reference/clients.md. */
 final class Protocol {
   private Protocol() {}
 

@@ -1,4 +1,4 @@
-// A client program for etcd's packages concurrency and recipes. See docs/clients.md.
+// A client program for etcd's packages concurrency and recipes. See docs/reference/clients.md.
 package main
 
 import (

@@ -1,4 +1,4 @@
-"""Registers and sets in Consul's key-value store, and the jobs of its sessions. See docs/clients.md."""
+"""Registers and sets in Consul's key-value store, and the jobs of its sessions. See docs/reference/clients.md."""
 
 import http.client
 import json

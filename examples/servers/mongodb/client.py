@@ -1,4 +1,4 @@
-"""A client for registers and sets in MongoDB (see docs/clients.md), and the init and ready hooks."""
+"""A client for registers and sets in MongoDB (see docs/reference/clients.md), and the init and ready hooks."""
 
 import json
 import os

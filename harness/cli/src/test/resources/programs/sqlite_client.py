@@ -1,4 +1,4 @@
-"""The bank and log operations of docs/operations.md on one SQLite file. With the argument "weak",
+"""The bank and log operations of docs/reference/operations.md on one SQLite file. With the argument "weak",
 an operation that fails is committed instead of rolled back, and every 50th send is lost."""
 import json
 import sqlite3

@@ -95,7 +95,7 @@ public abstract class BuiltInWorkload
   /** Whether different ensembles of a ring may own its znodes. */
   boolean independentKeys;
 
-  /** How operations become the calls of a client without a tree (docs/operations.md). */
+  /** How operations become the calls of a client without a tree (docs/reference/operations.md). */
   public enum Calls {
     /** The workload needs a tree. */
     NONE,

@@ -24,10 +24,10 @@ import picocli.CommandLine.Parameters;
 @Command(name = "list")
 final class ListCommand extends Subcommand.WithJson {
   static final List<String> CATALOGUES =
-      List.of("workloads", "faults", "cues", "systems", "models");
+      List.of("workloads", "faults", "cues", "systems", "models", "guarantees");
 
   @Parameters(
-      paramLabel = "workloads|faults|cues|systems|models",
+      paramLabel = "workloads|faults|cues|systems|models|guarantees",
       descriptionKey = "catalogue",
       completionCandidates = Catalogues.class)
   private String catalogue = "";
@@ -47,7 +47,7 @@ final class ListCommand extends Subcommand.WithJson {
 
   @Override
   public Integer call() {
-    List<Listed> all = listed();
+    List<Listed> all = listed(catalogue, plugin);
     int width = all.stream().mapToInt(each -> each.name().length()).max().orElse(1);
     for (Listed each : all) {
       String padded = each.name() + " ".repeat(width + 2 - each.name().length());
@@ -56,7 +56,7 @@ final class ListCommand extends Subcommand.WithJson {
     return ExitCode.VALID;
   }
 
-  private List<Listed> listed() {
+  static List<Listed> listed(String catalogue, String plugin) {
     if (catalogue.equals("workloads")) {
       WorkloadCatalog all = WorkloadCatalog.of(plugin);
       return all.names().stream()
@@ -93,10 +93,19 @@ final class ListCommand extends Subcommand.WithJson {
         case "cues" -> Stream.of(Cue.Kind.values()).map(kind -> kind.text("N")).toList();
         case "systems" -> Systems.names();
         case "models" -> ModelCheckers.names();
+        case "guarantees" -> described("list.guarantees.");
         default -> throw UsageException.unknown("argument", catalogue, CATALOGUES);
       };
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  private static List<String> described(String prefix) {
+    return ResourceBundle.getBundle(CommandHelp.BUNDLE).keySet().stream()
+        .filter(key -> key.startsWith(prefix))
+        .map(key -> key.substring(prefix.length()))
+        .sorted()
+        .toList();
   }
 }

@@ -18,10 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the commands with which docs/found.md shows each new bug. */
+/** Runs the command of each report of a new bug. */
 @Tag("outside")
 final class FoundBugsIT {
-  private static final String PAGE = "docs/found.md";
+  private static final String PAGE = "docs/explanation/found.md";
 
   @TempDir static Path folder;
 
@@ -73,10 +73,15 @@ final class FoundBugsIT {
 
   @Test
   void everyReportHasACommandThatIsTested() throws IOException {
-    DocPage page = DocPage.of(PAGE);
-    assertThat(List.of(page.text().split("\n### ", -1)).stream().skip(1))
-        .allMatch(report -> report.contains("```\n./assay run"));
-    assertThat(page.blocks("")).filteredOn(it -> it.startsWith("./assay")).hasSameSizeAs(bugs());
+    List<String> reports = bugs().stream().map(bug -> "schedules/" + bug.schedule() + ".md").toList();
+    assertThat(DocPage.of(PAGE).text()).contains(reports);
+    assertThat(SourceTree.ofProject().ending(".md"))
+        .filteredOn(page -> page.startsWith("docs/schedules"))
+        .hasSameSizeAs(reports);
+  }
+
+  private static String command(String schedule) throws IOException {
+    return DocPage.of("docs/schedules/" + schedule + ".md").block("", "assay run").strip();
   }
 
   @Test
@@ -95,7 +100,7 @@ final class FoundBugsIT {
   })
   void theShippedWaiversCoverTheirOwnBugsButNoLostWrite(String schedule, String server, int code)
       throws IOException, InterruptedException {
-    String command = DocPage.of(PAGE).block("", schedule + ".schedule").strip();
+    String command = command(schedule);
     String unexpired =
         "sed -E 's/[|] 20[0-9-]{8} [|]/| 9999-12-31 |/' examples/servers/%s/waivers.txt >%s.txt; "
             .formatted(server, schedule);
@@ -107,7 +112,7 @@ final class FoundBugsIT {
   @ParameterizedTest
   @MethodSource("bugs")
   void theCommandShowsTheBug(Bug bug) throws IOException, InterruptedException {
-    String command = DocPage.of(PAGE).block("", bug.schedule() + ".schedule").strip();
+    String command = command(bug.schedule());
     assertThat(type(1, ". target/debian/env; " + command + " --start-date 2027-01-01"))
         .containsPattern(bug.guarantee() + " +invalid");
     var _ = type(0, "cd results/latest; grep -q '" + bug.cause() + "' history.jsonl nodes/*/*.log");

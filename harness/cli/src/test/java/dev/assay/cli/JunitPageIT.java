@@ -29,7 +29,7 @@ class JunitPageIT {
 
   @Test
   void itsTestRunsAndFailsWithTheCounterexampleOfTheSeededBug() throws Exception {
-    DocPage page = DocPage.of("docs/junit.md");
+    DocPage page = DocPage.of("docs/guides/junit.md");
     assertThat(page.text()).contains("`./assay init own`");
     AssayProcess init = AssayProcess.run(folder, "init", "own");
     assertThat(init.exitCode()).as(init.err()).isZero();
@@ -92,7 +92,7 @@ class JunitPageIT {
   void theDocumentedContainersGetFaultsAndAreChecked() throws Exception {
     assertThat(
             built(
-                DocPage.of("docs/testcontainers.md"),
+                DocPage.of("docs/guides/testcontainers.md"),
                 "src/test/java/ClusterTest.java",
                 "class ClusterTest",
                 "mvn -B test"))
@@ -101,7 +101,7 @@ class JunitPageIT {
 
   @Test
   void theLibraryExamplePrintsTheDocumentedOutput() throws Exception {
-    DocPage page = DocPage.of("docs/library.md");
+    DocPage page = DocPage.of("docs/guides/check.md");
     assertThat(built(page, "src/main/java/Tickets.java", "class Tickets", page.block("", "mvn ")))
         .contains(page.block("", "INVALID"));
   }

@@ -15,6 +15,7 @@ final class ManualTest {
   private static final SourceTree TREE = SourceTree.ofProject();
   private static final Pattern BLOCK = Pattern.compile("(?sm)^ *```\\w*\n(.*?)^ *```$");
 
+  private static final Pattern WORD = Pattern.compile("\\S+");
   private static final Pattern DIALECT =
       Pattern.compile("(?i)\\b(mend|mends|mended|mending|told|whoever|somebody)\\b");
 
@@ -37,6 +38,17 @@ final class ManualTest {
     }
     assertThat(problems).isEmpty();
     assertThat(commands).isGreaterThan(100);
+  }
+
+  @Test
+  void theManualStaysShort() {
+    long words =
+        TREE.ending(".md").stream()
+            .filter(page -> page.startsWith("docs"))
+            .flatMap(page -> TREE.lines(page).stream())
+            .mapToLong(line -> WORD.matcher(line).results().count())
+            .sum();
+    assertThat(words).isBetween(1L, 52_000L);
   }
 
   @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/clients.md, and of what {@code assay init} writes, as they stand there. */
+/** The commands of docs/reference/clients.md, and of what {@code assay init} writes, as they stand there. */
 @Tag("outside")
 class OwnServerPagesIT {
   @TempDir Path folder;
@@ -42,7 +42,7 @@ class OwnServerPagesIT {
   @Test
   void aClientProgramCanBeTestedAsDocumented() throws Exception {
     assumeTrue(Program.isThere("python3"), "python3 is not installed");
-    DocPage page = DocPage.of("docs/clients.md");
+    DocPage page = DocPage.of("docs/reference/clients.md");
     assertValid(typed(checkout.folder(), page.block("", "--endpoints")));
     Checkout.Said store = typed(checkout.folder(), page.block("", "--server"));
     assertThat(store.exitCode()).as(store.text()).isZero();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The template of {@code init --raft}, with the commands of docs/java.md. */
+/** The template of {@code init --raft}, with the commands of docs/guides/java.md. */
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
 final class RaftJavaIT {
@@ -47,7 +47,7 @@ final class RaftJavaIT {
   @Tag("slow")
   void theTemplatePassesItsBuildAndASearchFindsItsMissingSync() throws Exception {
     prepare();
-    DocPage page = DocPage.of("docs/java.md");
+    DocPage page = DocPage.of("docs/guides/java.md");
     assertThat(typed(0, page.block("", "assay init --raft"))).contains("proven (membership)");
     String verify = "cd my-raft\n" + page.block("", "mvn verify");
     assertThat(typed(0, verify)).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Does what docs/raft-library.md says, on a copy of {@code examples/raft-library} alone. */
+/** Does what docs/guides/raft-library.md says, on a copy of {@code examples/raft-library} alone. */
 @Execution(ExecutionMode.CONCURRENT)
 final class RaftLibraryPageIT {
-  private static final String PAGE = "docs/raft-library.md";
+  private static final String PAGE = "docs/guides/raft-library.md";
   private static final Path EXAMPLE =
       SourceTree.ofProject().root().resolve("examples/raft-library");
   private static final Path LIBRARIES = Path.of("/usr/share/gocode/src/github.com/hashicorp");

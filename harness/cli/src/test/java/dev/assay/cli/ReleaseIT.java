@@ -25,7 +25,7 @@ import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Packs a release, and runs on it the commands of the README, docs/ci.md and docs/shards.md. */
+/** Packs a release, and runs on it the commands of the README and of the jobs for CI. */
 @Tag("outside")
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("release")
@@ -83,7 +83,11 @@ class ReleaseIT {
   }
 
   private static JsonNode yaml(DocPage page, String part) {
-    return JsonMapper.shared().valueToTree(new Yaml().<Object>load(page.block("yaml", part)));
+    return yaml(page.block("yaml", part));
+  }
+
+  private static JsonNode yaml(String text) {
+    return JsonMapper.shared().valueToTree(new Yaml().<Object>load(text));
   }
 
   private static String joined(JsonNode list, String between) {
@@ -92,7 +96,7 @@ class ReleaseIT {
 
   @Test
   void ciJobsInAUsersRepositoryPassAndFailAsDocumented() throws Exception {
-    DocPage page = DocPage.of("docs/ci.md");
+    DocPage page = DocPage.of("docs/guides/ci.md");
     type(0, "assay init own; mkdir ci");
     Files.writeString(folder.resolve("ci/assay.sh"), page.block("sh", "curl"));
     type(ExitCode.ENVIRONMENT, "ASSAY_SHA256=0 sh ci/assay.sh");
@@ -172,7 +176,7 @@ class ReleaseIT {
 
   @Test
   void theNightlySearchResumesAndItsFindingBecomesARegressionTest() throws Exception {
-    DocPage page = DocPage.of("docs/ci.md");
+    DocPage page = DocPage.of("docs/guides/ci.md");
     String description = DocPage.of("docs/tutorial/2-describe.md").block("yaml", "# assay.yaml");
     Files.writeString(folder.resolve("assay.yaml"), description);
     type(0, "cp \"$ROOT\"/examples/tutorial/*.py .; mkdir -p action/.build");
@@ -216,7 +220,7 @@ class ReleaseIT {
 
   @Test
   void theShardsOfTheKubernetesJobMergeIntoACompleteResult() throws Exception {
-    JsonNode job = yaml(DocPage.of("docs/shards.md"), "kind: Job");
+    JsonNode job = yaml(DocPage.of("examples/shards/kubernetes.yaml").text());
     for (int index = 0; index < job.findValue("completions").asInt(); index++) {
       type(0, "JOB_COMPLETION_INDEX=" + index + " " + joined(job.findValue("command"), " "));
     }
@@ -225,7 +229,7 @@ class ReleaseIT {
 
   @Test
   void theShardsOfTheGitHubMatrixMergeIntoACompleteResult() throws Exception {
-    JsonNode jobs = yaml(DocPage.of("docs/shards.md"), "matrix").get("jobs");
+    JsonNode jobs = yaml(DocPage.of("examples/shards/github.yml").text()).get("jobs");
     for (JsonNode part : jobs.at("/part/strategy/matrix/part")) {
       String run =
           jobs.get("part")

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Users search docs/troubleshooting.md for a message, so its quotations must stay current. */
+/** Users search docs/guides/troubleshooting.md for a message, so its quotations must stay current. */
 final class TroubleshootingTest {
   private static final SourceTree TREE = SourceTree.ofProject();
 
@@ -24,7 +24,7 @@ final class TroubleshootingTest {
             .map(file -> SEAM.matcher(String.join("\n", TREE.lines(file))).replaceAll(""))
             .collect(Collectors.joining("\n"));
     List<String> fixedParts =
-        TREE.lines(Path.of("docs/troubleshooting.md")).stream()
+        TREE.lines(Path.of("docs/guides/troubleshooting.md")).stream()
             .filter(line -> line.startsWith("> "))
             .flatMap(line -> Stream.of(line.substring(2).split("…")))
             .map(String::strip)

@@ -61,7 +61,7 @@ final class UniqueIdsIT {
     Files.writeString(client, Files.readString(client).replace("[\"generate\"]", "[\"other\"]"));
     assertThat(assay(64, RUN + " --workload unique-ids"))
         .hasLineCount(1)
-        .contains("does not declare the operations generate", "docs/operations.md")
+        .contains("does not declare the operations generate", "docs/reference/operations.md")
         .doesNotContain("supported workloads");
   }
 

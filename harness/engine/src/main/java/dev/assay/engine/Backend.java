@@ -257,7 +257,7 @@ public interface Backend {
     }
     if (!tested.server().lease().isClaimed()) {
       ActionKind.on(FaultKind.Track.CLIENTS)
-          .forEach(kind -> why.put(kind, "the system claims no lease (docs/leases.md)"));
+          .forEach(kind -> why.put(kind, "the system claims no lease (docs/reference/leases.md)"));
     }
     return why;
   }

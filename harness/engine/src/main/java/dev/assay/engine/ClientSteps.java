@@ -55,7 +55,7 @@ final class ClientSteps {
     FaultKind kind = COUNTERPARTS.get(FaultKind.named(step.kind()));
     if (kind == null) {
       throw new IllegalArgumentException(
-          "%s cannot hit a client; see docs/leases.md for the faults that can"
+          "%s cannot hit a client; see docs/reference/leases.md for the faults that can"
               .formatted(step.kind()));
     }
     return as(kind, step);

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A schedule that {@link ScheduleParser} has read, and its conversion into a run. The format is
- * described in {@code docs/schedules.md}.
+ * described in {@code docs/reference/schedules.md}.
  */
 public final class FaultSchedule {
   public static final int MOST_BYTES = ScheduleParser.MOST_BYTES;
@@ -61,7 +61,7 @@ public final class FaultSchedule {
     FaultSchedule schedule = new FaultSchedule(file.toString(), ScheduleParser.text(file));
     UsageException.refuse(
         schedule.keys.isEmpty() && schedule.steps.isEmpty(),
-        file + " contains no schedule (see docs/schedules.md)");
+        file + " contains no schedule (see docs/reference/schedules.md)");
     return schedule;
   }
 
@@ -160,7 +160,7 @@ public final class FaultSchedule {
     int bytes = scripted.spec().variety().valueBytes();
     if (bytes < Variety.USUAL.with(keys).valueBytes()) {
       notices.add(
-          "%s: this run has %s=%d, the limit of its workload and client (docs/clients.md)"
+          "%s: this run has %s=%d, the limit of its workload and client (docs/reference/clients.md)"
               .formatted(name, Variety.VALUE_BYTES, bytes));
     }
     return scripted.withNotice(String.join("\n", notices));

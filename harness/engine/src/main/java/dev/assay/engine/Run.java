@@ -162,7 +162,7 @@ public final class Run {
     UsageException.refuse(
         asked.hitsClients() && !asked.lease().isClaimed(),
         "faults of clients need a run with leases: use the workload lock or election, and see"
-            + " docs/leases.md");
+            + " docs/reference/leases.md");
     if (!Plan.of(asked.faults().plan()).stretches().isEmpty()) {
       RunSpec spec = asked.spec();
       String why =

@@ -261,7 +261,7 @@ final class ScheduleParser {
     String hint =
         forms.getOrDefault(name, "").startsWith(PlanCodec.ROLE_FORM)
             ? "use leader, f1, n1, ..."
-            : "see docs/schedules.md";
+            : "see docs/reference/schedules.md";
     require(!values.isEmpty(), name + " has no value");
     for (String value : values) {
       require(

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client for operations beyond registers: those of docs/operations.md that {@link
+ * A client for operations beyond registers: those of docs/reference/operations.md that {@link
  * OwnServer#operations} lists. Outcomes are as for {@link OwnClient}; a refusal is a {@link
  * NotDoneException} with a fixed message, such as {@link NotDoneException#HELD}.
  */

@@ -91,7 +91,7 @@ public interface OwnServer {
   /**
    * How long a lease or a session lasts without a renewal, from 100 ms to 5 minutes; zero if there
    * is none. With a lease, a client lives through the whole run, and must recover from errors by
-   * itself (docs/leases.md).
+   * itself (docs/reference/leases.md).
    */
   default Duration lease() {
     return Duration.ZERO;
@@ -119,7 +119,7 @@ public interface OwnServer {
   }
 
   /**
-   * The operations that clients support (docs/operations.md), which determine the possible
+   * The operations that clients support (docs/reference/operations.md), which determine the possible
    * workloads. For more than registers, {@link #open} must return an {@link OperationClient}.
    */
   default Set<String> operations() {

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of the workload {@code revisions}, as in docs/revisions.md. The client sees each key
+ * The calls of the workload {@code revisions}, as in docs/reference/revisions.md. The client sees each key
  * with the run's prefix, and the history without it.
  */
 final class RevisionCalls implements WorkloadCalls {
@@ -153,7 +153,7 @@ final class RevisionCalls implements WorkloadCalls {
       boolean named = message.containsKey("watch");
       boolean whole = message.containsKey("closed") || (!named && message.containsKey("progress"));
       if (message.size() != (whole ? 1 : 2) || named == whole) {
-        throw Answers.wrong("one of the messages of docs/revisions.md", each);
+        throw Answers.wrong("one of the messages of docs/reference/revisions.md", each);
       }
       messages.add(message);
     }

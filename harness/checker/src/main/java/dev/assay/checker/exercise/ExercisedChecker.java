@@ -101,7 +101,7 @@ public final class ExercisedChecker implements Checker {
   private static List<String> untested(Map<?, ?> run) {
     if (String.valueOf(run.get("workload")).matches("lock|lock-fenced|etcd-lock|election")
         && !run.containsKey(Events.LEASE)) {
-      return List.of("Expiry was not tested: the run had no leases (docs/leases.md).");
+      return List.of("Expiry was not tested: the run had no leases (docs/reference/leases.md).");
     }
     return "register".equals(run.get("workload"))
             && Events.texts(run, "kinds").equals(List.of("read", "write"))

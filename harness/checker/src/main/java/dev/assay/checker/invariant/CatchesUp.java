@@ -99,11 +99,12 @@ public final class CatchesUp extends Rule {
         .filter(_ -> history.getLast().time() - heal.time() >= CatchUpTracker.ANSWER_NANOS)
         .findFirst()
         .map(lag ->
-            "%s If the nodes' positions are comparable, claim \"%s: %s\" (docs/invariants.md)."
+            "%s If the nodes' positions are comparable, claim \"%s: %s\" (%s)."
                 .formatted(
                     sentence(name, lag, history.getLast(), heal),
                     ClaimedInvariants.CATCHES_UP,
-                    name));
+                    name,
+                    "docs/reference/invariants.md"));
   }
 
   private static String sentence(String name, CatchUpTracker.Lag lag, Entry seen, Entry heal) {

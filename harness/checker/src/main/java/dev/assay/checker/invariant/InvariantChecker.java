@@ -133,14 +133,14 @@ public final class InvariantChecker implements Checker {
     Optional<String> problem = rules.stream().flatMap(rule -> unread.of(rule).stream()).findFirst();
     if (problem.isPresent() && !builtIn) {
       return Guarantee.unknown(
-          ClaimedInvariants.NAME, problem.get() + " See docs/invariants.md for the values' form.");
+          ClaimedInvariants.NAME, problem.get() + " See docs/reference/invariants.md for the values' form.");
     }
     List<String> missing =
         rules.stream().filter(rule -> rule.readable == 0).map(Rule::needs).distinct().toList();
     if (!missing.isEmpty() && !builtIn) {
       return Guarantee.unknown(
           ClaimedInvariants.NAME,
-          "No serving node reported %s; see docs/invariants.md for where the values come from."
+          "No serving node reported %s; see docs/reference/invariants.md for the sources."
                   .formatted(String.join(", or ", missing))
               + unread.lastAnswer());
     }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks the history of the workload {@code revisions}, whose operations and guarantees {@code
- * docs/revisions.md} defines. The keys start absent, and each put has a unique value.
+ * docs/reference/revisions.md} defines. The keys start absent, and each put has a unique value.
  *
  * <p>Every violation is certain. If all outcomes are known, every violation is also found. A write
  * of unknown outcome that no client observed may excuse several reads that no single order would

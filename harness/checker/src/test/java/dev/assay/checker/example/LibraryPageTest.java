@@ -15,7 +15,7 @@ class LibraryPageTest {
 
   @Test
   void thePageShowsTheCompiledExampleAndItsOutput() throws IOException {
-    String page = Files.readString(Path.of("../../docs/library.md"));
+    String page = Files.readString(Path.of("../../docs/guides/check.md"));
     String source = Files.readString(Path.of(SOURCE));
     String shown = source.substring(source.indexOf("import"));
     assertThat(shown.lines()).hasSizeLessThanOrEqualTo(40);

@@ -156,7 +156,8 @@ public final class InitCommand extends Subcommand {
         description || !kinds.isEmpty(), "--raft cannot be combined with --description or --kind");
     UsageException.refuse(
         language != null && !language.equals("java"),
-        "--raft writes only a Java project: omit --language, or see docs/raft-library.md for Go");
+        "--raft writes only a Java project: omit --language, or see"
+ + " docs/guides/raft-library.md for Go");
   }
 
   private String ofKinds(String text) {

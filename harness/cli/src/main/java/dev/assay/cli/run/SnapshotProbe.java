@@ -36,7 +36,7 @@ final class SnapshotProbe {
 
   private static final String ADD =
       "add snapshot-log: 'REGEX' for the line that a node logs when it has installed one, or report"
-          + " snapshots_installed in its state (docs/describing.md#snapshots)";
+          + " snapshots_installed in its state (docs/reference/description.md#snapshots)";
 
   private final RunRequest request;
   private final Path out;

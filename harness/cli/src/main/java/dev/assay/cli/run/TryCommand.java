@@ -146,7 +146,7 @@ public final class TryCommand extends Subcommand {
           List.of(
               "the nodes report %s. If it is their position in one shared log, this claim finds"
                   .formatted(positions.name()),
-              "a replica that stays behind (docs/invariants.md):",
+              "a replica that stays behind (docs/reference/invariants.md):",
               "claims: {invariants: {%s: %s}}"
                   .formatted(ClaimedInvariants.CATCHES_UP, positions.name())));
     }

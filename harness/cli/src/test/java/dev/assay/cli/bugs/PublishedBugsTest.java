@@ -46,7 +46,7 @@ final class PublishedBugsTest {
 
   @Test
   void everyScriptedScheduleIsStepwiseWithoutSimultaneousSteps() throws IOException {
-    String page = Files.readString(Path.of("../../docs/published.md"));
+    String page = Files.readString(Path.of("../../docs/explanation/published.md"));
     for (PublishedBug bug : PublishedBug.ALL) {
       assertThat(page)
           .containsPattern("%s .* %s .* %s ".formatted(bug.name(), bug.affected(), bug.fixed()));

@@ -352,7 +352,7 @@ final class CheckFolderTest {
   void theModelsRecommendedToJepsenUsersAreNotWeaker(
       String checker, String first, String second, String last) throws IOException {
     String row =
-        Files.readAllLines(Path.of("../../docs/jepsen.md")).stream()
+        Files.readAllLines(Path.of("../../docs/guides/jepsen.md")).stream()
             .filter(line -> line.startsWith("| `checker/" + checker + "`"))
             .findFirst()
             .orElseThrow();

@@ -11,7 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The classes that docs/compatibility.md names, and all that their signatures lead to. */
+/** The classes that docs/reference/compatibility.md names, and all that their signatures lead to. */
 final class JavaPromisesTest {
   private static final Pattern CLASS = Pattern.compile("`(dev\\.assay(?:\\.[a-z]+)+\\.[A-Z]\\w*)`");
 
@@ -43,7 +43,7 @@ final class JavaPromisesTest {
   }
 
   private static List<Class<?>> documented() throws IOException, ClassNotFoundException {
-    String page = Files.readString(Path.of("../../docs/compatibility.md"));
+    String page = Files.readString(Path.of("../../docs/reference/compatibility.md"));
     List<Class<?>> classes = new ArrayList<>();
     for (MatchResult found : CLASS.matcher(page).results().toList()) {
       classes.add(Class.forName(found.group(1)));

@@ -31,7 +31,7 @@ record PromiseBook(String matter) {
     assertThat(broken(released(), now))
         .as(
             """
-            What was released stays as it was, beside what is new: docs/compatibility.md
+            What was released stays as it was, beside what is new: docs/reference/compatibility.md
             released/%s.txt\
             """,
             matter)

@@ -14,8 +14,8 @@ final class InitCommandTest {
   void generatedFilesFindAssayFromAnyFolder() {
     assertThat(located("../../assay run --nodes 1"))
         .isEqualTo("'/my tools/it'\\''s & co/assay' run --nodes 1");
-    assertThat(located("see [clients](../../docs/clients.md)"))
-        .isEqualTo("see [clients](</my tools/it's & co/docs/clients.md>)");
+    assertThat(located("see [clients](../../docs/reference/clients.md)"))
+        .isEqualTo("see [clients](</my tools/it's & co/docs/reference/clients.md>)");
     assertThat(located("<assay.home>${project.basedir}/../..</assay.home>"))
         .isEqualTo("<assay.home>/my tools/it's &amp; co</assay.home>");
   }

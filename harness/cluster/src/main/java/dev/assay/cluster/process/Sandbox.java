@@ -132,7 +132,8 @@ public final class Sandbox {
   public static String remedy(Path root) {
     if (Stream.of(".dockerenv", "run/.containerenv", "run/secrets/kubernetes.io")
         .anyMatch(marker -> Files.exists(root.resolve(marker)))) {
-      return "start this container with --privileged, and run Assay as root in it (docs/ci.md)";
+      return "start this container with --privileged, and run Assay as root in it"
+ + " (docs/guides/ci.md)";
     }
     for (List<String> setting : SWITCHES) {
       Path file = root.resolve("proc/sys").resolve(setting.getFirst().replace('.', '/'));
@@ -145,7 +146,7 @@ public final class Sandbox {
         // This kernel has no such setting.
       }
     }
-    return "run Assay as root; a container also needs --privileged (docs/ci.md)";
+    return "run Assay as root; a container also needs --privileged (docs/guides/ci.md)";
   }
 
   /** Why no sandbox can be created, and what to do; empty if one can. */

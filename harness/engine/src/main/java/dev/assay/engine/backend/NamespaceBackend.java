@@ -106,7 +106,7 @@ final class NamespaceBackend extends RealBackend {
       Optional<String> path = run ? named.belowRun(folder, port) : named.below(folder, port);
       if (path.isPresent()) {
         listener.notice(
-            "the nodes share %s, because your set-up uses %s (docs/clusters.md)"
+            "the nodes share %s, because your set-up uses %s (docs/reference/clusters.md)"
                 .formatted(folder, path.get()));
       } else if (test.topology().size() > 1
           || folder.endsWith("shm")

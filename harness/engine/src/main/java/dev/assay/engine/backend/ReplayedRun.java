@@ -67,7 +67,7 @@ record ReplayedRun(
     }
     String uncontrolled =
         "something that virtual time does not control, such as a file that a program reads or the"
-            + " processor's random numbers (RDRAND; docs/virtual-time.md).";
+            + " processor's random numbers (RDRAND; docs/reference/virtual-time.md).";
     if (programs.isEmpty()) {
       return "The earlier run has no checksums; the cause is a changed program, or " + uncontrolled;
     }

@@ -185,7 +185,7 @@ public record TestSetup(
                 spec.workload(),
                 why,
                 served.isEmpty()
-                    ? "it supports no other either, so see docs/operations.md for what each needs"
+                    ? "it supports no other either; docs/reference/operations.md has their needs"
                     : "supported workloads: " + String.join(", ", served)));
     String missing = hosting.missing(system, spec.settings());
     EnvironmentException.refuse(!missing.isEmpty(), missing);

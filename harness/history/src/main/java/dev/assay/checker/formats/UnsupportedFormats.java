@@ -41,7 +41,7 @@ final class UnsupportedFormats {
             .orElse("");
     throw new HistoryException(
         ("unsupported history format%s: the first record has the fields %s, but an operation has"
-                + " type, process, f and value; see docs/formats.md")
+                + " type, process, f and value; see docs/reference/formats.md")
             .formatted(guess, found));
   }
 }

@@ -55,7 +55,7 @@ public record Reproducer(Releases releases, Path out, RunListener listener) {
           bug.releases().stream().flatMap(it -> lack(bug, it).stream()).findFirst();
       if (missing.isPresent()) {
         String why = bug.name() + " needs " + missing.get();
-        EnvironmentException.refuse(named, why + " (see docs/benchmarks/published.md)");
+        EnvironmentException.refuse(named, why + " (see docs/explanation/published.md)");
         listener.notice("skipped: " + why);
         ready.remove(bug);
       }

@@ -1,5 +1,5 @@
 /**
- * Systems described by a YAML file (docs/describing.md). {@link
+ * Systems described by a YAML file (docs/reference/description.md). {@link
  * dev.assay.plugin.description.Description} reads and checks the file, and {@link
  * dev.assay.plugin.description.DescribedSystem} starts and queries the nodes. This package is not
  * public API; the file format is.

@@ -104,11 +104,11 @@ final class PlainWordsTest {
 
   @Test
   void everyDocumentedGuaranteeHasWordsForAnyAnomaly() throws IOException {
-    String page = Files.readString(Path.of("../../docs/guarantees.md"));
+    String page = Files.readString(Path.of("../../docs/reference/guarantees.md"));
     List<String> names = new ArrayList<>(Consistency.names());
     page.substring(0, page.indexOf("## Lost for good"))
         .lines()
-        .filter(line -> line.startsWith("| `") && line.split("\\|", -1).length == 5)
+        .filter(line -> line.startsWith("| `") && line.split("\\|", -1).length == 4)
         .flatMap(line -> Pattern.compile("`([a-z-]+)`").matcher(line.split("\\|", -1)[1]).results())
         .forEach(name -> names.add(name.group(1)));
     names.removeAll(List.of("exercised", "valid", "invalid", "unknown"));

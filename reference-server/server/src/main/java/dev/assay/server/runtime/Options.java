@@ -21,7 +21,8 @@ final class Options {
         --port PORT            The client port; 0 picks a free one. Default: 2181.
         --host HOST            The address to listen on; 0.0.0.0 means all. Default: 127.0.0.1.
       Other settings:
-        --set KEY=VALUE        Set any zoo.cfg key (see docs/server/operating.md). Repeatable.
+        --set KEY=VALUE        Set any zoo.cfg key. Repeatable. The keys are in
+                               reference-server/docs/operating.md.
         -Dzookeeper.KEY=VALUE  Set a key with a ZooKeeper system property. Repeatable.
         --bug NAME[,NAME]      Enable seeded bugs (see "assay bugs list"). Default: none.
         -h, --help             Print this help and exit.

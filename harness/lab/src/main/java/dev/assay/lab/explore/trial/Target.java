@@ -89,7 +89,8 @@ public record Target(
         supported.stream().filter(it -> asked.isEmpty() && !workloads.contains(it)).toList();
     UsageException.refuse(
         workloads.isEmpty(),
-        "the system has no default workload: pass --workload, or see docs/operations.md for what"
+        "the system has no default workload: pass --workload, or see"
+ + " docs/reference/operations.md for what"
             + " the client must declare");
     for (String workload : workloads) {
       setup.requireReady(place.withWorkload(workload));

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Translates between the operations of docs/revisions.md and etcd's messages. */
+/** Translates between the operations of docs/reference/revisions.md and etcd's messages. */
 final class RevisionMessages {
   /** The folder of all keys, for which a role needs permission. */
   private static final String TOP = TreeWorkload.TOP + "/";

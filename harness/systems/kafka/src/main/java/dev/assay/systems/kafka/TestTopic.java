@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.TopicExistsException;
 
 /** Creates a run's topic. */
 final class TestTopic {
-  /** One for each log of the workload (docs/operations.md). */
+  /** One for each log of the workload (docs/reference/operations.md). */
   private static final int PARTITIONS = 4;
 
   private static final long SECONDS = 4;

@@ -36,7 +36,7 @@ record RunningRedis(RunningCluster cluster) {
     if (masters != 1) {
       throw new IOException(
           ("the Redis client needs one master with its replicas, but found %d masters among %d"
-                  + " nodes; any other topology needs a client program (docs/clients.md)")
+                  + " nodes; any other topology needs a client program (docs/reference/clients.md)")
               .formatted(masters, cluster.nodes().size()));
     }
     if (cluster.nodeFaults() && replicas >= cluster.nodes().size()) {

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 
-/** The client's options (docs/databases.md). */
+/** The client's options (docs/reference/systems.md). */
 public record SqlOptions(
     String user,
     String password,

@@ -1,0 +1,62 @@
+# The manual as a site, which loads nothing from other hosts. See CONTRIBUTING.md.
+site_name: Assay
+site_dir: target/site
+use_directory_urls: false
+strict: true
+hooks: [.build/site_links.py]
+theme:
+  name: material
+  font: false
+  features: [navigation.sections]
+markdown_extensions: [tables, fenced_code, {toc: {permalink: true}}]
+nav:
+  - README.md
+  - install.md
+  - Tutorial:
+      - tutorial/README.md
+      - tutorial/1-first-run.md
+      - tutorial/2-describe.md
+      - tutorial/3-two-bugs.md
+      - tutorial/4-explore.md
+      - tutorial/5-etcd.md
+      - tutorial/6-ci.md
+  - Guides:
+      - guides/your-server.md
+      - guides/raft-library.md
+      - guides/java.md
+      - guides/your-lock.md
+      - guides/search.md
+      - guides/report.md
+      - guides/finding.md
+      - guides/ci.md
+      - guides/junit.md
+      - guides/testcontainers.md
+      - guides/check.md
+      - guides/jepsen.md
+      - guides/troubleshooting.md
+  - Reference:
+      - reference/description.md
+      - reference/clients.md
+      - reference/operations.md
+      - reference/schedules.md
+      - reference/workloads.md
+      - reference/guarantees.md
+      - reference/invariants.md
+      - reference/leases.md
+      - reference/revisions.md
+      - reference/models.md
+      - reference/faults.md
+      - reference/disks.md
+      - reference/systems.md
+      - reference/clusters.md
+      - reference/virtual-time.md
+      - reference/options.md
+      - reference/formats.md
+      - reference/history.md
+      - reference/compatibility.md
+      - reference/glossary.md
+  - Explanation:
+      - explanation/search.md
+      - explanation/benchmarks.md
+      - explanation/published.md
+      - explanation/found.md
