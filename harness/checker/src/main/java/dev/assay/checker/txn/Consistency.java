@@ -39,6 +39,10 @@ import java.util.stream.Stream;
  * models that it includes (Adya 1999; Cerone, Bernardi and Gotsman, CONCUR 2015; read atomic as in
  * Bailis et al., SIGMOD 2014). Some definitions prohibit more than Elle or this package detects;
  * see {@link #checkedFor}.
+ *
+ * <p>Some models also prohibit anomalies that are not detected: Adya's G-monotonic, G-MSR, G-cursor
+ * (except lost updates), G-SIb and G-update, and the visibility rules of Bailis and Cerone. Elle's
+ * models of single objects, such as PRAM, are left out, because it lists no anomalies for them.
  */
 @SuppressWarnings("ImmutableEnumChecker") // The lists and sets are filled once and never changed.
 public enum Consistency {

@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * The file to which one node writes its assertions. Its name is fixed, because a container keeps
  * its environment, so each start moves the earlier file aside. The node may put anything there:
  * only a regular file is read, and no link is followed. Thread-safe.
+ *
+ * <p>Some SDKs truncate the file when they start, so the earlier one is moved aside. It lies
+ * outside the data folder, where no disk fault reaches it.
  */
 public final class AssertionFile {
   public static final String VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";

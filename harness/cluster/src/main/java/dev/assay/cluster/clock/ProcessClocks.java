@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * because that library also shifts the deadlines which it passes to the kernel. Every other one
  * gets a {@link VdsoPatch}. A Go program with C code has both, and no reading passes through both:
  * its patch shifts only the calls that come straight from the executable.
+ *
+ * <p>The patch cannot shift a deadline that is passed to the kernel, so after a jump of an hour
+ * such a wait lasts an hour too long. One that begins after the injection goes unnoticed.
  */
 final class ProcessClocks implements ClockProbe {
   private static final long MILLI = 1_000_000;

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  * port that the harness did not assign. Closed TCP connections to a side listener stay visible for
  * a minute, but without their origin. They count as a bypass unless sampling shows that the node
  * itself or the harness makes such connections.
+ *
+ * <p>If some traffic does use the proxy, this cannot notice shared files, an outside relay, or rare
+ * connections of a few milliseconds.
  */
 public final class ProxyBypass {
   /** Samples are counted, not timed, so that a busy machine is checked as thoroughly. */

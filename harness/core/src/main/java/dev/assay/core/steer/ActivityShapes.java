@@ -10,6 +10,8 @@ import java.util.TreeMap;
  * is its first words without numbers. That of a binary message is its length and its <em>tag</em>:
  * the first byte that takes few values, and goes both up and down on one link. That leaves out
  * addresses, which are constant on a link, and terms and indexes, which mostly rise.
+ *
+ * <p>With TLS, only the lengths remain, so messages of equal length share a shape.
  */
 final class ActivityShapes {
   /** A message's type is expected within these first bytes. */

@@ -12,7 +12,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Follows one write through the nodes' messages and files, and says what that shows. */
+/**
+ * Follows one write through the nodes' messages and files, and says what that shows.
+ *
+ * <p>It cannot see stores to a memory mapping, and does not know when a later record in a file
+ * overrules an earlier one.
+ */
 final class WriteTrail {
   private static final long NEVER = Long.MAX_VALUE;
 

@@ -5,6 +5,9 @@ import dev.assay.cluster.disk.DirectDisk;
 /**
  * The shared mappings of one file of a disk, in a process and its forks. Their addresses and
  * protections change without a traced call, so they are read from {@code /proc} when they matter.
+ *
+ * <p>Stores go unnoticed if a program makes a read-only mapping writable, protects it again, and
+ * then calls {@code fsync} instead of {@code msync}.
  */
 final class Mapping {
   final FileState state;
