@@ -10,7 +10,7 @@ theme:
   features: [navigation.sections]
 markdown_extensions: [tables, fenced_code, {toc: {permalink: true}}]
 nav:
-  - README.md
+  - Overview: README.md
   - install.md
   - Tutorial:
       - tutorial/README.md

@@ -53,11 +53,11 @@ final class ManualLinksTest {
 
   @Test
   void theSiteListsEveryPageButTheBugReports() {
-    assertThat(TREE.lines(Path.of("mkdocs.yml")).stream().map(String::strip))
+    assertThat(TREE.lines(Path.of("mkdocs.yml")).stream().map(line -> line.replaceAll(".* ", "")))
         .containsAll(
             TREE.ending(".md").stream()
                 .filter(page -> page.startsWith("docs") && !page.startsWith("docs/schedules"))
-                .map(page -> "- " + Path.of("docs").relativize(page))
+                .map(page -> Path.of("docs").relativize(page).toString())
                 .toList());
   }
 
