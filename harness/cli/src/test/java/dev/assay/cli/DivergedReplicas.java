@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Recognizes the defect of NATS in docs/explanation/found.md by the stream files that a run's nodes left. */
+/**
+ * Recognizes the defect of NATS in docs/explanation/found.md by the stream files that a run's nodes
+ * left.
+ */
 final class DivergedReplicas {
   private static final JsonMapper JSON = JsonMapper.shared();
   private static final int HEADER_BYTES = 22;

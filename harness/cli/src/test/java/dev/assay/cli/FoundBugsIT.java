@@ -73,7 +73,8 @@ final class FoundBugsIT {
 
   @Test
   void everyReportHasACommandThatIsTested() throws IOException {
-    List<String> reports = bugs().stream().map(bug -> "schedules/" + bug.schedule() + ".md").toList();
+    List<String> reports =
+        bugs().stream().map(bug -> "schedules/" + bug.schedule() + ".md").toList();
     assertThat(DocPage.of(PAGE).text()).contains(reports);
     assertThat(SourceTree.ofProject().ending(".md"))
         .filteredOn(page -> page.startsWith("docs/schedules"))

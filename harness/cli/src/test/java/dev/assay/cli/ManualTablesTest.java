@@ -124,8 +124,8 @@ final class ManualTablesTest extends EmptyDistribution {
     }
     List<String> rows = new ArrayList<>();
     options.forEach((option, texts) ->
-        texts.forEach((text, users) ->
-            rows.add(row(option, String.join(", ", users) + " | " + code(text)))));
+        texts.forEach(
+            (text, users) -> rows.add(row(option, String.join(", ", users) + " | " + code(text)))));
     assertTable(OPTIONS, "| command | what it does |", commands.stream());
     assertTable(OPTIONS, "| option | commands | effect |", rows.stream());
   }

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/reference/clients.md, and of what {@code assay init} writes, as they stand there. */
+/**
+ * The commands of docs/reference/clients.md, and of what {@code assay init} writes, as they stand
+ * there.
+ */
 @Tag("outside")
 class OwnServerPagesIT {
   @TempDir Path folder;

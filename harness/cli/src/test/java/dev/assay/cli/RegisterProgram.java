@@ -17,9 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client program (docs/reference/clients.md) for the example's server. Unless its habit is {@code good}, it
- * misbehaves at its 40th operation, and at the run's first cas. A valid run needs a successful cas,
- * so the program misbehaves at least once, however slow the machine is.
+ * A client program (docs/reference/clients.md) for the example's server. Unless its habit is {@code
+ * good}, it misbehaves at its 40th operation, and at the run's first cas. A valid run needs a
+ * successful cas, so the program misbehaves at least once, however slow the machine is.
  */
 final class RegisterProgram {
   private static final Pattern OPERATION =

@@ -9,7 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Users search docs/guides/troubleshooting.md for a message, so its quotations must stay current. */
+/**
+ * Users search docs/guides/troubleshooting.md for a message, so its quotations must stay current.
+ */
 final class TroubleshootingTest {
   private static final SourceTree TREE = SourceTree.ofProject();
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(SearchExtension.class)
 @ResourceLock(AssayTest.LOCK)
 public @interface AssaySearch {
-  /** The path of a description file (docs/reference/description.md), relative to the working directory. */
+  /**
+   * The path of a description file (docs/reference/description.md), relative to the working
+   * directory.
+   */
   String file();
 
   /** How long the search runs: {@code 90s}, {@code 3m}, {@code 1h}. */

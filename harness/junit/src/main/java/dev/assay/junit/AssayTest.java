@@ -38,7 +38,10 @@ public @interface AssayTest {
    */
   String lease() default "";
 
-  /** The path of a description file (docs/reference/description.md), relative to the working directory. */
+  /**
+   * The path of a description file (docs/reference/description.md), relative to the working
+   * directory.
+   */
   String file() default "";
 
   /** A built-in system: {@code reference}, {@code zookeeper}, {@code etcd}. */

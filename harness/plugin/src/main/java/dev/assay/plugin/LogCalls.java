@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of the log workloads. Their results become the steps of docs/reference/models.md#kafka-style-logs. */
+/**
+ * The calls of the log workloads. Their results become the steps of
+ * docs/reference/models.md#kafka-style-logs.
+ */
 record LogCalls(String scope) implements WorkloadCalls {
   @Override
   public void probe(OperationClient client) throws Exception {

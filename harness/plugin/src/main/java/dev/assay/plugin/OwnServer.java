@@ -119,8 +119,9 @@ public interface OwnServer {
   }
 
   /**
-   * The operations that clients support (docs/reference/operations.md), which determine the possible
-   * workloads. For more than registers, {@link #open} must return an {@link OperationClient}.
+   * The operations that clients support (docs/reference/operations.md), which determine the
+   * possible workloads. For more than registers, {@link #open} must return an {@link
+   * OperationClient}.
    */
   default Set<String> operations() {
     return WorkloadCalls.REGISTERS;

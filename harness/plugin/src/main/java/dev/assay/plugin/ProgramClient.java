@@ -37,10 +37,10 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A client that is a program in any language: it reads operations from standard input and writes
- * completions to standard output, as JSON lines (docs/reference/clients.md). If it exits, times out or writes
- * anything but the completion of the open operation, it is no longer trusted: it is killed, and
- * that operation's outcome is unknown. A {@linkplain ClientSite resident} program has no timeout,
- * since the runner knows whether a fault is blocking it.
+ * completions to standard output, as JSON lines (docs/reference/clients.md). If it exits, times out
+ * or writes anything but the completion of the open operation, it is no longer trusted: it is
+ * killed, and that operation's outcome is unknown. A {@linkplain ClientSite resident} program has
+ * no timeout, since the runner knows whether a fault is blocking it.
  */
 public final class ProgramClient implements OwnClient, OperationClient {
   /** The environment variable that holds {@code host:port} of the node. */

@@ -84,7 +84,9 @@ public abstract class ProtocolSystem implements SystemProvider, Launcher, Status
 
   @Override
   public final String missing(Map<String, String> settings) {
-    return name() + " is only a client protocol: start the server with --file (docs/reference/description.md)";
+    return name()
+        + " is only a client protocol: start the server with --file"
+        + " (docs/reference/description.md)";
   }
 
   @Override

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of the workload {@code revisions}, as in docs/reference/revisions.md. The client sees each key
- * with the run's prefix, and the history without it.
+ * The calls of the workload {@code revisions}, as in docs/reference/revisions.md. The client sees
+ * each key with the run's prefix, and the history without it.
  */
 final class RevisionCalls implements WorkloadCalls {
   private static final Duration REPLAY_PAUSE = Duration.ofMillis(20);

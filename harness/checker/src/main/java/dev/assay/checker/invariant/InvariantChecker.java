@@ -133,7 +133,8 @@ public final class InvariantChecker implements Checker {
     Optional<String> problem = rules.stream().flatMap(rule -> unread.of(rule).stream()).findFirst();
     if (problem.isPresent() && !builtIn) {
       return Guarantee.unknown(
-          ClaimedInvariants.NAME, problem.get() + " See docs/reference/invariants.md for the values' form.");
+          ClaimedInvariants.NAME,
+          problem.get() + " See docs/reference/invariants.md for the values' form.");
     }
     List<String> missing =
         rules.stream().filter(rule -> rule.readable == 0).map(Rule::needs).distinct().toList();

@@ -21,9 +21,9 @@ import java.util.Set;
  * @param bugs how many bugs were seeded
  * @param faultsRequested false if the run was meant to have no faults
  * @param stretches whether the run had stretches, unlike the measured runs
- *
- * <p>It is only a rough guide for other servers. Each measured run had the workload and faults that
- * its bug needs, and no stretches. A level has 30 runs, so a difference of one bug may be chance.
+ *     <p>It is only a rough guide for other servers. Each measured run had the workload and faults
+ *     that its bug needs, and no stretches. A level has 30 runs, so a difference of one bug may be
+ *     chance.
  */
 public record Worth(
     long density, OptionalInt found, int bugs, boolean faultsRequested, boolean stretches) {

@@ -15,10 +15,9 @@ import java.util.Set;
  *
  * @param f {@code poll} or {@code send}
  * @param allowed counts the anomalies that are no violations
- *
- * <p>A process's position in a key is the last message that it polled in an ok transaction. With a
- * subscribe but no rebalance step, skips within a transaction are unknown, because a rebalance may
- * be unrecorded.
+ *     <p>A process's position in a key is the last message that it polled in an ok transaction.
+ *     With a subscribe but no rebalance step, skips within a transaction are unknown, because a
+ *     rebalance may be unrecorded.
  */
 record OrderRules(String f, LogHistory history, Tally tally, Map<String, Long> allowed) {
   static final Set<String> REASSIGNING = Set.of("assign", "subscribe", "crash");

@@ -1,6 +1,7 @@
 /**
  * Checks Kafka-style logs by the rules of Jepsen's {@code jepsen.tests.kafka}, which Maelstrom's
- * workload {@code kafka} uses too. {@code docs/reference/models.md#kafka-style-logs} lists the anomalies and the differences.
+ * workload {@code kafka} uses too. {@code docs/reference/models.md#kafka-style-logs} lists the
+ * anomalies and the differences.
  *
  * <p>Glossary: a <em>key</em> names one append-only log, a Kafka partition. A <em>message</em> is a
  * value that is sent to a key once and stored at an <em>offset</em>; offsets may have gaps. A

@@ -8,7 +8,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The rules of docs/reference/models.md#kafka-style-logs, each by a search through all operations. Every item has an offset. */
+/**
+ * The rules of docs/reference/models.md#kafka-style-logs, each by a search through all operations.
+ * Every item has an offset.
+ */
 record SlowLog(List<Op> ops) {
   /** A message of a key at an offset. */
   record Item(String key, long offset, long message) {

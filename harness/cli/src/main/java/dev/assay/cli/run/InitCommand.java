@@ -157,7 +157,7 @@ public final class InitCommand extends Subcommand {
     UsageException.refuse(
         language != null && !language.equals("java"),
         "--raft writes only a Java project: omit --language, or see"
- + " docs/guides/raft-library.md for Go");
+            + " docs/guides/raft-library.md for Go");
   }
 
   private String ofKinds(String text) {

@@ -11,7 +11,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The classes that docs/reference/compatibility.md names, and all that their signatures lead to. */
+/**
+ * The classes that docs/reference/compatibility.md names, and all that their signatures lead to.
+ */
 final class JavaPromisesTest {
   private static final Pattern CLASS = Pattern.compile("`(dev\\.assay(?:\\.[a-z]+)+\\.[A-Z]\\w*)`");
 

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows a disk's calls, and computes what a crash after the latest one may leave. Both the fault
- * {@code power-loss} and computed crash states use it. docs/reference/disks.md has the rules, each with its
- * source in the kernel. Not thread-safe.
+ * {@code power-loss} and computed crash states use it. docs/reference/disks.md has the rules, each
+ * with its source in the kernel. Not thread-safe.
  */
 final class DiskModel {
   final NameLog names = new NameLog();

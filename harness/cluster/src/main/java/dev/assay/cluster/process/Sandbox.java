@@ -133,7 +133,7 @@ public final class Sandbox {
     if (Stream.of(".dockerenv", "run/.containerenv", "run/secrets/kubernetes.io")
         .anyMatch(marker -> Files.exists(root.resolve(marker)))) {
       return "start this container with --privileged, and run Assay as root in it"
- + " (docs/guides/ci.md)";
+          + " (docs/guides/ci.md)";
     }
     for (List<String> setting : SWITCHES) {
       Path file = root.resolve("proc/sys").resolve(setting.getFirst().replace('.', '/'));

@@ -7,9 +7,8 @@ package dev.assay.cluster.proxy;
  * @param fault the id of the fault, which seeds the choice of datagrams
  * @param overtake whether it covers only the connection of the next message, and some datagrams
  * @param onlyDatagrams whether an overtaking hold spares all connections
- *
- * <p>Holding data instead of dropping it gives the nodes old messages, and spares the run TCP's
- * retransmission back-off.
+ *     <p>Holding data instead of dropping it gives the nodes old messages, and spares the run TCP's
+ *     retransmission back-off.
  */
 public record Hold(int token, int fault, boolean overtake, boolean onlyDatagrams) {
   /** What became of the servers' messages when a hold ended. */

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The rules of docs/reference/disks.md. Each case requires the live fault and the computed state to agree.
+ * The rules of docs/reference/disks.md. Each case requires the live fault and the computed state to
+ * agree.
  */
 final class DiskRulesTest {
   private static final int PAGE = SparseFile.PAGE;

@@ -29,7 +29,8 @@ final class StatusWatch implements ClusterView.Listener {
   private static final long LATE_NANOS = 250_000_000;
 
   private static final String FOLLOW =
-      "; if only the leader serves requests, clients must follow it (docs/reference/description.md)";
+      "; if only the leader serves requests, clients must follow it"
+          + " (docs/reference/description.md)";
 
   private final Driver driver;
   private final ClusterView view;

@@ -258,7 +258,10 @@ public interface SystemUnderTest {
     return Optional.empty();
   }
 
-  /** The maintenance actions, which run among the faults; docs/reference/description.md#actions explains them. */
+  /**
+   * The maintenance actions, which run among the faults; docs/reference/description.md#actions
+   * explains them.
+   */
   default List<MaintenanceAction> maintenanceActions() {
     return List.of();
   }
@@ -524,8 +527,8 @@ public interface SystemUnderTest {
   record Command(List<String> words, Map<String, String> environment) {}
 
   /**
-   * The size in bytes of the largest value that its clients can store (docs/reference/clients.md); 0 if
-   * values must stay small.
+   * The size in bytes of the largest value that its clients can store (docs/reference/clients.md);
+   * 0 if values must stay small.
    */
   default int largestValue() {
     return 0;

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.zip.CRC32;
 
 /**
- * The binary history format, for millions of operations; see {@code docs/reference/history.md}. Eight bytes
- * of magic and version are followed by chunks, each with a fixed-length header. A chunk is
- * self-contained and compressed, and holds thousands of entries in columns.
+ * The binary history format, for millions of operations; see {@code docs/reference/history.md}.
+ * Eight bytes of magic and version are followed by chunks, each with a fixed-length header. A chunk
+ * is self-contained and compressed, and holds thousands of entries in columns.
  */
 final class BinaryForm {
   static final int VERSION = 1;

@@ -26,9 +26,8 @@ import java.util.stream.Stream;
  * Lists the distinct crash states at a recording's crash points.
  *
  * @param link the recording's folder, relative to the search's
- *
- * <p>Each file that is synced in normal operation gets its own kill and later power losses. The
- * other phases share one set, so a file that only an election syncs may get none.
+ *     <p>Each file that is synced in normal operation gets its own kill and later power losses. The
+ *     other phases share one set, so a file that only an election syncs may get none.
  */
 record StateCuts(Target target, Map<String, Outline> disks, String link) {
   /** Where and when a crash point was recorded. {@code leader} may be empty. */
