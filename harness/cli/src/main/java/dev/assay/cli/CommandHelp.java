@@ -203,7 +203,7 @@ final class CommandHelp implements IModelTransformer {
     return section("Common options", rows.toString()) + "\n" + wrapped(more, 0);
   }
 
-  static String brief(String description) {
+  private static String brief(String description) {
     Matcher usual = DEFAULT.matcher(description);
     String first = SENTENCE_END.split(description, 2)[0];
     return usual.find() && usual.start() >= first.length()

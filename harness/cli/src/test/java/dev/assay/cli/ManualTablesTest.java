@@ -19,6 +19,7 @@ import java.util.ResourceBundle;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,7 +116,7 @@ final class ManualTablesTest extends EmptyDistribution {
             || CommandHelp.rejected(command).contains(word.substring(2))) {
           continue;
         }
-        String text = CommandHelp.brief(String.join(" ", option.description()));
+        String text = purposeAndDefault(String.join(" ", option.description()));
         options
             .computeIfAbsent(word, _ -> new LinkedHashMap<>())
             .computeIfAbsent(text.replaceAll(" \\(\\S*docs/\\S+\\)", ""), _ -> new ArrayList<>())
@@ -128,6 +129,15 @@ final class ManualTablesTest extends EmptyDistribution {
             (text, users) -> rows.add(row(option, String.join(", ", users) + " | " + code(text)))));
     assertTable(OPTIONS, "| command | what it does |", commands.stream());
     assertTable(OPTIONS, "| option | commands | effect |", rows.stream());
+  }
+
+  /** Returns the first sentence of an option's help, and the one that gives its default. */
+  private static String purposeAndDefault(String help) {
+    List<String> sentences = List.of(help.split("(?<=\\.) (?=[A-Z])", -1));
+    return Stream.concat(
+            Stream.of(sentences.getFirst()),
+            sentences.stream().skip(1).filter(each -> each.startsWith("Default")))
+        .collect(Collectors.joining(" "));
   }
 
   @Test
