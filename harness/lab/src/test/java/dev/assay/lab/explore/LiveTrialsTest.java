@@ -297,7 +297,7 @@ class LiveTrialsTest {
     Target target = Searches.target(3, true);
     OneLane search = new OneLane(target, new Shard(1, 1));
     List<Job> jobs = new ArrayList<>();
-    for (int trial = 0; trial < 500; trial++) {
+    for (int trial = 0; trial < 1_000; trial++) {
       Job job = search.start();
       boolean failed = !clockKinds(job).isEmpty() && jobs.add(job);
       Outcome outcome =

@@ -90,8 +90,7 @@ public record Target(
     UsageException.refuse(
         workloads.isEmpty(),
         "the system has no default workload: pass --workload, or see"
-            + " docs/reference/operations.md for what"
-            + " the client must declare");
+            + " docs/reference/operations.md for what the client must declare");
     for (String workload : workloads) {
       setup.requireReady(place.withWorkload(workload));
     }
