@@ -4,6 +4,7 @@ import dev.assay.lab.explore.budget.Parallelism;
 import dev.assay.lab.explore.budget.TimeBudget;
 import dev.assay.lab.explore.budget.TrialDurations;
 import dev.assay.lab.explore.finding.Avoidance;
+import dev.assay.lab.explore.finding.Finding;
 import dev.assay.lab.explore.trial.Feedback;
 import dev.assay.lab.explore.trial.Generator;
 import dev.assay.lab.explore.trial.Hostings;
@@ -11,6 +12,7 @@ import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.report.suite.SearchSummary;
+import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -36,8 +38,11 @@ final class TrialScheduler {
   /** If this many of their trials have hit no crash point, they wait for their turns. */
   private static final int MAX_EARLY_TRIALS = 5;
 
-  /** See {@link #mayWait}: that part is one of this many. */
-  private static final int ALONE_PARTS = 8;
+  /** The replays that {@link #mayWait} get this part of one lane. */
+  private static final double REPLAY_SHARE = 0.5;
+
+  /** A trial that runs alone is charged for this many lanes. */
+  private static final int ALONE_LANES = 4;
 
   final TrialDurations durations;
   final Shares shares;
@@ -58,7 +63,7 @@ final class TrialScheduler {
   private final List<Running> running = new ArrayList<>();
 
   private int crashSearchTrials;
-  private long aloneMillis;
+  private long replayMillis;
 
   private record Running(Job job, long chargedMillis) {}
 
@@ -127,14 +132,20 @@ final class TrialScheduler {
   }
 
   /**
-   * A replay of a missed deadline keeps all other trials waiting for as long as that deadline. Once
-   * the search is invalid anyway, such replays get only a part of its time.
+   * On real time, a replay may take minutes, and that of a missed deadline keeps all other trials
+   * waiting. Once another finding has made the search invalid, replays get only a part of its time.
    */
   private boolean mayWait(Job replay, TimeBudget budget) {
-    long millis = aloneMillis + generators.findings.numbered(replay.finding()).smallest().millis();
-    return replay.alone()
-        && generators.findings.count() > 0
-        && ALONE_PARTS * millis > budget.elapsedMillis();
+    Finding finding = generators.findings.numbered(replay.finding());
+    long cost = replayCost(replay, finding.smallest().millis());
+    long others = generators.findings.count() - (finding.status() == Status.INVALID ? 1 : 0);
+    return cost > 0 && others > 0 && replayMillis + cost > REPLAY_SHARE * budget.elapsedMillis();
+  }
+
+  /** A crash state's replays are short, and are not charged. */
+  private static long replayCost(Job job, long millis) {
+    boolean live = job.purpose() == Purpose.REPLAY && job.state() == null;
+    return job.alone() ? ALONE_LANES * millis : live ? millis : 0;
   }
 
   private List<Purpose> inTurn(boolean early) {
@@ -195,7 +206,7 @@ final class TrialScheduler {
     spentMillis.merge(job.purpose(), cost - trial.chargedMillis, Long::sum);
     Feedback news = generators.ended(outcome);
     shares.add(outcome, news, cost);
-    aloneMillis += job.alone() ? outcome.millis() : 0;
+    replayMillis += replayCost(job, outcome.millis());
     avoidance.ended(outcome);
     durations.ended(outcome);
     return news;

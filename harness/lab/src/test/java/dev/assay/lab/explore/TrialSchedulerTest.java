@@ -165,6 +165,22 @@ class TrialSchedulerTest {
   }
 
   @Test
+  void theFirstViolationIsReplayedAtOnceAndLaterOnesWaitForTheirShare() {
+    for (boolean another : List.of(false, true)) {
+      OneLane lane = new OneLane(Searches.target(3, true), new Shard(1, 1));
+      Job cut = new Job(Purpose.MIX, Trial.of("set").work(100));
+      List<String> anomalies = new ArrayList<>(List.of("durable: lost"));
+      anomalies.addAll(another ? List.of("survives: node-exits") : List.of());
+      for (String anomaly : anomalies) {
+        lane.scheduler.started(cut);
+        lane.end(Searches.invalid(cut, anomaly, ""));
+      }
+      assertThat(lane.generators.findings.count()).isEqualTo(anomalies.size());
+      assertThat(lane.start().purpose() == Purpose.REPLAY).isEqualTo(!another);
+    }
+  }
+
+  @Test
   void aSearchOfTenMinutesTriesEveryKindOfFault() {
     Target real = Searches.target(3, true);
     for (Hostings hostings :
