@@ -25,8 +25,11 @@ final class Shares {
   /** No generator gets less than this part of the largest share. */
   static final double FLOOR = 1.0 / 16;
 
-  /** Each generator begins with this cost at the best yield, so one trial does not decide. */
-  private static final long CREDIT_MILLIS = 1_000;
+  /**
+   * A generator that is still trying new things gets the largest share once the search has cost
+   * this much. It gets far less at first, when the others' first trials have the best chances.
+   */
+  private static final double PATIENCE_MILLIS = 400_000;
 
   /**
    * Real time cannot aim at the events of an election, so the crash search is worth this much more.
@@ -36,6 +39,9 @@ final class Shares {
   private final Target target;
   private final Map<Purpose, Account> accounts = new EnumMap<>(Purpose.class);
   private final Set<Object> seen = new HashSet<>();
+
+  /** Whether each generator's latest trial tried something new. */
+  private final Map<Purpose, Boolean> novel = new EnumMap<>(Purpose.class);
 
   /** {@code reached} counts the generator's aim, and {@code worth} is in elections. */
   private record Account(int trials, long millis, long reached, double worth) {
@@ -47,6 +53,10 @@ final class Shares {
           millis + other.millis,
           reached + other.reached,
           worth + other.worth);
+    }
+
+    double rate() {
+      return worth / Math.max(1, millis);
     }
   }
 
@@ -68,17 +78,12 @@ final class Shares {
     Reach reach = reach(outcome, news);
     boolean favoured = outcome.job().purpose().searchesCrashes() && !target.isDeterministic();
     double worth = reach.count * reach.worth * (favoured ? ON_REAL_TIME : 1);
-    if (triesSomethingNew(outcome.job())) {
-      worth = Math.max(worth, best() * millis);
-    }
+    novel.put(outcome.job().purpose(), triesSomethingNew(outcome.job()));
     accounts.merge(
         outcome.job().purpose(), new Account(1, millis, reach.count, worth), Account::plus);
   }
 
-  /**
-   * A mix or a crash with an untried kind of fault is worth its time, whatever it reaches. So is
-   * each new load, until one has brought a snapshot.
-   */
+  /** That is an untried kind of fault, or a new load while none has brought a snapshot. */
   private boolean triesSomethingNew(Job job) {
     boolean newKind = unseen(job.trial().kinds()) > 0;
     return switch (job.purpose()) {
@@ -98,12 +103,12 @@ final class Shares {
     return switch (job.purpose()) {
       case WALKS, CHAINS, UNIFORM -> new Reach(activity.elections(), 1);
       case MEMBERS -> new Reach(activity.membershipChanges(), 8);
-      case SNAPSHOTS -> new Reach(activity.snapshotsInstalled(), 2);
+      case SNAPSHOTS -> new Reach(activity.snapshotsInstalled(), 1);
       case LEASE -> new Reach(faults, worthOfLease());
       case ALONE -> new Reach(faults, 0.05);
-      case START -> new Reach(proven, 0.5);
+      case START -> new Reach(proven, 0.25);
       case MIX -> new Reach(faults, 0.1);
-      case LEARN -> new Reach(proven, 3);
+      case LEARN -> new Reach(proven, target.isDeterministic() ? 1.5 : 3);
       case STATE ->
           new Reach(unseen(Set.of(Objects.requireNonNull(job.state()).starting(List.of()))), 1);
       case CRASH ->
@@ -125,18 +130,19 @@ final class Shares {
   }
 
   private double best() {
-    return accounts.values().stream()
-        .mapToDouble(it -> it.worth / (CREDIT_MILLIS + it.millis))
-        .max()
-        .orElse(0);
+    return accounts.values().stream().mapToDouble(Account::rate).max().orElse(0);
   }
 
-  /** The generator's share, relative to the largest. */
+  /** The generator's share, relative to the largest, which it has until its first trial ends. */
   double of(Purpose generator) {
-    Account own = accounts.getOrDefault(generator, Account.NONE);
+    Account own = accounts.get(generator);
     double best = best();
-    double credit = best == 0 ? 1 : own.worth / best;
-    return Math.clamp((CREDIT_MILLIS + credit) / (CREDIT_MILLIS + own.millis), FLOOR, 1);
+    if (own == null || best == 0) {
+      return 1;
+    }
+    double age = accounts.values().stream().mapToLong(Account::millis).sum() / PATIENCE_MILLIS;
+    double least = novel.getOrDefault(generator, false) ? Math.clamp(age * age, FLOOR, 1) : FLOOR;
+    return Math.max(least, own.rate() / best);
   }
 
   /** A sentence for each generator that has reached nothing in several trials. */

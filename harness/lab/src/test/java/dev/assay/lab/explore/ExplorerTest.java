@@ -151,7 +151,7 @@ class ExplorerTest {
   void aWaiverForOneWorkloadDoesNotCoverTheSameViolationInAnother() throws Exception {
     search.server = job -> has(job, "kill") ? LOST : "";
     search.waivers = waiving("register", "linearizable");
-    SearchSummary table = search.run(ofMinutes(4));
+    SearchSummary table = search.run(ofMinutes(10));
     assertThat(table.overall()).isEqualTo(Verdict.INVALID);
     assertThat(table.findings().getFirst().schedule()).doesNotContain("workload=register");
     assertThat(table.everyFinding()).anyMatch(each -> each.status() == Status.WAIVED);

@@ -140,6 +140,22 @@ class TrialSchedulerTest {
   }
 
   @Test
+  void untriedKindsOfFaultGetMoreTimeAsTheSearchGoesOn() {
+    Shares shares = new Shares(Searches.virtual());
+    var activity = new Activity(90, 0, 0, 0, 0, Map.of(), Map.of(), List.of());
+    Outcome walk = Outcome.of(new Job(Purpose.WALKS, Trial.of("set")), Status.VALID, true, "", 1);
+    shares.add(walk, Feedback.NONE.with(null, activity), 30_000);
+    Trial paused = Trial.of("set").begin(FaultKind.PAUSE, List.of("f1")).end();
+    Outcome mix = Outcome.of(new Job(Purpose.MIX, paused), Status.VALID, true, "", 1);
+    shares.add(mix, Feedback.NONE, 5_000);
+    assertThat(shares.of(Purpose.MIX)).isEqualTo(Shares.FLOOR);
+    shares.add(walk, Feedback.NONE.with(null, activity), 400_000);
+    assertThat(shares.of(Purpose.MIX)).isEqualTo(1);
+    shares.add(mix, Feedback.NONE, 5_000);
+    assertThat(shares.of(Purpose.MIX)).as("with nothing new").isEqualTo(Shares.FLOOR);
+  }
+
+  @Test
   void aTrialThatHasWaitedForAMissedDeadlineCostsItsGeneratorNoShare() {
     Shares shares = new Shares(Searches.virtual());
     Job start = new Job(Purpose.START, Trial.of("set"));
@@ -184,12 +200,15 @@ class TrialSchedulerTest {
   void aSearchOfTenMinutesTriesEveryKindOfFault() {
     Target real = Searches.target(3, true);
     for (Hostings hostings :
-        List.of(Hostings.only(real), Hostings.sharing(Searches.virtual(), real, false))) {
+        List.of(
+            Hostings.only(real),
+            Hostings.only(Searches.virtual()),
+            Hostings.sharing(Searches.virtual(), real, false))) {
       FakeMachine machine = new FakeMachine(hostings, 2_000);
       machine.lanes = hostings.areTwo() ? new Parallelism(2, 3, 3, () -> 1) : machine.lanes;
       machine.search(ofMinutes(10));
-      List<String> possible = new ArrayList<>(real.kinds());
-      possible.removeAll(hostings.areTwo() ? List.of() : Walks.OWN_KINDS);
+      List<String> possible = new ArrayList<>(hostings.combined().kinds());
+      possible.removeAll(hostings.usual().isDeterministic() ? List.of() : Walks.OWN_KINDS);
       assertThat(machine.outcomes).flatMap(it -> it.job().trial().kinds()).containsAll(possible);
     }
   }
