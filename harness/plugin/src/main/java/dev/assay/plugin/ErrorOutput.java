@@ -1,5 +1,6 @@
 package dev.assay.plugin;
 
+import dev.assay.core.run.Secrets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ final class ErrorOutput {
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
   private final Consumer<String> log;
   private final Consumer<String> everyLine;
+  private boolean cut;
   private int logged;
   private volatile String last = "";
 
@@ -48,6 +50,8 @@ final class ErrorOutput {
           endLine();
         } else if (line.size() < KEPT_BYTES) {
           line.write(bytes[at]);
+        } else {
+          cut = true;
         }
       }
       if (allowance.addAndGet(-count) < 0) {
@@ -59,8 +63,9 @@ final class ErrorOutput {
   }
 
   private void endLine() {
-    String text = line.toString(StandardCharsets.UTF_8);
+    String text = line.toString(StandardCharsets.UTF_8) + (cut ? Secrets.CUT : "");
     line.reset();
+    cut = false;
     if (!text.isBlank()) {
       everyLine.accept(text);
       last = text.substring(0, Math.min(SHOWN_LENGTH, text.length()));

@@ -23,6 +23,9 @@ public final class Secrets {
   /** Replaces a secret. It needs no quotes in YAML or in a shell. */
   public static final String MASK = "REDACTED";
 
+  /** Ends a text that was cut short, possibly within a secret. */
+  public static final String CUT = "…";
+
   /** Covers Kafka's options too, such as {@code producer.ssl.key.password}. */
   private static final Pattern NAME =
       Pattern.compile(
@@ -107,7 +110,21 @@ public final class Secrets {
       String pattern = "(?<!%s)%s(?!%s)".formatted(edge, Pattern.quote(secret), edge);
       masked = masked.replaceAll(pattern, MASK);
     }
-    return masked;
+    return masked.endsWith(CUT) ? maskedEnd(masked, secrets) : masked;
+  }
+
+  /** Masks the longest start of a secret that precedes the cut. */
+  private static String maskedEnd(String text, Collection<String> secrets) {
+    // A cut within a character leaves a replacement character.
+    String kept = text.replaceFirst("\uFFFD?" + CUT + "\\z", "");
+    for (int from = 0; from < kept.length(); from++) {
+      for (String secret : secrets) {
+        if (secret.strip().regionMatches(0, kept, from, kept.length() - from)) {
+          return kept.substring(0, from) + MASK + CUT;
+        }
+      }
+    }
+    return text;
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.assay.core.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +18,15 @@ final class SecretsTest {
     assertThat(new PastedCommand().settings(given).toString()).doesNotContain("swordfish");
     assertThat(Secrets.revealed(hidden)).isEqualTo(given);
     assertThat(Secrets.environment(hidden)).isEqualTo(Map.of("ASSAY_SET_DB_PASSWORD", "swordfish"));
+  }
+
+  @Test
+  void theStartOfASecretIsMaskedWhereATextWasCut() {
+    List<String> secrets = List.of("swördfish", "other");
+    assertThat(Secrets.masked("uses swördf…", secrets)).isEqualTo("uses REDACTED…");
+    assertThat(Secrets.masked("uses sw\uFFFD…", secrets)).isEqualTo("uses REDACTED…");
+    assertThat(Secrets.masked("uses a key…", secrets)).isEqualTo("uses a key…");
+    assertThat(Secrets.masked("uses swördf", secrets)).isEqualTo("uses swördf");
   }
 
   @Test
