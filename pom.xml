@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.assay</groupId>
   <artifactId>assay</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <packaging>pom</packaging>
   <name>assay</name>
   <description>A Jepsen-style test harness for coordination servers and replicated stores</description>

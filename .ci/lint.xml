@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.assay</groupId>
     <artifactId>assay</artifactId>
-    <version>1.1.0</version>
+    <version>1.2.0</version>
   </parent>
   <artifactId>assay-lint</artifactId>
   <packaging>pom</packaging>

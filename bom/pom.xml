@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.assay</groupId>
   <artifactId>assay-bom</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <packaging>pom</packaging>
   <name>assay-bom</name>
   <description>The versions of Assay's libraries</description>

@@ -1,4 +1,4 @@
-# A tag such as v1.1.0 publishes the archives and their checksums, and pushes the image.
+# A tag such as v1.2.0 publishes the archives and their checksums, and pushes the image.
 name: release
 on:
   push:

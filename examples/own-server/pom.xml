@@ -6,7 +6,7 @@
   <version>1</version>
   <properties>
     <assay.home>${project.basedir}/../..</assay.home>
-    <assay.version>1.1.0</assay.version>
+    <assay.version>1.2.0</assay.version>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

@@ -6,7 +6,7 @@
   <version>1</version>
   <properties>
     <assay.home>${project.basedir}/../..</assay.home>
-    <assay.version>1.1.0</assay.version>
+    <assay.version>1.2.0</assay.version>
     <!-- The server runs on the java of your PATH. Only the test needs JDK 25. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>

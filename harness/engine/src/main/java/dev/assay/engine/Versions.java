@@ -38,7 +38,7 @@ public final class Versions {
     }
   }
 
-  /** The version and the commit, as in "1.1.0 (commit 0123456789ab)". */
+  /** The version and the commit, as in "1.2.0 (commit 0123456789ab)". */
   public static String build() {
     return assay() + " (commit " + commit() + ")";
   }

@@ -17,12 +17,17 @@ import dev.assay.core.spi.Workload;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.ScriptedRun;
 import dev.assay.engine.workload.WorkloadCatalog;
+import dev.assay.plugin.OwnServer;
+import dev.assay.plugin.OwnSystem;
 import dev.assay.plugin.description.Description;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,7 +71,8 @@ final class StoredFilesTest {
     "71ee1c8d, stretches, 5",
     "71ee1c8d, plugin, 5",
     "1.0.0, run, 14",
-    "1.1.0, run, 6"
+    "1.1.0, run, 6",
+    "1.2.0, run, 7"
   })
   void aRunIsReadWholeAndKeepsItsVerdicts(String release, String name, int guarantees)
       throws Exception {
@@ -112,7 +118,8 @@ final class StoredFilesTest {
   @CsvSource({
     "1e6fade6/schedules/roles.schedule, 1e6fade6/schedules/roles.json",
     "1e6fade6/schedules/start.schedule, 1e6fade6/schedules/start.json",
-    "1.1.0/faults.schedule, 1.1.0/run/run.json"
+    "1.1.0/faults.schedule, 1.1.0/run/run.json",
+    "1.2.0/faults.schedule, 1.2.0/run/run.json"
   })
   void aScheduleGivesThePlanThatItsReleaseRecorded(String schedule, String run) throws IOException {
     RunDescription before = RunSpecJson.read(Stored.FOLDER.resolve(run));
@@ -131,6 +138,24 @@ final class StoredFilesTest {
         .isInstanceOfSatisfying(
             Generator.Next.Emit.class,
             first -> assertThat(first.operation()).isEqualTo(new Operation("write", "old", 70L)));
+  }
+
+  @Test
+  void aServerStillClaimsItsLease() throws IOException {
+    URL[] jar = {Jars.path("1.2.0").toUri().toURL()};
+    try (URLClassLoader loader = new URLClassLoader(jar, getClass().getClassLoader())) {
+      OwnServer server =
+          ServiceLoader.load(OwnServer.class, loader).stream()
+              .filter(it -> it.type().getSimpleName().equals("LeasedLocks"))
+              .findFirst()
+              .orElseThrow()
+              .get();
+      OwnSystem system = new OwnSystem(server);
+      assertThat(system.leaseMillis()).isEqualTo(3_000);
+      assertThat(system.lossNoticedWithinMillis()).isEqualTo(700);
+      assertThat(system.leaseUsesWallClock()).isTrue();
+      assertThat(system.subjectIsClient()).isTrue();
+    }
   }
 
   @Test
