@@ -8,6 +8,8 @@ theme:
   name: material
   font: false
   features: [navigation.sections]
+extra_css: [theme/tables.css]
+extra_javascript: [theme/search.js]
 markdown_extensions: [tables, fenced_code, {toc: {permalink: true}}]
 nav:
   - Overview: README.md
