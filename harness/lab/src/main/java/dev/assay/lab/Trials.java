@@ -53,6 +53,7 @@ public final class Trials {
   private final LongSupplier nanos;
   private final long began;
   private final Stop stop;
+  private Duration longest = Duration.ZERO;
 
   /** The requests to end a loop. Those of an {@code outer} loop count too. */
   private static final class Stop {
@@ -111,6 +112,18 @@ public final class Trials {
     return budget.equals(UNLIMITED)
         ? this
         : new Trials(threads, budget.minus(later), nanos, began, stop);
+  }
+
+  /** The same loop for trials that keep their own time {@code limit}, however long that is. */
+  public Trials allowing(Duration limit) {
+    Trials patient = new Trials(threads, budget, nanos, began, stop);
+    patient.longest = limit;
+    return patient;
+  }
+
+  /** How long the loop waits for any trial to finish. */
+  Duration patience() {
+    return GRACE.plus(longest).plus(budget.equals(UNLIMITED) ? Duration.ZERO : budget);
   }
 
   /** A loop with its own threads and a budget from now on. It ends when this one is cancelled. */
@@ -195,7 +208,7 @@ public final class Trials {
     ExecutorService pool = Executors.newFixedThreadPool(threads, this::worker);
     CompletionService<R> finished = new ExecutorCompletionService<>(pool);
     IdentityHashMap<Future<R>, T> running = new IdentityHashMap<>();
-    long patience = (budget.equals(UNLIMITED) ? GRACE : GRACE.plus(budget)).toSeconds();
+    long patience = patience().toSeconds();
     try {
       while (true) {
         T input = running.size() == threads || over() ? null : next.get();
@@ -210,7 +223,8 @@ public final class Trials {
             if (stop.isLeft()) {
               return;
             }
-            throw new IllegalStateException("a run did not terminate: " + running.values());
+            throw new IllegalStateException(
+                "a run did not terminate: %.300s".formatted(running.values()));
           }
           done.accept(Objects.requireNonNull(running.remove(one)), result(one));
         }

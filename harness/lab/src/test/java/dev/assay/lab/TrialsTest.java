@@ -44,6 +44,17 @@ final class TrialsTest {
   }
 
   @Test
+  void aTrialWithinItsOwnLimitIsNotHung() {
+    Trials usual = new Trials(1, Trials.UNLIMITED);
+    Trials patient = usual.allowing(Duration.ofHours(3));
+    usual.cancel();
+
+    assertThat(usual.patience()).isLessThan(Duration.ofHours(1));
+    assertThat(patient.patience()).isGreaterThan(Duration.ofHours(3));
+    assertThat(patient.over()).isTrue();
+  }
+
+  @Test
   void theBudgetIsSharedByAllCalls() throws Exception {
     AtomicLong clock = new AtomicLong();
     Trials trials = new Trials(1, Duration.ofNanos(5), clock::get);

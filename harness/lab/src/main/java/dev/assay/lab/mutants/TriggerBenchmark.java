@@ -106,6 +106,7 @@ public record TriggerBenchmark(
     Queue<Map.Entry<TriggerSearch, T>> waiting = new ArrayDeque<>(work.entrySet());
     builder
         .trials()
+        .allowing(TriggerSearch.CURVE_LIMIT)
         .run(
             waiting::poll,
             (Map.Entry<TriggerSearch, T> each) -> step.of(each.getKey(), each.getValue()),

@@ -33,7 +33,7 @@ record TriggerSearch(MeasuredAssay assay, List<Mutant> all, int seed, Path resul
   /** A busy machine may stop it earlier, which leaves fewer trials for the same rates. */
   private static final Duration LIMIT = Duration.ofSeconds(570);
 
-  private static final Duration CURVE_LIMIT = Duration.ofHours(3);
+  static final Duration CURVE_LIMIT = Duration.ofHours(3);
 
   /**
    * With these options, the seed determines the trials, and each has the processor time between two
