@@ -58,6 +58,13 @@ final class CoordinationIT {
   }
 
   @Test
+  void tryingALibraryGivesNoAdviceOnItsServer() throws Exception {
+    assertThat(type(0, "assay try my-lock/assay.yaml --workload lock --cluster virtual"))
+        .contains("operations:")
+        .doesNotContain("leaders:", "snapshots:");
+  }
+
+  @Test
   void theTemplatesBugShowsWhenItsHoldersArePaused() throws Exception {
     String run = "assay run my-lock/assay.yaml --cluster virtual --seed 1 --schedule pauses";
     var _ =

@@ -85,6 +85,7 @@ public final class TryCommand extends Subcommand {
       List<TestDefinition> acting = tests(own, actions);
       tests.addAll(tests.isEmpty() ? acting : acting.subList(0, 1));
     }
+    boolean ofServer = !tests.getFirst().system().server().lease().ofClient();
     List<RunResult> results = new ArrayList<>();
     for (TestDefinition test : tests) {
       RunResult checked;
@@ -94,10 +95,12 @@ public final class TryCommand extends Subcommand {
         printHooks(out.resolve("latest"));
         throw failed;
       }
-      print(checked, description);
+      print(checked, description, ofServer);
       results.add(checked);
     }
-    print("snapshots", new SnapshotProbe(request(own), out).lines(tests.getFirst(), results));
+    if (ofServer) {
+      print("snapshots", new SnapshotProbe(request(own), out).lines(tests.getFirst(), results));
+    }
     return ExitCode.gravest(
         results.stream().map(each -> ExitCode.of(each.judgement().verdict())).toList());
   }
@@ -121,10 +124,14 @@ public final class TryCommand extends Subcommand {
     return request.tests();
   }
 
-  private void print(RunResult checked, Description description) throws IOException {
+  /** A test of a client library needs no leader among the servers. */
+  private void print(RunResult checked, Description description, boolean ofServer)
+      throws IOException {
     printHooks(checked.files().folder());
     List<String> leaders = checked.judgement().leaders().stream().map(LeaderSeen::node).toList();
-    print("leaders", leaders.isEmpty() ? List.of("no node was seen as leader") : leaders);
+    if (ofServer || !leaders.isEmpty()) {
+      print("leaders", leaders.isEmpty() ? List.of("no node was seen as leader") : leaders);
+    }
     List<Entry> history = History.read(checked.files().history()).entries();
     printOperations(history);
     printActions(checked.judgement().faults());
