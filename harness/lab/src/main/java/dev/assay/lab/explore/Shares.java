@@ -1,5 +1,6 @@
 package dev.assay.lab.explore;
 
+import dev.assay.checker.fault.ActionNames;
 import dev.assay.lab.explore.trial.Feedback;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Load;
@@ -99,13 +100,17 @@ final class Shares {
     Job job = outcome.job();
     Activity activity = news.activity();
     long faults = activity.proven().values().stream().mapToLong(it -> it).sum();
+    long actions =
+        ActionNames.among(activity.proven().keySet()).stream()
+            .mapToLong(kind -> activity.proven().getOrDefault(kind, 0L))
+            .sum();
     long proven = outcome.proven() ? 1 : 0;
     return switch (job.purpose()) {
       case WALKS, CHAINS, UNIFORM -> new Reach(activity.elections(), 1);
       case MEMBERS -> new Reach(activity.membershipChanges(), 8);
       case SNAPSHOTS -> new Reach(activity.snapshotsInstalled(), 1);
       case LEASE -> new Reach(faults, worthOfLease());
-      case ALONE -> new Reach(faults, 0.05);
+      case ALONE -> actions > 0 ? new Reach(actions, 0.25) : new Reach(faults, 0.05);
       case START -> new Reach(proven, 0.25);
       case MIX -> new Reach(faults, 0.1);
       case LEARN -> new Reach(proven, target.isDeterministic() ? 1.5 : 3);

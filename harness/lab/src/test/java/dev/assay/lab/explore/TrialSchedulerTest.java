@@ -139,6 +139,24 @@ class TrialSchedulerTest {
     assertThat(shares.of(Purpose.START)).as("without a trial").isEqualTo(1);
   }
 
+  /** The counts and costs are typical of etcd, whose compaction has had such bugs. */
+  @Test
+  void singleNodesGetMoreTimeIfTheyHaveMaintenanceToInterrupt() {
+    assertThat(shareOfSingleNodes(Map.of("kill", 20L))).isLessThan(0.2);
+    assertThat(shareOfSingleNodes(Map.of("kill", 7L, "action-compact", 13L))).isBetween(0.4, 0.7);
+  }
+
+  private static double shareOfSingleNodes(Map<String, Long> proven) {
+    Shares shares = new Shares(Searches.virtual());
+    var activity = new Activity(20, 0, 0, 0, 0, proven, Map.of(), List.of());
+    for (Purpose each : List.of(Purpose.WALKS, Purpose.ALONE)) {
+      Outcome outcome = Outcome.of(new Job(each, Trial.of("set")), Status.VALID, true, "", 1);
+      shares.add(
+          outcome, Feedback.NONE.with(null, activity), each == Purpose.WALKS ? 10_000 : 3_000);
+    }
+    return shares.of(Purpose.ALONE);
+  }
+
   @Test
   void untriedKindsOfFaultGetMoreTimeAsTheSearchGoesOn() {
     Shares shares = new Shares(Searches.virtual());
