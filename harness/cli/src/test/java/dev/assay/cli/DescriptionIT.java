@@ -92,11 +92,19 @@ final class DescriptionIT {
   }
 
   @Test
+  void aRunThatIsLongerThanTheBudgetDoesNotFitIntoTwoLanes() throws Exception {
+    skeleton();
+    assertThat(
+            assay(2, "suite --file my/assay.yaml --time-limit 70s --time-budget 1m --parallel 2"))
+        .contains("none of them fits into --time-budget 60s");
+  }
+
+  @Test
   @Tag("slow")
   void aSuiteTakesTheFilesWorkloadsAndNamesTheFaultsThatMissItsClients() throws Exception {
     skeleton();
     assertThat(assay(0, "suite --file my/assay.yaml --faults none --time-limit 2s --seeds" + " 1"))
-        .contains(": 1 runs");
+        .contains(": 1 run,");
     assertThat(assay(64, "run --file my/assay.yaml --faults isolate-clients"))
         .contains("follow the leader");
   }

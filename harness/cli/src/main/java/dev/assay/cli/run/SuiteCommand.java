@@ -36,6 +36,7 @@ import dev.assay.report.suite.SuiteMarkdown;
 import dev.assay.report.suite.SuiteTable;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.TerminalText;
+import dev.assay.report.text.Wording;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -114,7 +115,8 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     notes.addAll(waivers.expiredNotes(waiverFile));
     String again = again(request).option("--waivers", waiverFile).toString();
     Suite suite = new Suite(request, waivers, out, shard, again);
-    System.err.printf("suite %s: %d runs, seed %d%n", suite.folder(), suite.size(), from);
+    System.err.printf(
+        "suite %s: %s, seed %d%n", suite.folder(), Wording.count(suite.size(), "run"), from);
     notes.forEach(System.err::println);
     int printed = notes.size();
     Trials trials = new Trials(atOnce, budget());

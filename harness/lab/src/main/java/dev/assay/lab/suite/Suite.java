@@ -98,13 +98,19 @@ public final class Suite {
     int fitting = 0;
     for (SuiteCase each : planned) {
       long millis = request.sizing().expectedMillis(each.run().spec());
-      fitting += millis <= left ? 1 : 0;
-      left -= millis <= left ? millis : 0;
+      if (millis <= left && millis < trials.budget().toMillis()) {
+        fitting++;
+        left -= millis;
+      }
     }
     String budget = TimeRange.text(trials.budget().toMillis());
     return fitting == planned.size()
         ? Optional.empty()
-        : Optional.of("only about %d of them fit into --time-budget %s".formatted(fitting, budget));
+        : Optional.of(
+            fitting == 0
+                ? "none of them fits into --time-budget %s: raise it, or lower --time-limit"
+                    .formatted(budget)
+                : "only about %d of them fit into --time-budget %s".formatted(fitting, budget));
   }
 
   /** The runs whose heal failed on a running cluster. No run starts after one. */

@@ -38,6 +38,10 @@ public final class FindingSteps {
   /** A client's library answers these by itself. */
   private static final List<String> OF_LIBRARY = List.of("discover", "view", "alive");
 
+  /** With locks and elections, it matters which client succeeded, and no node need take part. */
+  private static final List<String> OF_HOLDER =
+      List.of("acquire", "work", "release", "campaign", "lead", "publish", "resign");
+
   private FindingSteps() {}
 
   private record Step(long nanos, String text) {}
@@ -118,6 +122,11 @@ public final class FindingSteps {
             : Objects.toString(operation.node(), "the cluster");
     String answer = Wording.cut(operation.answer(), LONGEST_VALUE);
     long end = operation.end(operation.start());
+    if (operation.outcome() == EntryType.OK && OF_HOLDER.contains(operation.invocation().f())) {
+      String client = names.of(operation.invocation().actor());
+      boolean bare = answer.isEmpty() || answer.matches("\\{\\w+: nil}");
+      return new Step(end, client + " succeeded in " + asked + (bare ? "" : " with " + answer));
+    }
     if (operation.outcome() == EntryType.OK) {
       return answer.isEmpty()
           ? new Step(end, node + " acknowledged " + asked)

@@ -57,6 +57,24 @@ class FindingStepsTest {
   }
 
   @Test
+  void theStepsOfALockNameTheClientsInsteadOfTheNode() throws IOException {
+    List<Entry> evidence =
+        new Lines()
+            .invoke(600, 1, "acquire", 1, null)
+            .complete(610, EntryType.OK, 1, "acquire", 1, Map.of("token", Nil.NIL))
+            .invoke(700, 2, "acquire", 2, null)
+            .complete(710, EntryType.OK, 2, "acquire", 2, Map.of("token", 7L))
+            .invoke(800, 1, "work", 3, null)
+            .complete(810, EntryType.OK, 1, "work", 3, null)
+            .history();
+    assertThat(steps(List.of(), evidence))
+        .containsExactly(
+            "At 0.610 s: client 1 succeeded in “acquire x”.",
+            "At 0.710 s: client 2 succeeded in “acquire x” with {token: 7}.",
+            "At 0.810 s: client 1 succeeded in “work x”.");
+  }
+
+  @Test
   void aLongListKeepsItsBeginningAndItsEnd() throws IOException {
     List<String> story =
         IntStream.rangeClosed(1, 30)

@@ -197,7 +197,7 @@ public final class Finding {
       return "confirmed by a replay, "
           + (minimal
               ? "then shrunk"
-              : "but not fully shrunk; \"assay shrink\" on its run continues")
+              : "but not fully shrunk; to continue, pass its run to \"assay shrink\"")
           + Optional.ofNullable(smallest.shrunk()).map(Outcome.Shrunk::causes).orElse("");
     }
     if (replays > 0) {
