@@ -6,6 +6,7 @@ import dev.assay.engine.backend.RunSeries;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -223,8 +224,7 @@ public final class Trials {
             if (stop.isLeft()) {
               return;
             }
-            throw new IllegalStateException(
-                "a run did not terminate: %.300s".formatted(running.values()));
+            throw hung(running.values());
           }
           done.accept(Objects.requireNonNull(running.remove(one)), result(one));
         }
@@ -239,6 +239,10 @@ public final class Trials {
         pool.shutdownNow();
       }
     }
+  }
+
+  private static IllegalStateException hung(Collection<?> inputs) {
+    return new IllegalStateException("a run did not terminate: %.300s".formatted(inputs));
   }
 
   private <R> @Nullable Future<R> await(
