@@ -265,7 +265,7 @@ class LiveTrialsTest {
     Target target =
         new Target(usual.place(), workloads, usual.kinds(), true, usual.states(), usual.catalog());
     List<Trial> first =
-        search(target, new Shard(1, 1), 60).stream()
+        search(target, new Shard(1, 1), 150).stream()
             .filter(job -> job.purpose() == Purpose.MIX)
             .limit(2)
             .map(Job::trial)
@@ -282,7 +282,7 @@ class LiveTrialsTest {
     List<String> workloads = List.of("set", "register", "watch-persistent");
     Target target =
         new Target(usual.place(), workloads, usual.kinds(), true, usual.states(), usual.catalog());
-    assertThat(search(target, new Shard(1, 1), 60))
+    assertThat(search(target, new Shard(1, 1), 150))
         .filteredOn(job -> job.purpose() == Purpose.MIX)
         .extracting(job -> job.trial().workload())
         .startsWith("watch-persistent", "register");

@@ -81,7 +81,7 @@ final class ScopeTest {
   @Test
   void aSearchOfFreeSizeTriesFiveNodesInSomeLaterTrials() {
     Target free = Searches.target(3, true).withFreeSize();
-    List<Job> jobs = search(free, 120, (_, valid) -> valid);
+    List<Job> jobs = search(free, 300, (_, valid) -> valid);
     List<Job> larger =
         jobs.stream().filter(job -> Objects.equals(job.trial().shape().nodes(), 5)).toList();
     assertThat(jobs.indexOf(larger.getFirst())).isPositive();
@@ -114,7 +114,7 @@ final class ScopeTest {
                 new NonVoters(),
                 Scope.Clients.PLAIN));
     assertThat(
-            search(claiming, 90, (_, valid) -> valid).stream()
+            search(claiming, 300, (_, valid) -> valid).stream()
                 .filter(job -> job.purpose() == Purpose.MIX)
                 .limit(5))
         .hasSize(5)

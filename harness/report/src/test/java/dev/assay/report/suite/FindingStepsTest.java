@@ -69,9 +69,9 @@ class FindingStepsTest {
             .history();
     assertThat(steps(List.of(), evidence))
         .containsExactly(
-            "At 0.610 s: client 1 succeeded in “acquire x”.",
-            "At 0.710 s: client 2 succeeded in “acquire x” with {token: 7}.",
-            "At 0.810 s: client 1 succeeded in “work x”.");
+            "At 0.610 s: process 1 succeeded in “acquire x”.",
+            "At 0.710 s: process 2 succeeded in “acquire x” with {token: 7}.",
+            "At 0.810 s: process 1 succeeded in “work x”.");
   }
 
   @Test
