@@ -120,8 +120,8 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     notes.forEach(System.err::println);
     int printed = notes.size();
     Trials trials = new Trials(atOnce, budget());
-    suite.shortage(trials).ifPresent(System.err::println);
     Duration startup = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
+    suite.shortage(new Overtime(trials, startup)).ifPresent(System.err::println);
     SuiteProgress progress = new SuiteProgress(dataLimit, suite.size(), trials);
     try (Interruption _ = trials.cancelOnInterrupt()) {
       SuiteSummary summary = run(suite, new Overtime(trials, startup), progress);

@@ -93,12 +93,14 @@ public final class Suite {
   }
 
   /** Warns if the runs are expected to take longer than the budget; else empty. */
-  public Optional<String> shortage(Trials trials) {
-    long left = trials.budget().toMillis() * trials.threads();
+  public Optional<String> shortage(Overtime time) {
+    Trials trials = time.loop();
+    long lane = time.budgetLeftMillis();
+    long left = lane * trials.threads();
     int fitting = 0;
     for (SuiteCase each : planned) {
       long millis = request.sizing().expectedMillis(each.run().spec());
-      if (millis <= left && millis < trials.budget().toMillis()) {
+      if (millis == 0 || millis <= Math.min(left, lane)) {
         fitting++;
         left -= millis;
       }
