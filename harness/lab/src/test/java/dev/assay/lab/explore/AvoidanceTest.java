@@ -9,7 +9,9 @@ import dev.assay.lab.explore.crash.StateTrials;
 import dev.assay.lab.explore.finding.Avoidance;
 import dev.assay.lab.explore.finding.Findings;
 import dev.assay.lab.explore.finding.WaiverCheck;
+import dev.assay.lab.explore.trial.Generator;
 import dev.assay.lab.explore.trial.Goal;
+import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Omission;
 import dev.assay.lab.explore.trial.Outcome;
@@ -17,11 +19,15 @@ import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.StateCut;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AvoidanceTest {
   private final Target target = StateTrialsTest.target();
@@ -91,6 +97,51 @@ class AvoidanceTest {
     Job calm = new Job(Purpose.MIX, Trial.of("lock").work(100));
     ended(Searches.invalid(calm, "exclusive: two-holders", ""));
     assertThat(next().from(target).workloads()).containsExactly("register", "set");
+  }
+
+  @Test
+  void aSpecialWorkloadIsOmittedInsteadOfKillsUntilAnotherShowsTheFinding() {
+    exitsAfter("lock", FaultKind.KILL);
+    assertThat(next()).isEqualTo(new Omission(Set.of(), Set.of(), Set.of("lock")));
+    exitsAfter("set", FaultKind.KILL);
+    assertThat(next()).isEqualTo(new Omission(Set.of("kill"), Set.of(), Set.of()));
+  }
+
+  @Test
+  void aDestructiveFaultIsOmittedInsteadOfASpecialWorkload() {
+    exitsAfter("lock", FaultKind.POWER_LOSS);
+    assertThat(next()).isEqualTo(new Omission(Set.of("power-loss"), Set.of(), Set.of()));
+  }
+
+  private void exitsAfter(String workload, FaultKind fault) {
+    Trial trial = Trial.of(workload).begin(fault, List.of("n1")).end();
+    ended(Searches.invalid(new Job(Purpose.MIX, trial), "survives: node-exits", "in Log.read"));
+  }
+
+  /** Such a trial would use up the time that is left for the omitted faults. */
+  @ParameterizedTest
+  @ValueSource(strings = {"kill", "power-loss", "partition", "pause"})
+  void noGeneratorUsesAnOmittedFault(String family) {
+    Target live = Searches.target(3, true);
+    var generators = new Generators(Hostings.only(live), new Shard(1, 1), findings);
+    var turn = Searches.turn(new Omission(Set.of(family), Set.of(), Set.of()));
+    List<Job> jobs = new ArrayList<>();
+    for (int round = 0; round < 40; round++) {
+      for (Generator each : generators.all.values()) {
+        Job job = each.next(turn);
+        if (job != null) {
+          generators.started(job);
+          var _ = generators.ended(Searches.valid(job, live));
+          jobs.add(job);
+        }
+      }
+    }
+    assertThat(jobs).extracting(Job::purpose).contains(Purpose.CRASH, Purpose.MIX);
+    assertThat(jobs)
+        .filteredOn(job -> job.purpose() != Purpose.LEARN)
+        .filteredOn(job -> !turn.omission().allows(job.trial()))
+        .extracting(Job::title)
+        .isEmpty();
   }
 
   @Test

@@ -112,7 +112,7 @@ public record CrashMutator(Crash crash, CrashPoint point, Target target, RandomG
     Trial trial = down ? struck : struck.work(AFFECTED_MILLIS);
     boolean othersDown = stopped(trial).count() > (down ? 1 : 0);
     boolean may = (down || crash == Crash.ERROR) && started && target.minority() > 0;
-    if (may && (othersDown || random.nextInt(down ? 4 : 2) == 0)) {
+    if (may && target.can(FaultKind.KILL) && (othersDown || random.nextInt(down ? 4 : 2) == 0)) {
       return takeOver(trial);
     }
     if (crash == Crash.ERROR && started && target.canBlackOut()) {

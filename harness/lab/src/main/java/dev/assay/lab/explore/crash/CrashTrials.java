@@ -99,7 +99,6 @@ public final class CrashTrials implements Generator {
   /** The cheapest crash; null once every crash of this shard was tried twice. */
   @Override
   public @Nullable Job next(Turn turn) {
-
     // Stretches leave a short search no time to finish learning, and its verdict needs a crash.
     if (!learning.isDone() && !hadStretches) {
       return null;
@@ -125,7 +124,8 @@ public final class CrashTrials implements Generator {
     if (best == null) {
       return null;
     }
-    Trial trial = new CrashMutator(how, best.point(), target, turn.random()).mutate(best.trial());
+    Target allowed = turn.omission().from(target);
+    Trial trial = new CrashMutator(how, best.point(), allowed, turn.random()).mutate(best.trial());
     return new Job(Purpose.CRASH, trial, 0, false, null, new CrashAim(how, best.point()));
   }
 
@@ -196,7 +196,6 @@ public final class CrashTrials implements Generator {
     hadStretches |= !job.trial().stretches().isEmpty();
 
     if (job.aim() != null) {
-
       for (Likeness likeness : Likeness.values()) {
         uses.merge(likeness.of(job.aim()), 1, Integer::sum);
       }

@@ -123,11 +123,23 @@ public final class Avoidance {
    */
   private List<String> choices(Set<String> needed, Set<String> omitted) {
     List<String> possible = needed.stream().filter(each -> leavesFaults(omitted, each)).toList();
-    List<String> destructive = CommonCause.DESTRUCTIVE.stream().filter(possible::contains).toList();
-    List<String> actions = ActionNames.among(possible);
-    return !destructive.isEmpty()
-        ? destructive.subList(0, 1)
-        : actions.isEmpty() ? possible : actions;
+    return dispensable(possible).isEmpty() ? possible : dispensable(possible);
+  }
+
+  private static List<String> dispensable(List<String> faults) {
+    List<String> destructive = CommonCause.DESTRUCTIVE.stream().filter(faults::contains).toList();
+    return destructive.isEmpty() ? ActionNames.among(faults) : destructive.subList(0, 1);
+  }
+
+  /**
+   * Fewer other bugs need one special workload than a kill or a cut. So a finding is attributed to
+   * such a workload until another one shows it too.
+   */
+  private boolean needsOneWorkload(Set<String> seenIn, Set<String> faults) {
+    return seenIn.size() == 1
+        && target.workloads().containsAll(seenIn)
+        && Collections.disjoint(seenIn, List.of(target.basicWorkload(), "register"))
+        && dispensable(List.copyOf(faults)).isEmpty();
   }
 
   private boolean leavesFaults(Set<String> omitted, String another) {
@@ -153,16 +165,21 @@ public final class Avoidance {
     Set<String> faults = new TreeSet<>(group.getFirst().neededFaults());
     Set<CrashSite> sites = new HashSet<>();
     List<String> workloads = new ArrayList<>();
+    Set<String> seenIn = new HashSet<>();
     int hits = 0;
     boolean unaimed = false;
     for (Finding each : group) {
       faults.retainAll(each.neededFaults());
       sites.addAll(each.sites());
+      seenIn.addAll(each.workloads());
       hits += each.hits() - each.reproduced();
       unaimed |= each.wasSeenUnaimed();
       if (each.symptom().faults().isEmpty()) {
         workloads.add(each.smallest().job().trial().workload());
       }
+    }
+    if (sites.isEmpty() && needsOneWorkload(seenIn, faults)) {
+      return new Trigger(Set.of(), Set.of(), seenIn);
     }
     boolean spread =
         (unaimed || sites.size() > 1)

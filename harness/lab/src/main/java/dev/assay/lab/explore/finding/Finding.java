@@ -49,6 +49,7 @@ public final class Finding {
   private final Set<CrashSite> sites = new HashSet<>();
 
   private boolean seenUnaimed;
+  private final Set<String> workloads = new HashSet<>();
   private List<Waiver> waivers = List.of();
   private final Set<Violations> violations = new LinkedHashSet<>();
   private final Set<String> commonFaults;
@@ -111,6 +112,11 @@ public final class Finding {
     return seenUnaimed;
   }
 
+  /** The workloads of the trials that found it. */
+  Set<String> workloads() {
+    return workloads;
+  }
+
   /** Empty unless all violations of the trials that found it are waived. */
   public List<Waiver> waivers() {
     return waivers;
@@ -119,6 +125,7 @@ public final class Finding {
   /** Records a trial of the search that has shown it. */
   public void foundBy(Outcome outcome, WaiverCheck check, boolean busy) {
     hits++;
+    workloads.add(outcome.job().trial().workload());
     CrashSite.of(outcome.job()).ifPresentOrElse(sites::add, () -> seenUnaimed = true);
     commonFaults.retainAll(FaultFamilies.withImplied(FaultFamilies.of(outcome.job())));
     violations.add(outcome.allViolations());

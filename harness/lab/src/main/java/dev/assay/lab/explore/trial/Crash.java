@@ -56,6 +56,11 @@ public enum Crash {
     return FaultFamilies.of(kind.word());
   }
 
+  /** Whether its damage stays hidden until the nodes with intact data are killed. */
+  boolean showsOnlyAfterKills() {
+    return this == FAILED_WRITE_BACK || this == BIT_FLIP || this == TRUNCATION;
+  }
+
   public boolean fits(CrashPoint point, Target target) {
     boolean started = !point.phase().equals(Phases.FIRST_START);
     return target.can(kind)

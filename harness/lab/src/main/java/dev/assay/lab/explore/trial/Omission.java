@@ -36,7 +36,9 @@ public record Omission(Set<String> faults, Set<CrashSite> sites, Set<String> wor
   }
 
   public boolean allows(Crash crash, CrashPoint point) {
-    return equals(NONE) || allows(CrashSite.at(crash.family(), point.key()));
+    return equals(NONE)
+        || (allows(CrashSite.at(crash.family(), point.key()))
+            && (!crash.showsOnlyAfterKills() || allowsFamily(FaultFamilies.KILL)));
   }
 
   public boolean allows(StateCut state) {
