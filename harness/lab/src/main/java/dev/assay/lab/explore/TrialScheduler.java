@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next trial. A trial that checks a violation comes first, and then one that leads to
- * the first crash point. Otherwise, it comes from the generator that has had the least time for its
+ * crash points. Otherwise, it comes from the generator that has had the least time for its
  * {@linkplain Shares share}.
  */
 final class TrialScheduler {
@@ -91,6 +91,10 @@ final class TrialScheduler {
     }
     Generator.Turn turn = new Generator.Turn(avoidance.next(jobs, random), budget::admits, random);
     boolean early = needsCrashPoint(jobs);
+    Job scenario = !early && needsScenario(jobs) ? proposal(Purpose.LEARN, turn) : null;
+    if (scenario != null && budget.admits(scenario) && lanes.hasRoom(scenario, jobs, limits)) {
+      return scenario;
+    }
     Job next = null;
     double least = Double.MAX_VALUE;
     for (Purpose each : inTurn(early)) {
@@ -165,6 +169,18 @@ final class TrialScheduler {
         && crashSearchTrials < MAX_EARLY_TRIALS
         && jobs.stream().noneMatch(each -> each.purpose().searchesCrashes())
         && generators.crashes.table().stream().noneMatch(SearchSummary.Point::hit);
+  }
+
+  /**
+   * On real time, the share of the basic scenarios would spread them over many minutes, in which
+   * the crashes would have only the points of the first few. So a third lane records them.
+   */
+  private boolean needsScenario(List<Job> jobs) {
+    return !hostings.usual().isDeterministic()
+        && generators.all.containsKey(Purpose.LEARN)
+        && !generators.learning.isDone()
+        && jobs.size() >= 2
+        && jobs.stream().noneMatch(each -> each.purpose() == Purpose.LEARN);
   }
 
   private @Nullable Job proposal(Purpose purpose, Generator.Turn turn) {

@@ -8,6 +8,7 @@ import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.budget.Parallelism;
+import dev.assay.lab.explore.crash.Scenarios;
 import dev.assay.lab.explore.trial.Feedback;
 import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Job;
@@ -24,6 +25,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -81,6 +83,26 @@ class TrialSchedulerTest {
     List<Purpose> order = firstSlowTrials(8, false);
     assertThat(order.subList(1, 6)).allMatch(Purpose::searchesCrashes);
     assertThat(order).endsWith(Purpose.CHAINS, Purpose.MEMBERS);
+  }
+
+  @Test
+  void onRealTimeAThirdLaneRecordsTheScenariosWithTheBareQuorumAmongTheFirst() {
+    Target target = StateTrialsTest.target();
+    OneLane search = new OneLane(target, new Shard(1, 1));
+    for (int trial = 0; trial < 8; trial++) {
+      search.end(Searches.valid(search.start(), target).in("", 60_000, null));
+    }
+    Stream.generate(() -> new Job(Purpose.STATE, Trial.of("set")))
+        .limit(2)
+        .forEach(search.scheduler::started);
+    while (!search.generators.learning.isDone()) {
+      Job job = search.scheduler.next(search.budget, Parallelism.exactly(3), search.random);
+      assertThat(Objects.requireNonNull(job).purpose()).isEqualTo(Purpose.LEARN);
+      search.scheduler.started(job);
+      search.end(Searches.valid(job, target).in("", 60_000, null));
+    }
+    assertThat(Scenarios.basic(target).subList(0, 3))
+        .anyMatch(each -> each.phases().containsValue("catch-up that restores the quorum"));
   }
 
   @Test

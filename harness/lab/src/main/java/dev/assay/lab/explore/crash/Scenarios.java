@@ -30,6 +30,9 @@ public record Scenarios(Target target, List<String> roles) {
   /** Keeps a trial below {@link CrashPointReader#MOST_STEPS}, also with a crash added. */
   private static final int ACTIONS_PER_TRIAL = 5;
 
+  /** Its states have the most to lose, and would otherwise wait behind those of other phases. */
+  private static final String RESTORED_QUORUM = "catch-up that restores the quorum";
+
   /** The trials from which the explorer learns. */
   public static List<Trial> basic(Target target) {
     if (!target.can(KILL)) {
@@ -42,8 +45,9 @@ public record Scenarios(Target target, List<String> roles) {
       if (target.minority() > 0 && target.can(FaultKind.PARTITION_ONE)) {
         all.add(scenarios.reliedOn(scenarios.deposedLeader(start)));
       }
-      // Its control must pass before any crash state is tried.
+      all.sort(Comparator.comparing(trial -> !trial.phases().containsValue(RESTORED_QUORUM)));
       all.sort(Comparator.comparing(trial -> !isSustained(trial)));
+      // Its control must pass before any crash state is tried.
       all.sort(Comparator.comparing(trial -> !trial.phases().containsValue(Phases.RESTART)));
     }
     return all;
@@ -257,8 +261,7 @@ public record Scenarios(Target target, List<String> roles) {
     List<String> up = new ArrayList<>(roles);
     up.removeAll(more);
     Trial behind = start.begin(KILL, follower()).work(WORK_MILLIS).begin(KILL, more);
-    Trial back =
-        behind.end(start.nextId()).untilServing(up).phase("catch-up that restores the quorum");
+    Trial back = behind.end(start.nextId()).untilServing(up).phase(RESTORED_QUORUM);
     return rejoin(back.work(WORK_MILLIS).end(), "");
   }
 }
