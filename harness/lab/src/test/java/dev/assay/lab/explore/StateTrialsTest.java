@@ -135,6 +135,24 @@ final class StateTrialsTest {
   }
 
   @Test
+  void aNodeThatCompletesABareQuorumIsCrashedAtEachCallBeforeTheEndsOfPhases() {
+    StateTrials states = frontier(1, 1);
+    List<StateCut> cuts = new ArrayList<>();
+    for (int at = 0; at < 8; at++) {
+      List<String> point = List.of("catch-up|follower|write:" + at + "|");
+      List<Goal> goals = point.stream().map(Goal::read).toList();
+      List<String> alike = List.of("shape", "call", "file", "phase");
+      cuts.add(
+          new StateCut("bare", at, DiskLoss.KILL, "n1", ALL, point, goals, alike, 0.25, false));
+      cuts.add(endOf("catch-up " + at));
+    }
+    var _ = states.add(cuts, true);
+    assertThat(take(states, 9, Status.VALID, "").subList(1, 9))
+        .extracting(StateCut::recording)
+        .containsOnly("bare");
+  }
+
+  @Test
   void noStateIsTriedIfTheControlFails() {
     StateTrials states = frontier(1, 1);
     assertThat(take(states, 1_000, Status.UNKNOWN, "")).containsExactly(CONTROL, CONTROL);

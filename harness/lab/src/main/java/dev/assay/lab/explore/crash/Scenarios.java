@@ -30,7 +30,7 @@ public record Scenarios(Target target, List<String> roles) {
   /** Keeps a trial below {@link CrashPointReader#MOST_STEPS}, also with a crash added. */
   private static final int ACTIONS_PER_TRIAL = 5;
 
-  /** Its states have the most to lose, and would otherwise wait behind those of other phases. */
+  /** It is recorded early, because its states have the most to lose. */
   private static final String RESTORED_QUORUM = "catch-up that restores the quorum";
 
   /** The trials from which the explorer learns. */

@@ -76,10 +76,12 @@ public final class StateTrials implements Generator {
   private int withoutQuorum;
   private int metAlone;
 
-  /** The groups in which states are tried. The first three are the first pass. */
+  /** The groups in which states are tried. The first four are the first pass. */
   private enum Rank {
     /** The first of a special kind in its file. */
     SPECIAL_KIND,
+    /** Preferred at a node that completes a bare quorum. These are few, and lose the most. */
+    BARE_QUORUM,
     /** Preferred in a phase with much to lose, or with a new combination of empty files. */
     IMPORTANT,
     /** The first at one of its points. */
@@ -177,6 +179,9 @@ public final class StateTrials implements Generator {
       return Rank.SPECIAL_KIND;
     }
     boolean preferred = !met.containsAll(cut.goals());
+    if (preferred && cut.weight() < 1) {
+      return Rank.BARE_QUORUM;
+    }
     boolean newShape = !uses.containsKey(cut.features().getFirst());
     boolean important =
         cut.weight() <= 1
@@ -236,6 +241,7 @@ public final class StateTrials implements Generator {
     return cost(cut)
         + switch (rank(cut, left)) {
           case SPECIAL_KIND -> -1e9;
+          case BARE_QUORUM -> -1e6;
           case IMPORTANT -> 0;
           case COVERING -> 1e9 - 1e5 * newPoints(cut) - (met.containsAll(cut.goals()) ? 0 : 5e4);
           case PREFERRED -> 2e9;
