@@ -108,6 +108,17 @@ class AvoidanceTest {
   }
 
   @Test
+  void theWorkloadWithTheHighestPriorityIsNotOmittedInsteadOfKills() {
+    List<String> workloads = List.of("register", "revisions", "set");
+    var etcd =
+        new Target(
+            target.place(), workloads, target.kinds(), true, target.states(), target.catalog());
+    exitsAfter("revisions", FaultKind.KILL);
+    assertThat(new Avoidance(etcd, findings).next(List.of(), random))
+        .isEqualTo(new Omission(Set.of("kill"), Set.of(), Set.of()));
+  }
+
+  @Test
   void aDestructiveFaultIsOmittedInsteadOfASpecialWorkload() {
     exitsAfter("lock", FaultKind.POWER_LOSS);
     assertThat(next()).isEqualTo(new Omission(Set.of("power-loss"), Set.of(), Set.of()));

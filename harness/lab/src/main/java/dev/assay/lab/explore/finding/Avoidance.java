@@ -133,12 +133,12 @@ public final class Avoidance {
 
   /**
    * Fewer other bugs need one special workload than a kill or a cut. So a finding is attributed to
-   * such a workload until another one shows it too.
+   * such a workload until another one shows it too. A main workload shows most findings first.
    */
   private boolean needsOneWorkload(Set<String> seenIn, Set<String> faults) {
     return seenIn.size() == 1
         && target.workloads().containsAll(seenIn)
-        && Collections.disjoint(seenIn, List.of(target.basicWorkload(), "register"))
+        && Collections.disjoint(seenIn, target.mainWorkloads())
         && dispensable(List.copyOf(faults)).isEmpty();
   }
 

@@ -22,6 +22,8 @@ import dev.assay.workloads.BuiltInWorkload;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -211,6 +213,12 @@ public record Target(
         .filter(this::suitsStates)
         .findFirst()
         .orElse(workloads.getFirst());
+  }
+
+  /** The workloads of most trials: the basic one, and that with the highest priority. */
+  public List<String> mainWorkloads() {
+    return List.of(
+        basicWorkload(), Collections.max(workloads, Comparator.comparingInt(this::priority)));
   }
 
   /** The workloads that get stretches. */
