@@ -115,8 +115,7 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     notes.addAll(waivers.expiredNotes(waiverFile));
     String again = again(request).option("--waivers", waiverFile).toString();
     Suite suite = new Suite(request, waivers, out, shard, again);
-    System.err.printf(
-        "suite %s: %s, seed %d%n", suite.folder(), Wording.count(suite.size(), "run"), from);
+    announce(suite, from);
     notes.forEach(System.err::println);
     int printed = notes.size();
     Trials trials = new Trials(atOnce, budget());
@@ -136,6 +135,12 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
       suite.writePart(summary.runs(), code(summary));
       return code(summary);
     }
+  }
+
+  private static void announce(Suite suite, long seed) {
+    System.err.printf(
+        "suite %s: %s, seed %d%n", suite.folder(), Wording.count(suite.size(), "run"), seed);
+    suite.repeats().ifPresent(System.err::println);
   }
 
   private SuiteSizing sizing() {

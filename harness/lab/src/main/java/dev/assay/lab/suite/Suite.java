@@ -23,6 +23,7 @@ import dev.assay.report.suite.SuiteJUnit;
 import dev.assay.report.suite.SuiteMarkdown;
 import dev.assay.report.suite.SuitePage;
 import dev.assay.report.suite.SuiteTable;
+import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,6 +91,15 @@ public final class Suite {
 
   public int size() {
     return planned.size();
+  }
+
+  /** Says which runs come first because they have failed before; else empty. */
+  public Optional<String> repeats() {
+    long count = planned.stream().filter(SuiteCase::failedBefore).count();
+    return Optional.of(
+            "starting with %s that failed in an earlier suite; delete %s to forget earlier failures"
+                .formatted(Wording.count(count, "run"), results().resolve(FailedSeeds.FILE)))
+        .filter(_ -> count > 0);
   }
 
   /** Warns if the runs are expected to take longer than the budget; else empty. */

@@ -33,6 +33,17 @@ final class FailedSeedsTest {
   }
 
   @Test
+  void aSuiteSaysThatItRepeatsFailedSeeds() {
+    SuiteRequest request = request("register", "set");
+    assertThat(new Suite(request, Waivers.NONE, folder, null, "./assay suite").repeats()).isEmpty();
+    Path file = folder.resolve(FailedSeeds.FILE);
+    NONE.after(List.of(invalid(TWO))).write(file, "2027-01-15T00:00:00Z", Map.of());
+    assertThat(
+            new Suite(request, Waivers.NONE, folder, null, "./assay suite").repeats().orElseThrow())
+        .contains("1 run that failed in an earlier suite", file.toString());
+  }
+
+  @Test
   void aSeedIsRemovedWhenValidAndKeptWhenUnknown() {
     FailedSeeds failed = NONE.after(List.of(invalid(ONE), invalid(TWO)));
     SuiteRun unknown = SuiteRun.notRun(Requests.required(TWO), "no time");
