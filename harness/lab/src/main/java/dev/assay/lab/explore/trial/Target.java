@@ -217,8 +217,12 @@ public record Target(
 
   /** The workloads of most trials: the basic one, and that with the highest priority. */
   public List<String> mainWorkloads() {
-    return List.of(
-        basicWorkload(), Collections.max(workloads, Comparator.comparingInt(this::priority)));
+    return List.of(basicWorkload(), foremost(workloads));
+  }
+
+  /** Of these workloads, the one with the highest priority. */
+  String foremost(List<String> some) {
+    return Collections.max(some, Comparator.comparingInt(this::priority));
   }
 
   /** The workloads that get stretches. */

@@ -1,7 +1,6 @@
 package dev.assay.lab.explore.trial;
 
 import dev.assay.core.run.Seed;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ public final class WorkloadTurns {
 
   /** The workload of a generator's trial with this index. */
   public String next(List<String> allowed, int index) {
-    String foremost = Collections.max(allowed, Comparator.comparingInt(target::priority));
+    String foremost = target.foremost(allowed);
     List<String> others = allowed.stream().filter(it -> !it.equals(foremost)).toList();
     int period = trials.keySet().containsAll(others) ? 4 : 2;
     return index % period < period - 1 || others.isEmpty() ? foremost : inOrder(others).getFirst();
