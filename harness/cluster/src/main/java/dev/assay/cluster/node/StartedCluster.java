@@ -3,6 +3,7 @@ package dev.assay.cluster.node;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Overrun;
 import dev.assay.cluster.Capabilities;
+import dev.assay.cluster.Deadline;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.assertion.AssertionFile;
 import dev.assay.cluster.bounds.MemoryKills;
@@ -34,6 +35,7 @@ import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Topology;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -56,6 +59,7 @@ import org.slf4j.LoggerFactory;
 public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   private static final Logger LOG = LoggerFactory.getLogger(StartedCluster.class);
   private static final int KILLED = 128 + 9;
+  private static final Duration REPORT_LIMIT = Duration.ofSeconds(5);
 
   /** The nodes by name; filled by the subclass's constructor. */
   protected final Map<String, N> nodes = new LinkedHashMap<>();
@@ -72,6 +76,9 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
   private final MemoryKills memoryKills = new MemoryKills();
   private volatile List<String> localNodes = List.of();
   private volatile boolean lacksMemory;
+
+  /** By node, the starts that the listener has been told of, less the exits. */
+  private final Map<String, Integer> unended = new ConcurrentHashMap<>();
 
   @SuppressWarnings("this-escape") // Actions look their nodes up only after the start.
   protected StartedCluster(Topology topology, @Nullable LinkProxy proxy) {
@@ -209,6 +216,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
     }
     if (event.kind().equals(Events.STARTED)) {
       memoryKills.started(event.node());
+      unended.merge(event.node(), 1, Integer::sum);
     }
     if (event.kind().equals(Overrun.EVENT) && memoryKills.struckBesideHarness()) {
       // Virtual time notices the kill itself, but not its cause.
@@ -227,6 +235,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
         lacksMemory
             ? new NodeEvent(event.node(), Events.DIED, true, event.detail(), event.exit())
             : event);
+    unended.merge(event.node(), -1, Integer::sum);
   }
 
   private boolean isMemoryVictim(N node) {
@@ -315,10 +324,18 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
       FirstStart first = firstStart;
       String problem = first == null ? NodeHealth.awaitStart(group) : first.await(group);
       if (!problem.isEmpty()) {
+        awaitExitEvents(names);
         return problem;
       }
     }
     return "";
+  }
+
+  /** A failed start ends the run, so an exit that is reported later would not be judged. */
+  private void awaitExitEvents(List<String> names) throws IOException, InterruptedException {
+    var _ =
+        Deadline.in(REPORT_LIMIT)
+            .poll(() -> names.stream().allMatch(it -> runs(it) || unended.getOrDefault(it, 0) < 1));
   }
 
   private String restart(List<String> names) throws IOException, InterruptedException {

@@ -182,17 +182,19 @@ final class NodeProcess implements FaultyNode {
   public void renew() {}
 
   @Override
-  public synchronized ServerLifetime start() throws IOException, InterruptedException {
+  public ServerLifetime start() throws IOException, InterruptedException {
+    // The history must have the previous exit first. Its watcher may be reporting it right now, and
+    // needs this object's monitor for that, so the monitor must not be held here.
+    latest().filter(previous -> !previous.running()).ifPresent(this::died);
+    return startNext();
+  }
+
+  private synchronized ServerLifetime startNext() throws IOException, InterruptedException {
     if (retired) {
       throw new IOException("Assay is already stopping the nodes");
     }
-    ServerLifetime previous = life;
-    if (previous != null) {
-      if (previous.running()) {
-        throw new IllegalStateException(name() + " is already running");
-      }
-      // Its watcher may not have looked yet, and the history must have the exit first.
-      died(previous);
+    if (runs()) {
+      throw new IllegalStateException(name() + " is already running");
     }
     assertions.starting();
     exits.starting();
