@@ -23,14 +23,15 @@ class SpecialWorkloadsIT {
     assumeTrue(lack.isEmpty(), lack);
     Path checkout = folder.toRealPath().resolve("checkout");
     var _ = Checkout.create(checkout);
-    String command = "./assay run --seed 1 --faults none --time-limit 4s --cluster " + cluster;
+    String command = "./assay run --seed 1 --faults none --cluster " + cluster;
     return Checkout.type(checkout, command + " " + options, Map.of());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"process", "virtual"})
   void zooKeeperKeepsItsPersistentWatches(String cluster) throws Exception {
-    Checkout.Said said = run(cluster, "--system zookeeper --workload watch-persistent");
+    Checkout.Said said =
+        run(cluster, "--system zookeeper --workload watch-persistent --time-limit 4s");
     assertThat(said.exitCode()).as(said.text()).isZero();
   }
 
@@ -39,7 +40,8 @@ class SpecialWorkloadsIT {
   @ValueSource(strings = {"process", "virtual"})
   void etcdGrantsLocksThatWereNeverOwnedOnlyBefore35(String cluster) throws Exception {
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");
-    String text = run(cluster, "--system etcd --workload etcd-lock").text();
+    // Waiters give up during the few holds that last for leases, so the run must span several.
+    String text = run(cluster, "--system etcd --workload etcd-lock --time-limit 30s").text();
     assertThat(text)
         .containsPattern("mutual-exclusion +valid")
         .containsPattern("fenced +valid")
@@ -53,7 +55,8 @@ class SpecialWorkloadsIT {
   void etcdKeepsItsRevisionsWithoutFaultsButSendsUntrueNoticesBefore35(String cluster)
       throws Exception {
     assumeTrue(Program.isThere("etcd"), "etcd is not installed");
-    String text = run(cluster, "--system etcd --workload revisions --rate 100").text();
+    String text =
+        run(cluster, "--system etcd --workload revisions --rate 100 --time-limit 4s").text();
     assertThat(text).containsPattern("revisions +valid").containsPattern("watch-gapless +valid");
     if (text.contains("system: etcd 3.4.")) {
       assertThat(text).containsPattern("watch-progress +invalid");

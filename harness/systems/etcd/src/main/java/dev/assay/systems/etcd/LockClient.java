@@ -43,9 +43,6 @@ final class LockClient implements Client {
 
   private static final AnswerTimeout ANSWER = new AnswerTimeout(2_500);
 
-  /** How long a waiter whose lease has ended still listens for the answer to Lock. */
-  private static final AnswerTimeout AFTER_LEASE = new AnswerTimeout(300);
-
   /** Short, since an abandoned key blocks all waiters until its lease expires. */
   private static final long LEASE_SECONDS = 2;
 
@@ -206,10 +203,18 @@ final class LockClient implements Client {
     givenUp = lease;
     revoke(lease, member);
     try {
-      return AFTER_LEASE.await(locking);
+      return afterLease(patienceMillis).await(locking);
     } catch (TimeoutException | ExecutionException _) {
       return null;
     }
+  }
+
+  /**
+   * How long a waiter whose lease has ended still listens for the answer to Lock. That comes only
+   * when the keys ahead are gone, and the workload's holds grow with its waiters' patience.
+   */
+  private static AnswerTimeout afterLease(long patienceMillis) {
+    return new AnswerTimeout(Math.clamp(4 * patienceMillis, 300, 16_000));
   }
 
   private static void revoke(long lease, MemberConnection member)
