@@ -197,6 +197,17 @@ final class FaultChains extends Moves {
   private void oldDatagrams() {
     steps.await(USUAL_MIX);
     List<Integer> old = steps.weaken(FaultKind.DATAGRAMS, all, Map.of());
+    if (random.nextBoolean()) {
+      // They are the first requests that the new leader gets, so none of them looks outdated.
+      steps.await(writes(15), IDLE_CLIENTS);
+      List<Integer> absent = steps.remove(prefer(Way.CUT), LEADER);
+      steps.await(A_LEADER);
+      steps.heal(absent);
+      steps.await(percentOfElection(100));
+      steps.heal(old);
+      steps.await(percentOfElection(50), ALL_READ);
+      return;
+    }
     for (int round = any(1, 2, 2); round > 0; round--) {
       steps.await(writes(3));
       replace(prefer(Way.CUT));
