@@ -87,9 +87,8 @@ final class CauseIT {
                 "--virtual-time-budget=10000",
                 "--dump-dom",
                 run.resolve("report.html").toUri().toString()));
-    String section =
-        page.substring(
-            page.indexOf("<section id=\"nodes\""), page.indexOf("<section id=\"counterexample\""));
+    int start = page.indexOf("<section id=\"nodes\"");
+    String section = page.substring(start, page.indexOf("</section>", start));
     assertThat(section).contains("data-ready", "class=\"lane\"");
     return section.replaceAll("<[^>]*>", " ").replaceAll(" +", " ");
   }

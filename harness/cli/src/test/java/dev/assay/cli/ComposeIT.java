@@ -197,7 +197,10 @@ final class ComposeIT {
     Process harness = AssayProcess.begin(folder, ("run " + OPTIONS + faults).split(" "));
     AssayProcess run = AssayProcess.await(folder, harness);
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
-    assertThat(run.out()).contains("proven (partition-leader)", "--compose " + folder.toRealPath());
+    assertThat(run.out()).contains("proven (partition-leader)");
+    assertThat(folder.resolve("results/latest/junit.xml"))
+        .content()
+        .contains("--compose " + folder.toRealPath());
     assertThat(run.err()).contains("compose.override.yaml", "port 2379", "/a may be inconsistent");
     assertNothingIsLeft(harness);
   }

@@ -66,7 +66,10 @@ final class DescriptionIT {
                 0,
                 "run --file etcd.yaml --faults partition-leader,kill --time-limit 10s --rate 100"
                     + " --seed 1"))
-        .contains("proven (kill, partition-leader)", "--cluster namespace");
+        .contains("proven (kill, partition-leader)");
+    assertThat(folder.resolve("results/latest/junit.xml"))
+        .content()
+        .contains("--cluster namespace");
     assertThat(folder.resolve("results/latest/assay.yaml")).hasSameTextualContentAs(file);
     assertThat(folder.resolve("results/latest/run.json"))
         .content()
@@ -84,6 +87,9 @@ final class DescriptionIT {
         .containsPattern("n\\d: write [rd]\\d+ \\d+ -> ok");
     String weak = "--set mode=weak --faults partition-one --time-limit 5s --seed 1";
     assertThat(assay(1, "run --file my/assay.yaml --cluster virtual " + weak))
+        .contains("again:  ./assay run --replay results/");
+    assertThat(folder.resolve("results/latest/junit.xml"))
+        .content()
         .contains("--file " + folder.toRealPath().resolve("my/assay.yaml"), "--concurrency 6");
     assertThat(folder.resolve("results/latest/history.jsonl"))
         .content()

@@ -133,7 +133,9 @@ final class ExamplesIT {
     String valid = typed(0, "sh " + script + CALM);
     assertThat(folder.resolve(printed("report", valid))).isNotEmptyFile();
     var _ = typed(0, printed("again", valid));
-    String invalid = typed(1, "sh " + script + CALM + " --set bug=stale-read");
+    // The bug shows only after every fifth write to a key, which one second may not bring.
+    String longer = CALM.replace(" 1s", " 5s");
+    String invalid = typed(1, "sh " + script + longer + " --set bug=stale-read");
     assertThat(folder.resolve(printed(" +run", invalid))).isDirectory();
     var _ = typed(1, printed(" +again", invalid));
     var _ = typed(0, "rm -r results");

@@ -55,7 +55,8 @@ final class SecretsIT {
 
   @Test
   void aReplayAsksForAPasswordThatWasASetting() throws Exception {
-    assertThat(assay(0, "run" + SHORT + fromSetting())).contains("--set pw=REDACTED");
+    assay(0, "run" + SHORT + fromSetting());
+    assertThat(folder.resolve("results/latest/junit.xml")).content().contains("--set pw=REDACTED");
 
     assertThat(assay(64, "run --replay results/latest").lines())
         .singleElement()

@@ -243,7 +243,9 @@ final class SshHostsIT {
     assertThat(assay(1, "run --hosts h1,h2,h3 --bug reply-before-commit --seed 7 --rate 150"))
         .containsPattern("durable +invalid");
     assertThat(latest("nodes/n3/data/state")).isNotEmptyDirectory();
-    assertThat(latest("report.html")).content().contains("nodes/n3/server.log");
+    assertThat(latest("report.html"))
+        .content()
+        .containsPattern("id=\"log-index\"[^>]*>\\{\"sources\":\\[[^]]*\"n3\"");
   }
 
   @Test

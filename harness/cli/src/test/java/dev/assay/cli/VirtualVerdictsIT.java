@@ -156,14 +156,14 @@ final class VirtualVerdictsIT {
 
   @Test
   @Tag("slow")
-  void theClockStartsSoonAfterNowAndThePrintedCommandKeepsThat()
+  void theClockStartsSoonAfterNowAndTheCommandsThatRepeatItKeepThat()
       throws IOException, InterruptedException {
     describe("date -u +%FT%TZ;", "");
     Instant before = Instant.now();
-    String printed = assay(0, RUN.replace("--cluster ", "--cluster=")).out();
+    assay(0, RUN.replace("--cluster ", "--cluster="));
     Instant start = StartDate.of(RunSpecJson.read(latest().resolve("run.json")).spec());
     assertThat(start).isBetween(before, Instant.now().plus(Duration.ofHours(12)));
-    assertThat(printed).contains("--start-date " + start);
+    assertThat(latest().resolve("junit.xml")).content().contains("--start-date " + start);
     assay(0, RUN + " --start-date 2040-02-03");
     assertThat(assay(0, "run --replay " + latest()).err()).contains("equal to the replayed run's");
     assertThat(latest().resolve("nodes/n1/server.log")).content().contains("2040-02-03T00:00:00Z");
