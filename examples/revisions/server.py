@@ -17,7 +17,8 @@ State = dict[str, Item]
 
 HOST, PORT, DATA, MISTAKE = sys.argv[1:]
 KEPT_REVISIONS = 60
-REVISIONS_PER_MESSAGE = 16
+# An untrue notice shows only while a watch is behind, so watches then catch up slowly.
+REVISIONS_PER_MESSAGE = 2 if MISTAKE == "watch-progress" else 16
 TICK_SECONDS = 0.02
 NOTICE_SECONDS = 0.5
 

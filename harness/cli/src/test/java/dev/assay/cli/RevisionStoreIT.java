@@ -37,7 +37,7 @@ final class RevisionStoreIT {
 
   private AssayProcess run(String options) throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of("run", "--file", DESCRIPTION.toString()));
-    words.addAll(List.of(("--cluster virtual --seed 1 --time-limit 6s " + options).split(" ", -1)));
+    words.addAll(List.of(("--cluster virtual --seed 1 " + options).split(" ", -1)));
     return AssayProcess.run(folder, words.toArray(String[]::new));
   }
 
@@ -47,7 +47,7 @@ final class RevisionStoreIT {
 
   @Test
   void theCorrectServerIsValidUnderKillsAndCompactions() throws IOException, InterruptedException {
-    AssayProcess run = run("--faults kill,action-compact");
+    AssayProcess run = run("--time-limit 6s --faults kill,action-compact");
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
     assertThat(run.out())
         .containsPattern("watch-progress +valid")
@@ -75,7 +75,7 @@ final class RevisionStoreIT {
       })
   void eachMistakeBreaksOnlyItsGuaranteeAlsoInTheStoredHistory(String guarantee)
       throws IOException, InterruptedException {
-    AssayProcess run = run("--faults none --set mistake=" + guarantee);
+    AssayProcess run = run("--time-limit 20s --faults none --set mistake=" + guarantee);
     assertThat(violated(run)).as(run.out() + run.err()).containsExactly(guarantee);
 
     AssayProcess check = AssayProcess.run(folder, "check", "results/latest");
