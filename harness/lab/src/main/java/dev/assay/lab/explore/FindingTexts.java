@@ -83,7 +83,7 @@ final class FindingTexts {
     Steps known = steps.get(finding.number());
     if (known == null || known.endMillis != smallest.endMillis() || known.sentences.isEmpty()) {
       RunFiles run = new RunFiles(files.resolve(smallest.folder()));
-      known = new Steps(smallest.endMillis(), FindingSteps.of(run));
+      known = new Steps(smallest.endMillis(), FindingSteps.of(run, smallest.reason()));
       steps.put(finding.number(), known);
     }
     return known.sentences;

@@ -154,7 +154,8 @@ class FindingsTest {
   private static Outcome exitedInRelease11(Job job, String cause, String message) {
     Outcome now = exited(job, cause, message);
     Violations all = now.allViolations();
-    var then = new Violations("set", all.classes(), true, false, all.exit(), null, null, null);
+    var then =
+        new Violations("set", all.classes(), true, false, all.exit(), null, null, null, null);
     return now.violating(now.anomaly(), cause, then);
   }
 

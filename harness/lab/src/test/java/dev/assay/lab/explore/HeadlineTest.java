@@ -51,6 +51,21 @@ class HeadlineTest {
   }
 
   @Test
+  void eachSpecificViolationPointsToABugOfItsOwnAndAllOthersToOne() {
+    Guarantee gap = violated("watch-gapless", "gap", "A gap.");
+    Guarantee half = violated("watch-atomic", "partial-revision", "Half a revision.");
+    List<Guarantee> all = List.of(gap, LATE, half, LOST);
+    assertThat(new Headline(gap, "").further(all, ""))
+        .extracting(Headline::violation)
+        .containsExactly(half, LOST);
+    assertThat(new Headline(LOST, "").further(all, ""))
+        .extracting(Headline::violation)
+        .containsExactly(gap, half);
+    assertThat(new Headline(gap, "").further(List.of(gap, DIED), "bad epoch"))
+        .containsExactly(new Headline(DIED, "bad epoch"));
+  }
+
+  @Test
   void aViolationThatIsPassedOverNamesATrialOnlyIfItHasNoOther() {
     Predicate<String> known = "durable: lost"::equals;
     assertThat(Headline.of(List.of(LOST, LATE), "", _ -> false, known).violation()).isEqualTo(LATE);

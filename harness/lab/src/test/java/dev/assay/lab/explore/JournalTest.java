@@ -13,6 +13,7 @@ import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.TrialSchedule;
+import dev.assay.lab.explore.trial.Violations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,19 @@ class JournalTest {
     List<Job> all = List.of(CRASH, ALONE, STRETCH, Job.on(StateTrialsTest.CONTROL, true));
     all.forEach(job -> journal.append(Searches.invalid(job, "", "")));
     assertThat(jobs()).isEqualTo(all);
+  }
+
+  @Test
+  void aJournalKeepsATrialsFurtherViolationsAndWhetherItListsThem() {
+    var older = new Violations("set", List.of("durable: lost"), false, false);
+    var gap = new Violations.Further("watch-gapless: gap", "", "A gap.", List.of(7L));
+    List<Violations> written = List.of(older, older.with(List.of()), older.with(List.of(gap)));
+    for (Violations each : written) {
+      journal.append(Searches.invalid(STRETCH, "", "").violating("durable: lost", "", each));
+    }
+    List<Violations> read = new ArrayList<>();
+    journal.read(Hostings.only(Searches.target(3, true)), it -> read.add(it.allViolations()));
+    assertThat(read).isEqualTo(written);
   }
 
   @Test

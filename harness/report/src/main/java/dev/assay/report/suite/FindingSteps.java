@@ -49,10 +49,12 @@ public final class FindingSteps {
   /**
    * One sentence for each step, in the order of time, and then any known issue. Empty if the run
    * has no violation, or if its verdict is unreadable or not yet written.
+   *
+   * @param text the finding's text, which ends with the reason of its violation
    */
-  public static List<String> of(RunFiles files) {
+  public static List<String> of(RunFiles files, String text) {
     try {
-      return violation(JSON.readTree(Files.readAllBytes(files.verdict())))
+      return violation(JSON.readTree(Files.readAllBytes(files.verdict())), text)
           .map(it -> steps(it, Names.of(files)))
           .orElse(List.of());
     } catch (IOException | JacksonException | HistoryException _) {
@@ -60,13 +62,13 @@ public final class FindingSteps {
     }
   }
 
-  /** The violated guarantee that gives the verdict its reason, or else the first one. */
-  private static Optional<JsonNode> violation(JsonNode verdict) {
+  /** The violated guarantee that gives the text its reason, or else the first one. */
+  private static Optional<JsonNode> violation(JsonNode verdict, String text) {
     return verdict
         .path("guarantees")
         .valueStream()
         .filter(each -> each.path("verdict").asString("").equals("invalid"))
-        .min(Comparator.comparing(each -> !each.path("reason").equals(verdict.path("reason"))));
+        .min(Comparator.comparing(each -> !text.endsWith(each.path("reason").asString(""))));
   }
 
   private static List<String> steps(JsonNode violation, Names names) {

@@ -29,7 +29,7 @@ class FindingStepsTest {
     Files.writeString(
         new RunFiles(folder).verdict(),
         EntryJson.valueText(Map.of("reason", "Lost.", "guarantees", List.of(other, leading))));
-    return FindingSteps.of(new RunFiles(folder));
+    return FindingSteps.of(new RunFiles(folder), "Lost.");
   }
 
   @Test
@@ -54,6 +54,14 @@ class FindingStepsTest {
             "At 0.700 s: kill of n2, until 0.900 s.",
             "At 0.800 s: “write x 6” was sent to n1, with an unknown outcome.",
             "At 2.010 s: n1 answered “read x” with nil.");
+  }
+
+  @Test
+  void aFindingHasTheStepsOfItsOwnViolationEvenIfAnotherLeadsItsRun() throws IOException {
+    assertThat(steps(List.of("Step 1, at 2.0 ms: yes."), List.of()))
+        .containsExactly("At 0.002 s: yes.");
+    assertThat(FindingSteps.of(new RunFiles(folder), "A node exited. Slow."))
+        .containsExactly("At 0.001 s: no.");
   }
 
   @Test
@@ -89,8 +97,8 @@ class FindingStepsTest {
   @Test
   void aMissingOrDamagedVerdictHasNoSteps() throws IOException {
     RunFiles files = new RunFiles(folder);
-    assertThat(FindingSteps.of(files)).isEmpty();
+    assertThat(FindingSteps.of(files, "Lost.")).isEmpty();
     Files.writeString(files.verdict(), "{\"guarantees\":[");
-    assertThat(FindingSteps.of(files)).isEmpty();
+    assertThat(FindingSteps.of(files, "Lost.")).isEmpty();
   }
 }

@@ -56,7 +56,7 @@ public final class Finding {
   private @Nullable Symptom symptom;
 
   /**
-   * The symptoms without which it would belong to an earlier finding, with their classes. Its
+   * The symptoms besides its first that no earlier finding has reported, with their classes. Its
    * replays and shrunk runs must keep them.
    */
   private final Map<String, String> novel;
@@ -192,6 +192,11 @@ public final class Finding {
   private boolean isLasting(String violation) {
     ViolationClass seen = ViolationClass.parse(violation);
     return seen.guarantee().equals(smallest.guarantee()) && AnomalyNames.isLasting(seen.anomaly());
+  }
+
+  /** Whether its title must have this violation, in the first place or a later one. */
+  boolean names(String violation) {
+    return first.anomaly().equals(violation) || novel.containsValue(violation);
   }
 
   /** How far it was replayed and shrunk, for the user. */

@@ -5,9 +5,12 @@ import dev.assay.lab.ViolationClass;
 import dev.assay.lab.explore.trial.Generator;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
+import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.lab.explore.trial.Violations;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -138,9 +141,33 @@ public final class Findings implements Generator {
     if (found) {
       add(outcome);
     }
+    // The next shrinking replaces the folder of this one, so no other finding can rest on it.
+    if (outcome.status() == Status.INVALID && outcome.job().purpose() != Purpose.SHRINK) {
+      outcome.further().stream().filter(this::isNew).forEachOrdered(this::add);
+    }
     if (found || number > 0) {
       groups = CauseGroup.of(all, Finding::status, Finding::symptom);
     }
+  }
+
+  /** On a crash state, a missed deadline counts only as a title, which is checked alone. */
+  private boolean isNew(Outcome further) {
+    if (further.hasSpecificAnomaly()) {
+      return !unnamed(further).isEmpty();
+    }
+    return !(further.missedDeadline() && further.job().state() != null)
+        && all.stream().noneMatch(each -> each.explains(further));
+  }
+
+  /** The anomalies of a trial's specific guarantee that are in no finding's title. */
+  private Map<String, String> unnamed(Outcome outcome) {
+    Violations seen = outcome.allViolations();
+    List<Finding> peers =
+        all.stream().filter(it -> it.first().allViolations().waived() == seen.waived()).toList();
+    return seen.classes().stream()
+        .filter(each -> ViolationClass.parse(each).guarantee().equals(outcome.guarantee()))
+        .filter(each -> peers.stream().noneMatch(it -> it.names(each)))
+        .collect(Collectors.toMap(each -> each, each -> each, (one, _) -> one));
   }
 
   /** The symptoms of a trial that none of these findings has; empty without findings. */
@@ -155,9 +182,24 @@ public final class Findings implements Generator {
     return novel;
   }
 
+  /** What a trial adds to the findings, apart from its title and its further violations. */
+  private Map<String, String> news(Outcome outcome, List<Finding> alike) {
+    if (outcome.allViolations().further() == null) {
+      return novel(outcome, alike);
+    }
+    if (outcome.hasSpecificAnomaly()) {
+      Map<String, String> others = new HashMap<>(unnamed(outcome));
+      others.remove(outcome.anomaly());
+      return others;
+    }
+    Map<String, String> symptoms = new HashMap<>(novel(outcome, alike));
+    symptoms.values().removeIf(each -> Judge.isSpecific(ViolationClass.parse(each).guarantee()));
+    return symptoms;
+  }
+
   private void add(Outcome outcome) {
     List<Finding> alike = all.stream().filter(each -> each.explains(outcome)).toList();
-    Map<String, String> novel = novel(outcome, alike);
+    Map<String, String> novel = news(outcome, alike);
     Finding finding =
         alike.stream()
             .min(Comparator.comparingInt(each -> novel(outcome, List.of(each)).size()))

@@ -4,6 +4,7 @@ import dev.assay.checker.judge.Judge;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.Waivers;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -36,6 +37,28 @@ public record Headline(Guarantee violation, String cause) {
                     .thenComparing(each -> !exit.isEmpty() && !each.name().equals(SURVIVES)))
             .orElseThrow();
     return new Headline(first, ofLiveness(first) ? exit : "");
+  }
+
+  /**
+   * The other violations that point to bugs of their own: each specific one, and one for all the
+   * rest unless this one stands for them.
+   *
+   * @param unwaived the trial's violations that are not waived
+   */
+  public List<Headline> further(List<Guarantee> unwaived, String exit) {
+    List<Headline> further = new ArrayList<>();
+    List<Guarantee> symptoms = new ArrayList<>();
+    for (Guarantee each : unwaived) {
+      if (!Judge.isSpecific(each.name())) {
+        symptoms.add(each);
+      } else if (!each.equals(violation)) {
+        further.add(new Headline(each, ""));
+      }
+    }
+    if (!symptoms.isEmpty() && Judge.isSpecific(violation.name())) {
+      further.add(of(symptoms, exit, _ -> false, _ -> false));
+    }
+    return further;
   }
 
   static boolean ofLiveness(Guarantee guarantee) {

@@ -85,9 +85,17 @@ public final class TrialVerdict {
             report,
             true,
             seen);
+    List<Violations.Further> further =
+        headline.further(broken.stream().filter(waived.negate()).toList(), exit).stream()
+            .map(it -> new Violations.Further(it.anomaly(), it.cause(), it.reason(), suspects(it)))
+            .toList();
     return Outcome.of(job, Status.INVALID, proven, headline.reason(), run.millis())
-        .violating(headline.anomaly(), headline.cause(), all)
-        .with(Feedback.suspecting(SuspectStretches.of(history, headline.violation().evidence())));
+        .violating(headline.anomaly(), headline.cause(), all.with(further))
+        .with(Feedback.suspecting(suspects(headline)));
+  }
+
+  private List<Long> suspects(Headline headline) {
+    return SuspectStretches.of(history, headline.violation().evidence());
   }
 
   /** A crash is meant to interrupt a maintenance action, so those need no proof. */

@@ -90,6 +90,29 @@ public record Outcome(
         shrunk);
   }
 
+  /** The same trial under the title of each of its {@link Violations#further} violations. */
+  public List<Outcome> further() {
+    List<Violations.Further> others = allViolations().further();
+    return others == null ? List.of() : others.stream().map(this::titled).toList();
+  }
+
+  private Outcome titled(Violations.Further other) {
+    return new Outcome(
+        job,
+        status,
+        proven,
+        other.anomaly(),
+        other.cause(),
+        other.reason(),
+        Feedback.suspecting(other.suspects()).with(feedback.trace(), feedback.activity()),
+        folder,
+        millis,
+        endMillis,
+        ownMillis,
+        violations,
+        shrunk);
+  }
+
   /** The same violation as a trial without a verdict. */
   public Outcome doubted(String why) {
     return new Outcome(

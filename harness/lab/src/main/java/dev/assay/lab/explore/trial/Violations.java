@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param complete null if an older version listed only each guarantee's worst anomaly
  * @param circumstances null if an older version ran the trial
  * @param titles the {@link ExitReport#TITLES} of the release that wrote {@code exit}, or null
+ * @param further the violations that point to other bugs than the trial's title does; null if an
+ *     older version ran the trial
  */
 public record Violations(
     String workload,
@@ -32,7 +34,11 @@ public record Violations(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ExitReport exit,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean complete,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Circumstances circumstances,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer titles) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer titles,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Further> further) {
+  /** A violation that could be the trial's title, with what {@link Outcome} has for that one. */
+  public record Further(String anomaly, String cause, String reason, List<Long> suspects) {}
+
   public Violations(
       String workload,
       List<String> classes,
@@ -49,11 +55,17 @@ public record Violations(
         exit,
         complete,
         circumstances,
-        exit == null ? null : ExitReport.TITLES);
+        exit == null ? null : ExitReport.TITLES,
+        null);
   }
 
   public Violations(String workload, List<String> classes, boolean exited, boolean waived) {
     this(workload, classes, exited, waived, null, null, null);
+  }
+
+  public Violations with(List<Further> others) {
+    return new Violations(
+        workload, classes, exited, waived, exit, complete, circumstances, titles, others);
   }
 
   /** For the trial of an older version, these meet no condition of a waiver. */
