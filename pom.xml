@@ -57,18 +57,17 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <jackson.version>3.2.4</jackson.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <jackson.version>3.3.1</jackson.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <!-- Also the server under test. The bug reports, waivers and benchmarks are about this release. -->
     <zookeeper.version>3.9.5</zookeeper.version>
     <jfuse.version>0.7.3</jfuse.version>
     <docker-java.version>3.7.1</docker-java.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <junit.version>6.1.3</junit.version>
-    <!-- With IfMatch, a Maven that runs on JDK 25 compiles in its own JVM, which is faster. -->
-    <use.maven.jdk>Never</use.maven.jdk>
     <!-- Modules with a public API set this to false. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The number of JVMs that run unit test classes in parallel. -->
@@ -277,6 +276,7 @@
         <artifactId>slf4j-simple</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
+      <!-- The versions of Snappy and Metrics that ZooKeeper's server is released with. -->
       <dependency>
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
@@ -290,7 +290,7 @@
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
-        <version>1.5.18</version>
+        <version>1.6.10</version>
       </dependency>
       <dependency>
         <groupId>org.cryptomator</groupId>
@@ -341,7 +341,7 @@
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
-        <version>1.5.0</version>
+        <version>1.5.1</version>
       </dependency>
       <dependency>
         <groupId>org.jgrapht</groupId>
@@ -400,11 +400,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
@@ -428,7 +428,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.compiler} -Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</argLine>
             <forkCount>${test.forks}</forkCount>
@@ -438,7 +438,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.compiler} -Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -447,24 +447,20 @@
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <failOnWarning>true</failOnWarning>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-classfile</arg>
-              <!-- C1 only: javac exits before C2 would pay off. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xms256m</arg>
             </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -500,7 +496,7 @@
       <!-- Source and Javadoc jars are built just before install, so they do not slow down verify. -->
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
-        <version>3.4.0</version>
+        <version>3.5.0</version>
         <executions>
           <execution>
             <phase>install</phase>
@@ -547,16 +543,25 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[25,26)</version>
-              <useJdk>${use.maven.jdk}</useJdk>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>This build needs Maven 3.10 or later: install it, or use the one that .ci/maven prints.</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                  <message>Maven must run on JDK 25: set JAVA_HOME to its folder.</message>
+                </requireJavaVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -572,14 +577,11 @@
           </execution>
         </executions>
       </plugin>
-      <!--
-        Bound to no phase: Spotless runs in Maven's own JVM, which must be a JDK 25 to parse this code,
-        while the rest of the build also works from a JDK 17. Run it with -N.
-      -->
+      <!-- Bound to no phase, since it checks all modules at once. Run it with -N. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <inherited>false</inherited>
         <configuration>
           <java>
@@ -659,7 +661,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
+            <version>3.9.1</version>
             <executions>
               <execution>
                 <goals>
@@ -805,6 +807,10 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
+                <!-- C1 only: javac exits before C2 would pay off. -->
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-Xms256m</arg>
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>

@@ -291,8 +291,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <toolchain>jdk</toolchain>
-                  <executable>java</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <workingDirectory>${project.basedir}/../..</workingDirectory>
                   <commandlineArgs>.build/Release.java ${project.version} target</commandlineArgs>
                 </configuration>

@@ -19,7 +19,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
-      <version>2.22</version>
+      <version>2.23</version>
     </dependency>
     <dependency>
       <groupId>dev.assay</groupId>

@@ -35,7 +35,7 @@
         <!-- Adds src/bug: the seeded bugs, which override steps of the ring's classes. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>bugs</id>

@@ -41,7 +41,7 @@
       <!-- ZooKeeper's command-line client needs this, but does not pull it in. -->
       <groupId>commons-cli</groupId>
       <artifactId>commons-cli</artifactId>
-      <version>1.9.0</version>
+      <version>1.11.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -51,7 +51,7 @@
         <!-- Adds src/bug: the seeded bugs, which override steps of the server's classes. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>bugs</id>

@@ -21,7 +21,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-      <version>4.3.2</version>
+      <version>4.4.0</version>
       <!-- The test topic is not compressed, so the native codecs are not needed. -->
       <exclusions>
         <exclusion>

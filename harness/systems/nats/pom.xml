@@ -21,7 +21,7 @@
     <dependency>
       <groupId>io.nats</groupId>
       <artifactId>jnats</artifactId>
-      <version>2.26.2</version>
+      <version>2.26.4</version>
       <!-- The client needs this 6 MB library only for authentication keys. -->
       <exclusions>
         <exclusion>

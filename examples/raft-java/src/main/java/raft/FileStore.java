@@ -137,20 +137,18 @@ final class FileStore implements RaftStore {
   }
 
   private void apply(Object record) {
-    if (record instanceof RaftEndpointPersistentState state) {
-      endpoint = state;
-    } else if (record instanceof RaftTermPersistentState state) {
-      term = state;
-    } else if (record instanceof LogEntry entry) {
-      entries.put(entry.getIndex(), entry);
-    } else if (record instanceof SnapshotChunk chunk) {
-      // Later entries stay only if they follow the snapshot's last one (Raft, figure 13).
-      LogEntry last = entries.get(chunk.getIndex());
-      boolean follow = last != null && last.getTerm() == chunk.getTerm();
-      entries.headMap(follow ? chunk.getIndex() : Long.MAX_VALUE, true).clear();
-      snapshot = Optional.of(chunk);
-    } else {
-      entries.tailMap((Long) record, true).clear();
+    switch (record) {
+      case RaftEndpointPersistentState state -> endpoint = state;
+      case RaftTermPersistentState state -> term = state;
+      case LogEntry entry -> entries.put(entry.getIndex(), entry);
+      case SnapshotChunk chunk -> {
+        // Later entries stay only if they follow the snapshot's last one (Raft, figure 13).
+        LogEntry last = entries.get(chunk.getIndex());
+        boolean follow = last != null && last.getTerm() == chunk.getTerm();
+        entries.headMap(follow ? chunk.getIndex() : Long.MAX_VALUE, true).clear();
+        snapshot = Optional.of(chunk);
+      }
+      default -> entries.tailMap((Long) record, true).clear();
     }
   }
 

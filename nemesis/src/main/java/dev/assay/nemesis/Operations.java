@@ -434,7 +434,7 @@ final class Operations extends Moves {
     steps.heal(down);
     steps.await(A_LEADER);
     left.addAll(cut);
-    return left;
+    return List.copyOf(left);
   }
 
   /**

@@ -65,7 +65,16 @@ class LauncherTest {
   private static final String MAVEN =
       """
       #!/bin/sh
-      echo built >> "$HERE/builds"
+      case "$0 $*" in
+        *--version) echo "Apache Maven $(cat "$HERE/version")"; exit ;;
+        *apache-maven:*)
+          [ -e "$HERE/offline" ] && exit 1
+          name=apache-maven-$(echo "$*" | sed 's/.*apache-maven:\\([^:]*\\).*/\\1/')
+          mkdir -p "$name/bin" && cp "$0" "$name/bin" && tar -czf maven.tar.gz "$name"
+          rm -r "$name"
+          exit ;;
+      esac
+      echo "$0" >> "$HERE/builds"
       [ -e "$HERE/broken" ] && exit 1
       mkdir -p target/dist/lib
       """;
@@ -92,6 +101,8 @@ class LauncherTest {
     script(folder.resolve("jdk/bin/javac"), "#!/bin/sh\n");
     Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     script(folder.resolve("bin/mvn"), MAVEN);
+    Files.writeString(folder.resolve("version"), "3.10.0");
+    script(home.resolve(".ci/maven"), Files.readString(launcher.resolveSibling(".ci/maven")));
   }
 
   @AfterEach
@@ -107,6 +118,20 @@ class LauncherTest {
     changeSource();
     assertThat(exit(launch("check"))).isZero();
     assertThat(builds()).isEqualTo(2);
+  }
+
+  @Test
+  void anOlderMavenOnlyFetchesTheOneThatBuilds() throws IOException, InterruptedException {
+    Files.writeString(folder.resolve("version"), "3.9.11");
+    Files.createFile(folder.resolve("offline"));
+    assertThat(exit(launch("check"))).isEqualTo(75);
+    assertThat(messages()).contains("is too old", "install Maven 3.10");
+    Files.delete(folder.resolve("offline"));
+    assertThat(exit(launch("check"))).isZero();
+    assertThat(Files.readAllLines(folder.resolve("builds")))
+        .singleElement()
+        .asString()
+        .contains("/.mvn/target/apache-maven-3.10.");
   }
 
   @Test

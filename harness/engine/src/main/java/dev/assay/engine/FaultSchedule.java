@@ -190,7 +190,7 @@ public final class FaultSchedule {
     List<String> all = new ArrayList<>();
     found.forEach((line, texts) -> texts.stream().distinct().forEach(it -> all.add(at(line, it))));
     if (all.size() <= MAX_NOTICES) {
-      return all;
+      return List.copyOf(all);
     }
     String rest = "%s has %d more such mistakes".formatted(name, all.size() - MAX_NOTICES);
     return Stream.concat(all.stream().limit(MAX_NOTICES), Stream.of(rest)).toList();

@@ -130,7 +130,7 @@ final class ExternalServer {
       own.put("clientPort", Integer.toString(ports.getLast()));
       nodes.add(process(own));
     }
-    return ports;
+    return List.copyOf(ports);
   }
 
   private static Process process(Map<String, String> keys) throws IOException {

@@ -91,7 +91,7 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
     if (!all.contains(NO_SYNCFS) && missesSyncfs(history) && discardedData(history, end)) {
       all.add(NO_SYNCFS);
     }
-    return all;
+    return List.copyOf(all);
   }
 
   /** Only virtual time intercepts these calls. */

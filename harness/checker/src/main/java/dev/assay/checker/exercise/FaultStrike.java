@@ -91,7 +91,7 @@ public record FaultStrike(
               last,
               last == null ? 0 : Math.max(0, felt - last.time())));
     }
-    return strikes;
+    return List.copyOf(strikes);
   }
 
   /** The clients' invocations and completions since the main phase began. */

@@ -115,7 +115,7 @@ record FirstVersions(Checker checker, Object initial) implements Checker {
       }
       steps.add(parts);
     }
-    return steps;
+    return List.copyOf(steps);
   }
 
   static boolean isRead(List<?> step) {

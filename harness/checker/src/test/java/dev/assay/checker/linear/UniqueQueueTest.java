@@ -71,7 +71,7 @@ class UniqueQueueTest {
         after.add(fewer);
       }
     }
-    return after;
+    return List.copyOf(after);
   }
 
   private static boolean strays(QueueModel model, List<OperationRecord> operations) {

@@ -371,7 +371,8 @@ public final class NodeDisks implements AutoCloseable {
       long nanos = TimeUnit.MILLISECONDS.toNanos(action.figure("syncMillis", USUAL_MILLIS));
       List<Evidence> parts = new ArrayList<>();
       for (String name : action.nodes()) {
-        long usual = Math.min(disk(name).probe(), disk(name).probe());
+        long first = disk(name).probe();
+        long usual = Math.min(first, disk(name).probe());
         disk(name).troubles().slowDown(action.id(), nanos);
         long now = disk(name).probe();
         String seen =

@@ -152,7 +152,7 @@ public final class TemporaryFolders implements AutoCloseable {
       return List.of();
     }
     pairs.addAll(List.of(own, folder));
-    return pairs;
+    return List.copyOf(pairs);
   }
 
   /** Sockets, locks and files named by pid: a node would mistake another server's for its own. */

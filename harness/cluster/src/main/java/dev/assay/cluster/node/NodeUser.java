@@ -197,7 +197,7 @@ public final class NodeUser {
     }
     words.addAll(List.of("setpriv", "--reuid=" + uid, "--regid=" + gids.getFirst()));
     words.add(gids.stream().map(String::valueOf).collect(Collectors.joining(",", "--groups=", "")));
-    return words;
+    return List.copyOf(words);
   }
 
   /** The closed folders on the way to the paths, outermost first, with the entries that lead on. */

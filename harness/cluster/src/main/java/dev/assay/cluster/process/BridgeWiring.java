@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -212,7 +213,7 @@ final class BridgeWiring implements Wiring, PrivateNetworks {
       targets.add(address("127.0.0.1", status.clientPort(plan.name())));
       targets.add(address("127.0.0.1", proxy.clientPort(plan.name())));
     }
-    return targets;
+    return Collections.unmodifiableSet(targets);
   }
 
   private boolean listensOnTcp(NodePlan plan) throws IOException {

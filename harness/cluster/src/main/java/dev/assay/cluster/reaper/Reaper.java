@@ -100,7 +100,7 @@ public final class Reaper {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    return records;
+    return List.copyOf(records);
   }
 
   private static void cleanRun(Path file, List<String> done)

@@ -172,25 +172,23 @@ final class RecoverySteps implements Generator {
   @Override
   public Next next(Context context) {
     Next next = reads == null ? nextWrite(context) : nextRead(reads, context);
-    switch (next) {
+    return switch (next) {
       case Next.Emit emit when emit.atNanos() <= context.nowNanos() -> {
         reads = reads == null ? null : emit.after();
-        return emit.then(this);
+        yield emit.then(this);
       }
-      case Next.Emit later -> {
-        return new Next.Pending(later.atNanos(), this);
-      }
+      case Next.Emit later -> new Next.Pending(later.atNanos(), this);
       case Next.Pending pending -> {
         reads = reads == null ? null : pending.after();
-        return new Next.Pending(pending.retryAtNanos(), this);
+        yield new Next.Pending(pending.retryAtNanos(), this);
       }
       case Next.Exhausted _ -> {
         Optional<Runnable> then = Optional.ofNullable(done);
         cancel();
         then.ifPresent(Runnable::run);
-        return new Next.Pending(Long.MAX_VALUE, this);
+        yield new Next.Pending(Long.MAX_VALUE, this);
       }
-    }
+    };
   }
 
   private Next nextRead(Generator from, Context context) {

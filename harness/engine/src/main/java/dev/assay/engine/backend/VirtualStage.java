@@ -128,14 +128,12 @@ final class VirtualStage implements Stage {
         var _ = driver.join(CLEANUP_LIMIT);
       }
     }
-    switch (done.isCompletedExceptionally() ? done.exceptionNow() : null) {
-      case null -> {
-        return done.resultNow();
-      }
+    return switch (done.isCompletedExceptionally() ? done.exceptionNow() : null) {
+      case null -> done.resultNow();
       case IOException failure -> throw failure;
       case RuntimeException failure -> throw failure;
       case Throwable failure -> throw new IllegalStateException(ErrorText.of(failure), failure);
-    }
+    };
   }
 
   private static void drive(

@@ -20,7 +20,7 @@ final class SearchLimits {
       limits.add(
           "No stretches are tried: " + target.stretches(target.basicWorkload()).reason() + ".");
     }
-    return limits;
+    return List.copyOf(limits);
   }
 
   private static List<String> ofDisks(Target target) {

@@ -170,7 +170,7 @@ public record SuitePlan(SuiteRequest request) {
     for (List<String> some : shares(kinds)) {
       cells.add(new Cell(system, chosen.get(cells.size() % chosen.size()), some, some));
     }
-    return cells;
+    return List.copyOf(cells);
   }
 
   /** Splits kinds evenly over as few runs as have time for them. */

@@ -171,7 +171,7 @@ final class Placeholders {
           String[] parts = address.split(":", 2);
           members.add(node(plan, name, members.size() + 1, parts[0], parts[1]));
         });
-    return members;
+    return List.copyOf(members);
   }
 
   private Map<String, String> node(NodePlan plan, String name) {

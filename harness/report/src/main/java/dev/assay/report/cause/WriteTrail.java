@@ -77,7 +77,7 @@ final class WriteTrail {
     events.forEach(trail::follow);
     List<String> all = new ArrayList<>(List.of(trail.summary(title)));
     trail.nodes.forEach((name, node) -> all.add(trail.story(name, node)));
-    return all;
+    return List.copyOf(all);
   }
 
   private void follow(TracedEvent event) {

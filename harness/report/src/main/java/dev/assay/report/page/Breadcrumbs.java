@@ -4,6 +4,7 @@ import dev.assay.core.run.RunFiles;
 import dev.assay.report.history.LineCursor;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -41,7 +42,7 @@ public final class Breadcrumbs {
         break;
       }
     }
-    return links;
+    return Collections.unmodifiableMap(links);
   }
 
   /** A search writes its page only after its first trial. */

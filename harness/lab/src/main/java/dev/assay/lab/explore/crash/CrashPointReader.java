@@ -131,7 +131,7 @@ public final class CrashPointReader {
         .findFirst()
         .flatMap(phase -> cuts.control(phase.from()))
         .ifPresent(all::add);
-    return all;
+    return List.copyOf(all);
   }
 
   private static Stream<Entry> nemesis(List<Entry> history, EntryType type) {
@@ -278,7 +278,7 @@ public final class CrashPointReader {
       }
       taken += step instanceof Step.Wait || step instanceof Step.Mark ? 0 : 1;
     }
-    return phases;
+    return List.copyOf(phases);
   }
 
   private boolean failed(Entry invocation) {

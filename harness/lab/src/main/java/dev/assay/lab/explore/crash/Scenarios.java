@@ -81,7 +81,7 @@ public record Scenarios(Target target, List<String> roles) {
                       .end(),
                   ""));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   /** Whether a trial only writes at the busy rate, with one restart. */
@@ -166,7 +166,7 @@ public record Scenarios(Target target, List<String> roles) {
       }
       all.add(rejoin(trial.begin(KILL, node).end(), ""));
     }
-    return all;
+    return List.copyOf(all);
   }
 
   private List<Trial> changes(Trial start) {
