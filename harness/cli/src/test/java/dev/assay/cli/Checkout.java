@@ -2,6 +2,7 @@ package dev.assay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.cluster.linux.Program;
 import dev.assay.core.run.PastedCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +47,19 @@ record Checkout(Path folder) {
     Files.writeString(assay, script);
     assertThat(assay.toFile().setExecutable(true)).isTrue();
     return new Checkout(folder);
+  }
+
+  /**
+   * A PATH that starts with a folder, and prefers the distribution's programs, such as the Python
+   * that has its packages. Java and Maven remain those of this build.
+   */
+  static String path(Path first) throws IOException {
+    Path maven = Files.createDirectories(first.resolve("target/maven"));
+    if (Program.isThere("mvn") && Files.notExists(maven.resolve("mvn"))) {
+      Files.createSymbolicLink(maven.resolve("mvn"), Path.of(Program.path("mvn")));
+    }
+    Path java = Path.of(System.getProperty("java.home"), "bin");
+    return "%s:%s:%s:/usr/bin:%s".formatted(first, java, maven, System.getenv("PATH"));
   }
 
   /** Has a shell carry commands out in a folder, which ends with the first one that fails. */

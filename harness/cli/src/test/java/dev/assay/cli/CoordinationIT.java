@@ -36,11 +36,7 @@ final class CoordinationIT {
   private static String type(int exitCode, String commands)
       throws IOException, InterruptedException {
     Map<String, String> variables =
-        Map.of(
-            "ROOT",
-            SourceTree.ofProject().root().toString(),
-            "PATH",
-            folder + ":/usr/bin:" + System.getenv("PATH"));
+        Map.of("ROOT", SourceTree.ofProject().root().toString(), "PATH", Checkout.path(folder));
     Checkout.Said said = Checkout.type(folder, commands, variables);
     assertThat(said.exitCode()).as("%s%n%s", commands, said.text()).isEqualTo(exitCode);
     return said.text();

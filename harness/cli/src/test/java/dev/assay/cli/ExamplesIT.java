@@ -51,10 +51,7 @@ final class ExamplesIT {
 
   private Checkout.Said type(String commands) throws IOException, InterruptedException {
     String examples = SourceTree.ofProject().root().resolve("examples").toString();
-    return Checkout.type(
-        folder,
-        commands,
-        Map.of("PATH", folder + ":/usr/bin:" + System.getenv("PATH"), "FROM", examples));
+    return Checkout.type(folder, commands, Map.of("PATH", Checkout.path(folder), "FROM", examples));
   }
 
   /** On a busy machine, a search may ask for more time. It then continues where it has stopped. */

@@ -44,8 +44,7 @@ class JunitPageIT {
     Files.createDirectories(test.resolveSibling(""));
     Files.writeString(test, page.block("java", "package own;"));
 
-    LocalRepository repository = LocalRepository.create();
-    String option = "-Dmaven.repo.local=" + repository.folder();
+    String option = LocalRepository.create(folder).options();
     String mvn = page.block("", "cd own && mvn test");
     String said = Checkout.type(folder, mvn, Map.of("MAVEN_OPTS", option)).text();
     List<String> results = said.lines().filter(line -> line.contains("Tests run: 3, ")).toList();
@@ -74,7 +73,7 @@ class JunitPageIT {
             commands,
             Map.of(
                 "MAVEN_OPTS",
-                "-XX:TieredStopAtLevel=1 -Dmaven.repo.local=" + LocalRepository.create().folder(),
+                "-XX:TieredStopAtLevel=1 " + LocalRepository.create(folder).options(),
                 "JAVA_HOME",
                 System.getProperty("java.home"),
                 "TESTCONTAINERS_RYUK_DISABLED",

@@ -35,11 +35,7 @@ class OtherServersIT {
         Checkout.type(
             folder,
             commands,
-            Map.of(
-                "PATH",
-                checkout + ":/usr/bin:" + System.getenv("PATH"),
-                "SCRIPTS",
-                SCRIPTS.toString()));
+            Map.of("PATH", Checkout.path(checkout), "SCRIPTS", SCRIPTS.toString()));
     assertThat(said.exitCode()).as(said.text()).isEqualTo(exitCode);
     return said.text();
   }

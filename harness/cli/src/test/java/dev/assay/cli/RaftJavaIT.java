@@ -79,9 +79,7 @@ final class RaftJavaIT {
   }
 
   private String typed(int exitCode, String commands) throws IOException, InterruptedException {
-    Checkout.Said said =
-        Checkout.type(
-            folder, commands, Map.of("PATH", folder + ":/usr/bin:" + System.getenv("PATH")));
+    Checkout.Said said = Checkout.type(folder, commands, Map.of("PATH", Checkout.path(folder)));
     assertThat(said.exitCode()).as(commands + "\n" + said.text()).isEqualTo(exitCode);
     return said.text();
   }

@@ -42,7 +42,7 @@ final class RecipesIT {
             "ROOT",
             SourceTree.ofProject().root().toString(),
             "PATH",
-            folder + ":/usr/bin:" + System.getenv("PATH") + ":" + folder + "/conda/bin");
+            Checkout.path(folder) + ":" + folder + "/conda/bin");
     Checkout.Said said = Checkout.type(folder, commands, variables);
     assertThat(said.exitCode()).as("%s%n%s", commands, said.text()).isEqualTo(exitCode);
     return said.text();

@@ -46,7 +46,7 @@ class RunningClustersIT {
     Map<String, String> environment =
         Map.of(
             "PATH",
-            checkout + ":/usr/bin:" + System.getenv("PATH"),
+            Checkout.path(checkout),
             "SCRIPTS",
             SCRIPTS.toString(),
             "PORTS",
