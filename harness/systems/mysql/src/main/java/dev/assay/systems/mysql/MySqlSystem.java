@@ -64,6 +64,8 @@ public final class MySqlSystem extends SqlSystem {
     Properties properties = options.login();
     properties.setProperty("connectTimeout", Integer.toString(connectMillis));
     properties.setProperty("socketTimeout", Integer.toString(connectMillis));
+    // The driver would require TLS, which a server under test seldom has.
+    properties.setProperty("sslMode", "disable");
     properties.setProperty("transactionReplay", "false");
     properties.setProperty("permitRedirect", "false");
     properties.setProperty("allowLocalInfile", "false");
