@@ -18,10 +18,12 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The template of {@code init --raft}, with the commands of docs/guides/java.md. */
 @Tag("runs")
 @Execution(ExecutionMode.CONCURRENT)
+@Isolated("its searches have budgets in real time, which assume that they get the processors")
 final class RaftJavaIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
