@@ -17,6 +17,12 @@
       <artifactId>microraft</artifactId>
       <version>0.9</version>
     </dependency>
+    <!-- MicroRaft brings version 1, which would not find the logger below. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>2.0.20</version>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
