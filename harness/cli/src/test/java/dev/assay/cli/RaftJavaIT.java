@@ -55,9 +55,8 @@ final class RaftJavaIT {
     assertThat(typed(0, verify)).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
     String search =
         page.block("", "sed -i").strip() + " --seed 2 --start-date 2027-01-08T12:00:00Z";
-    // A trial that is still running at the first finding may show the bug in another guarantee.
     assertThat(typed(1, "cd my-raft\n" + search))
-        .containsPattern("INVALID: [1-9] finding")
+        .contains("INVALID: 1 finding")
         .contains("confirmed by a replay");
     // The search has made its archive from a control run, and the replay trains anew.
     assertThat(typed(1, "cd my-raft; assay run --replay results/explore-*/finding-1"))
