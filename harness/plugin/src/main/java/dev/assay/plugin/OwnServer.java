@@ -169,7 +169,10 @@ public interface OwnServer {
 
   /** Each call goes to the node at an address, may be repeated, and times out after 5 s. */
   interface Members {
-    /** The names of the members, as in {@link Node#name}. */
+    /**
+     * The names of the members, as in {@link Node#name}, after all committed changes and no others.
+     * Throws if the node cannot know them, for example after a restart without a leader.
+     */
     List<String> list(String address) throws Exception;
 
     /** Removes a member, which is then killed and loses its data. */

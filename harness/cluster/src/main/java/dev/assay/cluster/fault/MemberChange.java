@@ -37,6 +37,13 @@ final class MemberChange {
   private String acceptedBy = "";
 
   private Deadline repeat = Deadline.in(Duration.ZERO);
+
+  /** After this time, the join tries the other order of request and start too. */
+  private Deadline fallback = Deadline.in(Duration.ZERO);
+
+  /** The join's latest start of the node. */
+  private Evidence started = new Evidence(true, "", Map.of());
+
   private boolean removed;
   private boolean erased;
   private boolean joining;
@@ -103,20 +110,22 @@ final class MemberChange {
         stopped.details());
   }
 
-  /** Returns the remaining members. A request that fails may take effect all the same. */
+  /**
+   * Returns the remaining members. A request that fails may take effect all the same. Lists that
+   * may be old count if a request has succeeded, or else at the time limit.
+   */
   private Optional<List<String>> leave(Retries retries) throws IOException, InterruptedException {
+    Optional<List<String>> left;
+    boolean confirmed;
     do {
       if (isRequestDue(FaultAction.DURING_LEAVE)) {
         lists.leave(calm.get().isPositive()).ifPresent(this::accepted);
       }
-      Optional<List<String>> left =
-          restsDuring(FaultAction.DURING_LEAVE) ? Optional.empty() : agreed(false);
-      if (left.isPresent()) {
-        removed = true;
-        return left;
-      }
-    } while (retries.next());
-    return Optional.empty();
+      left = restsDuring(FaultAction.DURING_LEAVE) ? Optional.empty() : agreed(false);
+      confirmed = left.isPresent() && (!acceptedBy.isEmpty() || !lists.mayBeOld());
+    } while (!confirmed && retries.next());
+    removed = confirmed || (left.isPresent() && retries.hadTheirTime());
+    return removed ? left : Optional.empty();
   }
 
   /**
@@ -186,13 +195,15 @@ final class MemberChange {
     }
   }
 
+  /** Lists that may be old count if the node's own agrees, or else at the time limit. */
   private Evidence join() throws IOException, InterruptedException {
     Duration recovery = Duration.ofMillis(node.server().claims().recoveryMillis());
     Retries retries = new Retries(Collections.max(List.of(recovery, LEAST_JOIN_LIMIT)), calm);
-    Deadline fallback = Deadline.in(Joins.FALLBACK);
-    Evidence started = new Evidence(true, "", Map.of());
+    fallback = Deadline.in(Joins.FALLBACK);
+    started = new Evidence(true, "", Map.of());
     Optional<List<String>> members = Optional.empty();
     boolean answers;
+    boolean confirmed;
     do {
       if (!removed && agreed(false).isPresent()) {
         // The removal has taken effect after all.
@@ -201,26 +212,40 @@ final class MemberChange {
         members = Optional.empty();
         eraseUnlessKept();
       }
-      boolean startsFirst = removed && lists.joinsAfterStart();
-      if (startsFirst && !node.runs() && !hasCrashed()) {
-        lists.prepareJoin();
-        started = start();
-      }
-      boolean mayAsk = !startsFirst || node.runs() || fallback.passed();
-      if (removed && mayAsk && members.isEmpty() && isRequestDue(FaultAction.DURING_JOIN)) {
-        lists.join().ifPresent(this::accepted);
-      }
-      boolean due = startsFirst || !removed || !acceptedBy.isEmpty() || fallback.passed();
-      if (due && !startsFirst && !node.runs() && !hasCrashed()) {
-        started = start();
-      }
+      boolean due = requestAndStart(members.isPresent());
       // Such a fault may yet undo an addition that is not committed.
       boolean early = has(FaultAction.DURING_JOIN) && calm.get().isZero();
       boolean rests = early && (members.isPresent() || restsDuring(FaultAction.DURING_JOIN));
       members = due && !rests ? agreed(true) : members;
       answers = !early && members.isPresent() && node.runs() && NodeHealth.status(node).reachable();
-    } while (!answers && !hasCrashed() && retries.next());
-    return joined(started, members, answers, retries.hadTheirTime());
+      confirmed = answers && (!removed || !lists.mayBeOld() || lists.memberListsItself());
+    } while (!confirmed && !hasCrashed() && retries.next());
+    if (answers && !confirmed && !retries.hadTheirTime()) {
+      return Evidence.unproven(
+          name + " does not list itself, and the others' lists may predate its removal");
+    }
+    return joined(members, answers, retries.hadTheirTime());
+  }
+
+  /**
+   * Asks for the join and starts the node, in the order that the server needs. Returns whether the
+   * lists may show the node by now.
+   */
+  private boolean requestAndStart(boolean listed) throws IOException, InterruptedException {
+    boolean startsFirst = removed && lists.joinsAfterStart();
+    if (startsFirst && !node.runs() && !hasCrashed()) {
+      lists.prepareJoin();
+      started = start();
+    }
+    boolean mayAsk = !startsFirst || node.runs() || fallback.passed();
+    if (removed && mayAsk && !listed && isRequestDue(FaultAction.DURING_JOIN)) {
+      lists.join().ifPresent(this::accepted);
+    }
+    boolean due = startsFirst || !removed || !acceptedBy.isEmpty() || fallback.passed();
+    if (due && !startsFirst && !node.runs() && !hasCrashed()) {
+      started = start();
+    }
+    return due;
   }
 
   private boolean hasCrashed() {
@@ -242,8 +267,7 @@ final class MemberChange {
     return processes.restart(NodeFaults.whileHeld(action), !lists.joinsAfterStart());
   }
 
-  private Evidence joined(
-      Evidence started, Optional<List<String>> members, boolean answers, boolean hadItsTime) {
+  private Evidence joined(Optional<List<String>> members, boolean answers, boolean hadItsTime) {
     String process = answers ? name + " runs and responds" : started.proof();
     String list =
         members

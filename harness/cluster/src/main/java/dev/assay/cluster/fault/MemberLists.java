@@ -26,6 +26,9 @@ final class MemberLists {
   /** The list before the change; empty until a node has given one. */
   private List<String> before = List.of();
 
+  /** The other nodes' processes before the change. */
+  private final List<?> lives;
+
   private String error = "no other node runs";
 
   /** The nodes whose request has failed, in that order. They are asked last. */
@@ -41,6 +44,23 @@ final class MemberLists {
             ? names.stream().map(String::valueOf).toList()
             : List.of();
     this.changing = changing;
+    this.lives = lives();
+  }
+
+  private List<?> lives() {
+    return member.groupAmong(processes.nodes()).stream()
+        .filter(node -> !node.equals(member))
+        .map(FaultyNode::latest)
+        .toList();
+  }
+
+  /**
+   * Whether another node has restarted since the change began. Raft need not store which entries
+   * are committed, so until there is a leader, that node may list the members from before the
+   * latest change.
+   */
+  boolean mayBeOld() {
+    return !lives().equals(lives);
   }
 
   /** Why the latest request failed. */
@@ -83,6 +103,10 @@ final class MemberLists {
     }
     failed.addLast(asked);
     return Optional.empty();
+  }
+
+  boolean memberListsItself() throws InterruptedException {
+    return list(member).isPresent();
   }
 
   /** Whether a node lists the member before the change. */

@@ -189,6 +189,71 @@ class MembershipFaultsTest {
     assertThat(heal.details()).containsKey(FaultFields.REFUSED);
   }
 
+  @Test
+  void listsFromBeforeTheRemovalDoNotProveTheJoin() {
+    removeAndRestartTheOthers();
+    long electedNanos = nanos + Duration.ofSeconds(3).toNanos();
+    mayJoin = () -> nanos > electedNanos;
+    listing = asked -> mayJoin.getAsBoolean() || asked.equals("n3") ? List.copyOf(members) : ALL;
+    assertThat(take(faults::heal, Map.of()).proven()).isTrue();
+    assertThat(members).containsExactlyElementsOf(ALL);
+  }
+
+  @Test
+  void suchListsLeaveTheJoinUnprovenWhileAnotherFaultLasts() {
+    removeAndRestartTheOthers();
+    calm = () -> Duration.ZERO;
+    mayJoin = () -> false;
+    listing = asked -> asked.equals("n3") ? List.of() : ALL;
+    Evidence heal = take(faults::heal, Map.of());
+    assertThat(heal.proven()).isFalse();
+    assertThat(heal.proof()).contains("n3 does not list itself");
+    assertThat(heal.details()).doesNotContainKeys(FaultFields.LISTED, FaultFields.REFUSED);
+  }
+
+  @Test
+  void afterARestartTheMembersOwnListProvesItsJoinAtOnce() {
+    removeAndRestartTheOthers();
+    assertThat(take(faults::heal, Map.of()).proven()).isTrue();
+    assertThat(Duration.ofNanos(nanos)).isLessThan(Duration.ofSeconds(2));
+  }
+
+  @Test
+  void aMemberThatCannotListJoinsAfterARestartAllTheSame() {
+    removeAndRestartTheOthers();
+    listing = asked -> asked.equals("n3") ? List.of() : List.copyOf(members);
+    assertThat(take(faults::heal, Map.of()).proven()).isTrue();
+    assertThat(calls).containsExactly("n1 leave", "n3 prepared", "n1 join");
+  }
+
+  @Test
+  void listsFromBeforeAnEarlierJoinDoNotCostTheMemberItsData() {
+    removers = List.of();
+    long electedNanos = Duration.ofSeconds(3).toNanos();
+    listing =
+        _ -> {
+          if (calls.isEmpty()) {
+            restartTheOthers();
+          }
+          return calls.isEmpty() || nanos > electedNanos ? ALL : List.of("n1", "n2");
+        };
+    assertThat(take(faults::inject, Map.of()).proven()).isFalse();
+    assertThat(node("n3").erasures()).isZero();
+  }
+
+  private void removeAndRestartTheOthers() {
+    afterStart = true;
+    assertThat(take(faults::inject, Map.of()).proven()).isTrue();
+    restartTheOthers();
+  }
+
+  private void restartTheOthers() {
+    for (String name : List.of("n1", "n2")) {
+      node(name).end(137);
+      assertThatCode(node(name)::start).doesNotThrowAnyException();
+    }
+  }
+
   private final class Hooks implements Membership {
     @Override
     public List<String> members(NodePlan asked) {
