@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
  * One node. It reads a request per line, such as "cas KEY 4 6", and answers "ok", "ok RESULT",
@@ -80,8 +81,9 @@ public final class Server {
       case "write/2", "cas/3", "delete/1", "add/2" -> askLeader(request);
       case "read/1", "elements/1" -> read(request);
       case "leads/0" -> replica.state();
-      case "members/0" -> replica.members();
-      case "join/1", "leave/1", "transfer/1" -> await(replica.administer(words[0], words[1]));
+      case "members/0" -> onceCurrent(() -> replica.members());
+      case "join/1", "leave/1" -> onceCurrent(() -> await(replica.administer(words[0], words[1])));
+      case "transfer/1" -> await(replica.administer(words[0], words[1]));
       default -> "fail malformed";
     };
   }
@@ -92,6 +94,15 @@ public final class Server {
     return index.startsWith("ok ")
         ? await(replica.read(request, Long.parseLong(index.substring(3)), TIMEOUT))
         : index;
+  }
+
+  /**
+   * Answers after a linearizable read. A restarted node does not know that its latest change of
+   * members was committed, and has the list from before that change until a leader tells it.
+   */
+  private String onceCurrent(Supplier<String> answer) {
+    String read = read("read ");
+    return read.startsWith("ok") ? answer.get() : read;
   }
 
   private String askLeader(String request) {
