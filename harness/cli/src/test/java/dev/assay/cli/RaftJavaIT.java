@@ -53,8 +53,10 @@ final class RaftJavaIT {
     assertThat(typed(0, page.block("", "assay init --raft"))).contains("proven (membership)");
     String verify = "cd my-raft\n" + page.block("", "mvn verify");
     assertThat(typed(0, verify)).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    // Only a search with one trial at a time repeats, and ends with its first violation.
     String search =
-        page.block("", "sed -i").strip() + " --seed 2 --start-date 2027-01-08T12:00:00Z";
+        page.block("", "sed -i").strip()
+            + " --cluster virtual --parallel 1 --seed 1 --start-date 2027-01-08T12:00:00Z";
     assertThat(typed(1, "cd my-raft\n" + search))
         .contains("INVALID: 1 finding")
         .contains("confirmed by a replay");
@@ -76,6 +78,31 @@ final class RaftJavaIT {
     assertThat(typed(0, "assay init --raft my; " + run)).contains("the majority served within");
     assertThat(typed(1, "sed -i /setClock/d my/src/main/java/raft/Replica.java; " + run))
         .containsPattern("progress +invalid");
+  }
+
+  /** MicroRaft's restarted nodes list a removed member again, until they have a leader. */
+  @Test
+  @Tag("slow")
+  void aMemberJoinsAgainAfterTheOthersHaveRestartedEvenIfTheirListsAreOld() throws Exception {
+    Files.writeString(
+        folder.resolve("s"),
+        """
+        membership 10 15 stretch=1 roles=f1 duringJoin=true await=leader+writes:1
+        partition-one 20 50 stretch=1 roles=leader until=time:200
+        kill 21 2 stretch=1 roles=all
+        """);
+    String run =
+        "cd my; mvn -q package; assay run --file assay.yaml --cluster virtual --seed 1 --schedule"
+            + " ../s";
+    String proven = "proven (kill, membership, partition-one)";
+    prepare();
+    assertThat(typed(0, "assay init --raft my; " + run)).contains(proven);
+    assertThat(folder.resolve("my/results/latest/hooks.log"))
+        .content()
+        .contains("hook members exited with 1: no leader");
+    String withOldLists = "sed -i 's/read(\"read \")/\"ok\"/' my/src/main/java/raft/Server.java; ";
+    assertThat(typed(0, withOldLists + run)).contains(proven);
+    assertThat(folder.resolve("my/results/latest/hooks.log")).content().doesNotContain("no leader");
   }
 
   private void prepare() throws IOException {
