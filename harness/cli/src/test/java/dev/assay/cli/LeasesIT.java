@@ -137,6 +137,20 @@ final class LeasesIT {
   }
 
   @Test
+  void aShortRunWaitsForTheReleaseOfAHoldOfSeveralLeases() throws Exception {
+    describe("correct", 15_000);
+    String run = "run assay.yaml --cluster virtual --faults none --time-limit 3s";
+    var _ = assay(0, run + " --seed 3 --start-date 2030-06-01");
+    Entry release =
+        latestHistory().stream()
+            .map(EntryJson::parse)
+            .filter(it -> it.f().equals("release"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(release.time()).as("this seed's first hold is long").isGreaterThan(30_000_000_000L);
+  }
+
+  @Test
   void aSearchFindsShrinksAndReplaysALibrarysBug() throws Exception {
     describe("fail-open", 200);
     assertThat(assay(1, EXPLORE + " --faults client-reset --max-findings 1 --time-budget 5m"))

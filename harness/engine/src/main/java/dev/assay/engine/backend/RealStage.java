@@ -77,6 +77,9 @@ final class RealStage implements Stage {
   /** The maximum extension of the main phase, which is also capped at 3 times its length. */
   private static final long MOST_GRACE_MILLIS = 30_000;
 
+  /** The first grant may take a lease, and its holder may stay for three and a half more. */
+  private static final int GRACE_LEASES = 5;
+
   /** Extra time for each injection and heal, since a busy machine makes proofs repeat. */
   private static final long SLOW_PROOF_MILLIS = 30_000;
 
@@ -190,7 +193,8 @@ final class RealStage implements Stage {
   static RunnerSettings settings(TestDefinition test, Duration faultTime) {
     SystemDefinition system = test.system();
     long limit = test.spec().timeLimitMillis();
-    long grace = Math.min(3 * limit, MOST_GRACE_MILLIS);
+    long grace =
+        Math.max(Math.min(3 * limit, MOST_GRACE_MILLIS), GRACE_LEASES * test.lease().millis());
     long failover = system.claims().failoverMillis();
     // Healing a fault waits for a restarted node for as long as recovery may take.
     long slowStart = Math.max(0, system.claims().recoveryMillis() - USUAL_RECOVERY_MILLIS);
