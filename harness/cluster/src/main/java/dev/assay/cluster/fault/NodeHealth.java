@@ -29,6 +29,9 @@ public final class NodeHealth {
   private static final String FOREGROUND = ": run the server in the foreground";
   private static final String LEFT = "; it had daemonized" + FOREGROUND;
 
+  /** How long a start command may go on after its daemon has responded. */
+  private static final Duration HANDOVER = Duration.ofSeconds(2);
+
   private NodeHealth() {}
 
   public static NodeStatus status(FaultyNode node) {
@@ -73,9 +76,20 @@ public final class NodeHealth {
                 life.leftItsProcess() ? LEFT : "",
                 withLog(node));
       }
-      life.served();
+      served(node, life);
     }
     return "";
+  }
+
+  /**
+   * Completes the start of a server that has responded. A daemon that overwrote its environment is
+   * found by its port, but only once the start command has exited. Until then, a signal would reach
+   * only that command, so this waits a bounded time for the exit.
+   */
+  public static void served(FaultyNode node, FaultyNode.Life life)
+      throws IOException, InterruptedException {
+    var _ = Deadline.in(HANDOVER).poll(() -> !life.running() || !node.servedElsewhere());
+    life.served();
   }
 
   /** Call before a restart. If no node of the group runs, lets the server prepare for that. */
@@ -160,7 +174,7 @@ public final class NodeHealth {
                 return true;
               }
               if (answers) {
-                life.served();
+                served(node, life);
               }
               found.set(answers ? Started.ANSWERS : alone ? Started.ALONE : Started.NOT);
               return answers || alone;

@@ -123,8 +123,14 @@ final class NodeProcess implements FaultyNode {
       return false;
     }
     List<ProcessState> own = processes();
-    return own.stream().allMatch(each -> Files.isReadable(Path.of("/proc/" + each.pid() + "/fd")))
+    return own.stream().noneMatch(NodeProcess::hidesItsSockets)
         && SocketTable.listeners(OptionalLong.of(namespace), port, own).isEmpty();
+  }
+
+  /** A process that has exited meanwhile has no sockets to hide. */
+  private static boolean hidesItsSockets(ProcessState process) {
+    return !Files.isReadable(Path.of("/proc/" + process.pid() + "/fd"))
+        && ProcessTable.lives(process.pid(), process.startTicks());
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.assay.cluster.ssh;
 import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.MonotonicClock;
 import dev.assay.cluster.fault.FaultyNode;
+import dev.assay.cluster.fault.NodeHealth;
 import dev.assay.cluster.linux.Privileges;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.linux.SocketGroup;
@@ -221,8 +222,12 @@ final class Agent implements AgentCalls {
 
   @Override
   public void served() throws IOException, InterruptedException {
-    hosted().node().latest().ifPresent(FaultyNode.Life::served);
-    harness.warn(stack.cover(pid(), hosted().node().statusPlan().clientPort()));
+    FaultyNode node = hosted().node();
+    Optional<? extends FaultyNode.Life> life = node.latest();
+    if (life.isPresent()) {
+      NodeHealth.served(node, life.get());
+    }
+    harness.warn(stack.cover(pid(), node.statusPlan().clientPort()));
   }
 
   @Override

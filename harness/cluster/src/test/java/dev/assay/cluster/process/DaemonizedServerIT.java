@@ -112,6 +112,16 @@ final class DaemonizedServerIT {
     assertThat(events).filteredOn(e -> e.kind().equals("died")).allMatch(NodeEvent::provoked);
   }
 
+  @Test
+  void aPauseReachesADaemonThatRespondedBeforeItsStartScriptEnded() throws Exception {
+    try (ProcessCluster cluster = started(new LeftServer(LeftServer.Way.TITLED_SCRIPT))) {
+      Evidence paused =
+          inject(cluster, new FaultAction(0, ActionKind.PAUSE, List.of("n1"), List.of(), Map.of()));
+      assertThat(paused.proven()).as(paused.proof()).isTrue();
+      assertThat(status(cluster).reachable()).as(paused.proof()).isFalse();
+    }
+  }
+
   /** The process that was written down last. */
   private static long last(Path record) throws IOException {
     return Long.parseLong(Files.readAllLines(record).getLast().split(" ", -1)[1]);

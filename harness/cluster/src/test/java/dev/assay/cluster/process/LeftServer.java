@@ -30,7 +30,9 @@ final class LeftServer extends FakeSystem {
     /** What was started stays, and the server has a session of its own. */
     WRAPPER("setsid \"$@\" & wait"),
     /** As a daemon, and nothing is left of its environment. */
-    TITLED_DAEMON("exec perl -e '" + TITLED + "' \"$8\"");
+    TITLED_DAEMON("exec perl -e '" + TITLED + "' \"$8\""),
+    /** The same, started by a script that is still running when the server first responds. */
+    TITLED_SCRIPT("perl -e '" + TITLED + "' \"$8\"; exec sleep 0.5");
 
     private final String script;
 
@@ -47,7 +49,7 @@ final class LeftServer extends FakeSystem {
   }
 
   boolean needsPerl() {
-    return way == Way.TITLED_DAEMON;
+    return way == Way.TITLED_DAEMON || way == Way.TITLED_SCRIPT;
   }
 
   /** Where its only node listens, once that was started. */
