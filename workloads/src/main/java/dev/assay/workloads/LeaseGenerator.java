@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *       outcome. It repeats that until it has an answer, so that any lock that stays taken is the
  *       library's doing.
  *   <li>In the final phase, every client must get its lock once more, and none gives up. The
- *       holders of a semaphore stay until all its permits have been held at once.
+ *       holders of a semaphore stay until all its permits have been held at once. Readers alone
+ *       test no exclusion, so all clients ask to write until their lock has had a writer.
  * </ul>
  *
  * @param lives by slot
@@ -60,6 +61,10 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
     boolean election() {
       return use == Use.ELECTION;
     }
+
+    Set<Integer> allLocks() {
+      return IntStream.range(0, locks).boxed().collect(Collectors.toUnmodifiableSet());
+    }
   }
 
   /**
@@ -69,18 +74,36 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
    * @param progressNanos when the final phase began or last saw a grant; -1 before that phase
    * @param disturbed the locks that have not been granted since a fault began or ended
    * @param unfilled the locks of which the final phase has not yet seen all permits held
+   * @param unwritten the locks that have been granted only to readers, if at all
    */
-  record Run(long calmNanos, long progressNanos, Set<Integer> disturbed, Set<Integer> unfilled) {
+  record Run(
+      long calmNanos,
+      long progressNanos,
+      Set<Integer> disturbed,
+      Set<Integer> unfilled,
+      Set<Integer> unwritten) {
     Run progressing(long now, Set<Integer> stillUnfilled) {
-      return new Run(calmNanos, now, disturbed, stillUnfilled);
+      return new Run(calmNanos, now, disturbed, stillUnfilled, unwritten);
+    }
+
+    Run calmFrom(long nanos, Set<Integer> nowDisturbed) {
+      return new Run(nanos, progressNanos, nowDisturbed, unfilled, unwritten);
     }
 
     Run granting(int lock) {
-      return new Run(
-          calmNanos,
-          progressNanos,
-          disturbed.stream().filter(it -> it != lock).collect(Collectors.toUnmodifiableSet()),
-          unfilled);
+      return calmFrom(calmNanos, without(disturbed, lock));
+    }
+
+    Run written(int lock) {
+      return new Run(calmNanos, progressNanos, disturbed, unfilled, without(unwritten, lock));
+    }
+
+    private static Set<Integer> without(Set<Integer> locks, int lock) {
+      return locks.stream().filter(it -> it != lock).collect(Collectors.toUnmodifiableSet());
+    }
+
+    boolean needsWriter(int lock) {
+      return finishing() && unwritten.contains(lock);
     }
 
     boolean finishing() {
@@ -106,7 +129,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
    * @param untilNanos when it ends its candidacy or hold; in a release, when it began that
    */
   record Life(Phase phase, long dueNanos, long untilNanos, Claim claim) {
-    static final Life NEW = new Life(Phase.IDLE, 0, 0, new Claim(0, Nil.NIL, null, 0));
+    static final Life NEW = new Life(Phase.IDLE, 0, 0, new Claim(0, false, Nil.NIL, null, 0));
 
     Life due(long nanos) {
       return new Life(phase, nanos, untilNanos, claim);
@@ -118,11 +141,13 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   }
 
   /** A request or a hold, with its token or epoch if that is known. */
-  record Claim(long owner, Object token, @Nullable String session, long sinceNanos) {}
+  record Claim(
+      long owner, boolean shared, Object token, @Nullable String session, long sinceNanos) {}
 
   static Generator of(Seed seed, Setting setting) {
+    Set<Integer> unwritten = setting.use == Use.READ_WRITE ? setting.allLocks() : Set.of();
     return new LeaseGenerator(
-        new Dice(seed), setting, 0, Map.of(), new Run(-1, -1, Set.of(), Set.of()));
+        new Dice(seed), setting, 0, Map.of(), new Run(-1, -1, Set.of(), Set.of(), unwritten));
   }
 
   private Life life(int slot) {
@@ -159,20 +184,23 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
 
   private Next emit(int process, int slot, Life before, long now) {
     Life life = before;
+    int lock = slot % setting.locks;
     if (life.phase == Phase.IDLE) {
-      life = new Life(Phase.IDLE, now, now, new Claim(nextItem, Nil.NIL, null, now));
+      boolean shared =
+          setting.use == Use.READ_WRITE
+              && !run.needsWriter(lock)
+              && dice.next().random().nextInt(5) < 3;
+      life = new Life(Phase.IDLE, now, now, new Claim(nextItem, shared, Nil.NIL, null, now));
     } else if (life.phase == Phase.HOLDING
-        && (run.finishing()
-            ? !run.unfilled.contains(slot % setting.locks)
-            : now >= life.untilNanos)) {
-      life = life.in(run.finishing() ? Phase.LEAVING : Phase.RELEASING, now, now);
+        && (run.finishing() ? !run.unfilled.contains(lock) : now >= life.untilNanos)) {
+      boolean last = run.finishing() && !run.needsWriter(lock);
+      life = life.in(last ? Phase.LEAVING : Phase.RELEASING, now, now);
     } else if (life.phase == Phase.STANDING && now >= life.untilNanos && !run.finishing()) {
       life = life.in(Phase.RELEASING, now, now);
     }
-    String key = (setting.election() ? "e" : "l") + slot % setting.locks;
+    String key = (setting.election() ? "e" : "l") + lock;
     Operation operation = setting.election() ? ofElection(key, life, now) : ofLock(key, life);
-    Run begun =
-        run.calmNanos < 0 ? new Run(now, run.progressNanos, run.disturbed, run.unfilled) : run;
+    Run begun = run.calmNanos < 0 ? run.calmFrom(now, run.disturbed) : run;
     var after =
         new LeaseGenerator(dice.next(), setting, nextItem + 1, Maps.with(lives, slot, life), begun);
     return new Next.Emit(operation, process, now, after);
@@ -201,7 +229,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
     if (setting.use == Use.SEMAPHORE) {
       value.put(LockStates.PERMITS, (long) setting.permits);
     } else if (setting.use == Use.READ_WRITE) {
-      value.put(LockStates.SHARED, dice.next().random().nextInt(5) < 3);
+      value.put(LockStates.SHARED, claim.shared);
     }
     return value;
   }
@@ -255,19 +283,14 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
     if (entry.f().equals(Events.PHASE)) {
       Map<Integer, Life> hurried = new TreeMap<>(lives);
       hurried.replaceAll((_, life) -> life.due(now));
-      return with(hurried, run.progressing(now, unfilled(allLocks(), lives)));
+      return with(hurried, run.progressing(now, unfilled(setting.allLocks(), lives)));
     }
     long lasts = Events.fields(entry).get("durationMillis") instanceof Long ms ? ms * MILLI : 0;
     boolean begins = NemesisEntry.of(entry) == NemesisEntry.INJECTING;
     long heal = begins ? now + lasts : now;
     Map<Integer, Life> all = new TreeMap<>(lives);
     all.replaceAll((_, life) -> begins ? outlasting(life, heal, random) : life);
-    return with(
-        all, new Run(Math.max(run.calmNanos, heal), run.progressNanos, allLocks(), run.unfilled));
-  }
-
-  private Set<Integer> allLocks() {
-    return IntStream.range(0, setting.locks).boxed().collect(Collectors.toUnmodifiableSet());
+    return with(all, run.calmFrom(Math.max(run.calmNanos, heal), setting.allLocks()));
   }
 
   /** Those of some locks that have fewer holders than permits. */
@@ -290,6 +313,9 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
         run.finishing() && granted
             ? run.progressing(now, unfilled(run.unfilled, Maps.with(lives, slot, life)))
             : run;
+    if (granted && !life.claim.shared) {
+      next = next.written(lock);
+    }
     if (granted && run.disturbed.contains(lock)) {
       RandomGenerator random = dice.next().next().random();
       long until = random.nextInt(4) > 0 ? now + leases(random, 1.3, 3) : life.untilNanos;
@@ -350,7 +376,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
     RandomGenerator random = dice.next().random();
     String field = setting.election() ? ElectionWorkload.EPOCH : LockWorkload.TOKEN;
     Object token = Events.fields(entry).get(field) instanceof Long number ? number : Nil.NIL;
-    Claim claim = new Claim(life.claim.owner, token, entry.session(), now);
+    Claim claim = new Claim(life.claim.owner, life.claim.shared, token, entry.session(), now);
     if (entry.f().equals(ElectionWorkload.CAMPAIGN)) {
       // Half of the candidates never give up, as an application's do not.
       long until = random.nextBoolean() ? Long.MAX_VALUE : now + wait(random);

@@ -9,6 +9,7 @@ import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.workloads.JobsService.Bug;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,30 @@ final class JobsTest {
       Entry phase = run.history.get((int) Events.finalPhase(run.history));
       assertThat(run.history.getLast().time() - phase.time()).isLessThan(9_000_000_000L);
     }
+  }
+
+  /** As short as the runs of {@code try}, in which a few grants may all go to readers. */
+  @ParameterizedTest
+  @ValueSource(strings = {"lock", "election", "semaphore", "rw-lock", "discovery", "cache"})
+  void aShortRunOfThreeClientsTestsEveryGuaranteeOfACorrectService(String workload) {
+    List<String> others = new ArrayList<>();
+    for (long seed = 1; seed <= 1_000; seed++) {
+      LeaseRun run = new LeaseRun();
+      run.clients = 3;
+      run.leaseMillis = 4_000;
+      run.limitMillis = 3_000;
+      run.graceMillis = 5 * run.leaseMillis;
+      if (!List.of("lock", "election").contains(workload)) {
+        run.others = new JobsService(run, Bug.NONE, 0)::client;
+      }
+      var _ = run.run(workload, seed);
+      for (Guarantee result : results(workload, run)) {
+        if (result.verdict() != Verdict.VALID) {
+          others.add("seed " + seed + ": " + result.reason());
+        }
+      }
+    }
+    assertThat(others).isEmpty();
   }
 
   /** A bug that strikes at 599.9 s is left to the final phase. */

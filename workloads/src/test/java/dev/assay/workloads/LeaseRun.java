@@ -36,6 +36,12 @@ final class LeaseRun {
   final List<Entry> history = new ArrayList<>();
   long leaseMillis = 2_000;
   double rate;
+  int clients = CLIENTS;
+
+  /** The length of the main phase, if it is not 300 leases. */
+  long limitMillis;
+
+  long graceMillis;
 
   /** The operations that are dropped, and those that take effect; both have an unknown outcome. */
   Predicate<Operation> dropped = _ -> false;
@@ -109,11 +115,11 @@ final class LeaseRun {
 
   List<Entry> run(String name, long seed) {
     LeaseClaims lease = LeaseClaims.of(leaseMillis);
-    long millis = 300 * leaseMillis;
+    long millis = limitMillis > 0 ? limitMillis : 300 * leaseMillis;
     var parts =
         new Runner.RunParts(
             new RunSpec(
-                "fake", "sim", 3, name, List.of(), CLIENTS, rate, millis, seed, "", Map.of()),
+                "fake", "sim", 3, name, List.of(), clients, rate, millis, seed, "", Map.of()),
             List.of(),
             driver,
             new QuietCluster(driver),
@@ -121,9 +127,10 @@ final class LeaseRun {
             Workloads.named(name).leasing(lease, RECOVERY_MILLIS),
             (process, _) -> others == null ? new Locks(process) : others.apply(process),
             history::add);
-    RunnerSettings settings = RunnerSettings.of(millis, RECOVERY_MILLIS).withLease(lease, true);
+    RunnerSettings settings =
+        RunnerSettings.of(millis, graceMillis, RECOVERY_MILLIS, -1).withLease(lease, true);
     CompletableFuture<RunCompletion> end = new Runner(parts, settings, null).start();
-    assertThat(driver.runUntil(end::isDone, 4 * millis * MILLI)).isTrue();
+    assertThat(driver.runUntil(end::isDone, 1_200 * leaseMillis * MILLI)).isTrue();
     assertThat(end.join()).isEqualTo(new RunCompletion.Completed());
     return history;
   }

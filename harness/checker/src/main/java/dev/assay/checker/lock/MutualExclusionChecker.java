@@ -98,18 +98,24 @@ public final class MutualExclusionChecker implements Checker {
     long acquired = 0;
     long certain = 0;
     boolean contended = false;
+    boolean onlyReaders = true;
     for (Map.Entry<String, List<OperationRecord>> key : Operations.byKey(operations).entrySet()) {
       List<Hold> held = holds.of(key.getValue());
       auditHolders(key.getKey(), held, tally);
       auditTokens(key.getKey(), held, tally);
       acquired += held.size();
       certain += held.stream().filter(Hold::certain).count();
+      onlyReaders &= held.stream().allMatch(Hold::shared);
       contended |=
           held.stream()
               .anyMatch(
                   it -> !it.shared() && held.size() > LockStates.permits(it.acquire().invoke()));
     }
-    tally.doubtIf(!contended, terms.once());
+    tally.doubtIf(
+        !contended,
+        onlyReaders && acquired > 0
+            ? "Only readers acquired a lock, so mutual exclusion was not tested."
+            : terms.once());
     tally.doubtIf(
         certain == 0,
         ("Two simultaneous %1$ss could not have been detected: no %1$s proved that its session was"

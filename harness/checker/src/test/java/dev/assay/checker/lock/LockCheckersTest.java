@@ -278,6 +278,22 @@ class LockCheckersTest {
   }
 
   @Test
+  void readersAloneTestNoExclusion() {
+    Guarantee result =
+        exclusion(
+            """
+            1 a invoke acquire x {'shared':true}
+            1 a ok acquire x {'shared':true,'token':null}
+            2 b invoke acquire x {'shared':true}
+            2 b ok acquire x {'shared':true,'token':null}
+            1 a invoke work x {'token':null}
+            1 a ok work x {'token':null}
+            """);
+    expect(result, Verdict.UNKNOWN, "");
+    assertThat(result.reason()).startsWith("Only readers acquired a lock");
+  }
+
+  @Test
   void withoutHoldersThatAreKnownItIsUnknown() {
     assertThat(exclusion("").reason())
         .isEqualTo("No lock was acquired more than once, so mutual exclusion was not tested.");
