@@ -61,6 +61,10 @@ class ReleaseIT {
     assertThat(said.exitCode()).as(said.text()).isZero();
   }
 
+  private static String path() {
+    return release.resolve("assay-1/bin") + ":" + System.getenv("PATH");
+  }
+
   private String type(int exitCode, String commands) throws Exception {
     Path archive = release.resolve("whole.tar.gz");
     Checkout.Said said =
@@ -68,7 +72,7 @@ class ReleaseIT {
             folder,
             commands.replace("10000", "2"),
             Map.of(
-                "PATH", release.resolve("assay-1/bin") + ":" + System.getenv("PATH"),
+                "PATH", path(),
                 "JAVA_HOME", System.getProperty("java.home"),
                 "ROOT", SourceTree.ofProject().root().toString(),
                 "ASSAY_URL", archive.toUri().toString(),
@@ -181,7 +185,9 @@ class ReleaseIT {
     Files.writeString(folder.resolve("assay.yaml"), description);
     type(0, "cp \"$ROOT\"/examples/tutorial/*.py .; mkdir -p action/.build");
     type(0, "cp \"$ROOT/.build/action\" action/.build; ln -s \"$(command -v assay)\" action");
-    var job = new ActionJob(folder.resolve("action"), folder, Map.of());
+    // The nodes see these variables, so a seed repeats its run only if they stay the same.
+    var seen = Map.of("PATH", path(), "JAVA_HOME", System.getProperty("java.home"));
+    var job = new ActionJob(folder.resolve("action"), folder, seen);
     Map<String, String> nightly = inputs(page, "cron");
     nightly.put("options", SEARCH);
     for (int night = 0; night < 2; night++) {
