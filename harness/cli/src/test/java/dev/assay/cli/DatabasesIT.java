@@ -12,21 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The databases and brokers of {@code examples/servers}, in their safe and weak modes. */
 @Tag("outside")
-@Execution(ExecutionMode.CONCURRENT)
-@ResourceLock("databases")
-@Order(Integer.MAX_VALUE) // These servers have short timeouts, and the other lanes end earlier.
+@Isolated("these servers have short timeouts, which a busy machine exceeds")
 final class DatabasesIT {
   /** The other servers are jars in their example's {@code lib} folder. */
   private static final Map<String, String> PROGRAMS =
