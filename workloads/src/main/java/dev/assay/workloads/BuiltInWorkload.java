@@ -299,8 +299,9 @@ public abstract class BuiltInWorkload
   }
 
   /** The main generator if it {@link #holdsLeases}. */
-  Generator leases(Seed seed, LeaseGenerator.Use use, int locks, int permits) {
-    return LeaseGenerator.of(seed, new LeaseGenerator.Setting(use, locks, permits, pace()));
+  Generator leases(Seed seed, LeaseGenerator.Use use, int clients, int locks, int permits) {
+    return LeaseGenerator.of(
+        seed, new LeaseGenerator.Setting(use, clients, locks, permits, pace()));
   }
 
   /** Throws {@link IllegalArgumentException} unless it {@link #holdsLeases}. */

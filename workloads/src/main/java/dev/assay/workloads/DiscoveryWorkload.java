@@ -136,7 +136,8 @@ public final class DiscoveryWorkload extends BuiltInWorkload {
     private Next emit(int process, int slot, Context context) {
       long now = context.nowNanos();
       Member member = member(slot);
-      boolean churns = slot % 2 == 0 && stage.goal == Goal.CHURN && now >= member.untilNanos;
+      boolean churns =
+          Slots.role(context, slot, 2) == 0 && stage.goal == Goal.CHURN && now >= member.untilNanos;
       if (member.phase == Phase.IN
           && !member.lists
           && (stage.goal == Goal.ALL_OUT || (churns && listsAreRight(context)))) {

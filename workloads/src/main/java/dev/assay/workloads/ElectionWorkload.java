@@ -80,7 +80,7 @@ public final class ElectionWorkload extends BuiltInWorkload {
   public Generator main(Seed seed, int concurrency) {
     int elections = Math.max(1, concurrency / CLIENTS_PER_ELECTION);
     return holdsLeases()
-        ? leases(seed, LeaseGenerator.Use.ELECTION, elections, 1)
+        ? leases(seed, LeaseGenerator.Use.ELECTION, concurrency, elections, 1)
         : new ElectionGenerator(new Dice(seed), elections, 0, Map.of(), ClientPauses.NONE);
   }
 

@@ -192,7 +192,7 @@ public final class EphemeralWorkload extends BuiltInWorkload {
     /** The pauses after a completion: a quiet client starts a new one. */
     static ClientPauses quiet(ClientPauses pauses, Context context, int process, Dice dice) {
       int slot = process % context.slots();
-      return slot % QUIET == QUIET - 1
+      return Slots.role(context, slot, QUIET) == QUIET - 1
           ? pauses.until(slot, context.nowNanos() + dice.random().nextLong(LONGEST_PAUSE_NANOS))
           : pauses;
     }

@@ -48,7 +48,7 @@ public final class EtcdLockWorkload extends BuiltInWorkload {
   public Generator main(Seed seed, int concurrency) {
     int locks = Math.max(1, concurrency / CLIENTS_PER_LOCK);
     return holdsLeases()
-        ? leases(seed, LeaseGenerator.Use.LOCK, locks, 1)
+        ? leases(seed, LeaseGenerator.Use.LOCK, concurrency, locks, 1)
         : generator(seed, locks, 0);
   }
 

@@ -57,7 +57,12 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
   }
 
   /** What the clients use: this many locks or elections, each for this many holders. */
-  record Setting(Use use, int locks, int permits, Pace pace) {
+  record Setting(Use use, int clients, int locks, int permits, Pace pace) {
+    /** Rivals have adjacent slots, because those are pinned to different nodes. */
+    int lockOf(int slot) {
+      return slot * locks / clients;
+    }
+
     boolean election() {
       return use == Use.ELECTION;
     }
@@ -184,7 +189,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
 
   private Next emit(int process, int slot, Life before, long now) {
     Life life = before;
-    int lock = slot % setting.locks;
+    int lock = setting.lockOf(slot);
     if (life.phase == Phase.IDLE) {
       boolean shared =
           setting.use == Use.READ_WRITE
@@ -298,7 +303,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
     return locks.stream()
         .filter(lock ->
             clients.entrySet().stream()
-                    .filter(it -> it.getKey() % setting.locks == lock)
+                    .filter(it -> setting.lockOf(it.getKey()) == lock)
                     .filter(it -> it.getValue().phase == Phase.HOLDING)
                     .count()
                 < setting.permits)
@@ -307,7 +312,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
 
   private Generator completed(int slot, Entry entry, long now) {
     Life life = after(life(slot), entry, now);
-    int lock = slot % setting.locks;
+    int lock = setting.lockOf(slot);
     boolean granted = life.phase == Phase.HOLDING && life(slot).phase != Phase.HOLDING;
     Run next =
         run.finishing() && granted

@@ -99,7 +99,7 @@ public class LockWorkload extends BuiltInWorkload {
   public Generator main(Seed seed, int concurrency) {
     int locks = Math.max(1, concurrency / CLIENTS_PER_LOCK);
     return holdsLeases()
-        ? leases(seed, LeaseGenerator.Use.LOCK, locks, 1)
+        ? leases(seed, LeaseGenerator.Use.LOCK, concurrency, locks, 1)
         : new LockGenerator(new Dice(seed), locks, 0, Map.of());
   }
 

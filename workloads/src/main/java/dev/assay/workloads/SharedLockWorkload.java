@@ -38,7 +38,11 @@ public abstract class SharedLockWorkload extends BuiltInWorkload {
     public Generator main(Seed seed, int concurrency) {
       int locks = locks(concurrency);
       return leases(
-          seed, LeaseGenerator.Use.SEMAPHORE, locks, Math.ceilDiv(concurrency / locks, 2));
+          seed,
+          LeaseGenerator.Use.SEMAPHORE,
+          concurrency,
+          locks,
+          Math.ceilDiv(concurrency / locks, 2));
     }
   }
 
@@ -52,7 +56,7 @@ public abstract class SharedLockWorkload extends BuiltInWorkload {
 
     @Override
     public Generator main(Seed seed, int concurrency) {
-      return leases(seed, LeaseGenerator.Use.READ_WRITE, locks(concurrency), 1);
+      return leases(seed, LeaseGenerator.Use.READ_WRITE, concurrency, locks(concurrency), 1);
     }
   }
 }

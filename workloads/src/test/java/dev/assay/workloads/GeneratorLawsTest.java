@@ -267,19 +267,19 @@ class GeneratorLawsTest {
   }
 
   @Test
-  void everyThirdClientIsQuiet() {
+  void oneClientOfEachNodeIsQuiet() {
     long[] last = new long[SLOTS];
     long[] count = new long[SLOTS];
     long longest = 0;
     for (Asked asked : ask(owners(), 3_000)) {
       int slot = asked.process();
-      if (slot % 3 == 2 && count[slot] > 0) {
+      if (List.of(2, 4, 6).contains(slot) && count[slot] > 0) {
         longest = Math.max(longest, asked.atNanos() - last[slot]);
       }
       last[slot] = asked.atNanos();
       count[slot]++;
     }
-    assertThat(count[2] + count[5] + count[8]).isBetween(20L, 100L);
+    assertThat(count[2] + count[4] + count[6]).isBetween(20L, 100L);
     assertThat(longest).isGreaterThan(3 * SECOND);
     Generator waits = owners().update(context(0, all()), entry(EntryType.OK, 2, "own", null, 1L));
     assertThat(waits.next(context(0, List.of(2))))
