@@ -76,6 +76,32 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  void aScheduleGetsItsNeedsAndIsUnknownWithoutOneOfItsSteps()
+      throws IOException, InterruptedException {
+    describe("", "");
+    String schedule =
+        """
+        # Needs --cluster virtual --seed 7
+        nodes=1
+        workload=set
+        rate=20
+        pause 100 50 roles=n1
+        pause 200 50 roles=n1 when=log:never waitMillis=50\
+        """;
+    Files.writeString(folder.resolve("s"), schedule);
+    assertThat(assay(2, "run --file assay.yaml --schedule s").out())
+        .contains("step 'pause 200' never took effect: log:never did not occur");
+    assertThat(RunSpecJson.read(latest().resolve("run.json")).spec())
+        .returns("virtual", it -> it.cluster())
+        .returns(7L, it -> it.seed());
+    Files.writeString(folder.resolve("s"), schedule + " optional=true");
+    var _ = assay(0, "run --file assay.yaml --schedule s --seed 8");
+    assertThat(RunSpecJson.read(latest().resolve("run.json")).spec())
+        .returns("virtual", it -> it.cluster())
+        .returns(8L, it -> it.seed());
+  }
+
+  @Test
   void anExitAfterAGapIsUnknownInEveryCheck() throws IOException, InterruptedException {
     describe("(sleep 1; cat /proc/vmstat || kill $$) &", "");
     assertThat(assay(2, RUN.replace("1s", "2s")).out())

@@ -46,6 +46,7 @@ public final class FaultSchedule {
   private final Map<String, Integer> keyLines;
   private final List<PlannedFault> steps;
   private final List<Line> stepLines;
+  private final ScheduleNeeds needs;
 
   private FaultSchedule(String name, TextFile text) {
     ScheduleParser.Parsed parsed = ScheduleParser.parse(name, text);
@@ -54,6 +55,7 @@ public final class FaultSchedule {
     keyLines = parsed.keyLines();
     steps = parsed.steps();
     stepLines = parsed.stepLines();
+    needs = parsed.needs();
   }
 
   /** Reads a file; throws {@link UsageException} with the line number if it is malformed. */
@@ -96,6 +98,10 @@ public final class FaultSchedule {
         ? Stream.of(kind)
         : roles.stream()
             .map(role -> new QualifiedName(QualifiedName.parse(role).group(), kind.word()));
+  }
+
+  public ScheduleNeeds needs() {
+    return needs;
   }
 
   /** The value of a key; empty if the file does not set it. */

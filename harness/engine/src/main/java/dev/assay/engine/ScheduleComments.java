@@ -56,7 +56,8 @@ public final class ScheduleComments {
     return text.toString();
   }
 
-  private static boolean isStep(String line) {
+  /** Whether a line of a schedule that Assay has written is a step. */
+  public static boolean isStep(String line) {
     return !line.isBlank() && !line.matches("#.*|\\w+=.*");
   }
 

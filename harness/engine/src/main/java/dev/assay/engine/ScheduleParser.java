@@ -7,6 +7,7 @@ import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.FaultKind.Trait;
 import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.fault.QualifiedName;
+import dev.assay.checker.history.Events;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.fault.Traffic;
@@ -69,6 +70,8 @@ final class ScheduleParser {
           ROLE,
           Parameters.STRETCH,
           "[1-9]\\d{0,8}",
+          Events.OPTIONAL,
+          "true|false",
           PlanCodec.PEERS,
           "leader|[fn][1-9]" + OF_STRETCH);
 
@@ -79,7 +82,8 @@ final class ScheduleParser {
       Map<String, String> keys,
       Map<String, Integer> keyLines,
       List<PlannedFault> steps,
-      List<Line> stepLines) {}
+      List<Line> stepLines,
+      ScheduleNeeds needs) {}
 
   private final Map<String, String> keys = new TreeMap<>();
   private final Map<String, Integer> keyLines = new TreeMap<>();
@@ -113,16 +117,18 @@ final class ScheduleParser {
   static Parsed parse(String name, TextFile text) {
     ScheduleParser parser = new ScheduleParser();
     List<String> lines = text.plainLines();
+    ScheduleNeeds needs = ScheduleNeeds.NONE;
     for (int at = 0; at < lines.size(); at++) {
       String line = lines.get(at).replaceFirst("(?s)#.*", "");
       try {
         text.requireDecoded(line);
         parser.add(at + 1, line.strip());
+        needs = needs.and(lines.get(at));
       } catch (IllegalArgumentException wrong) {
         throw new UsageException(at(name, at + 1, wrong.getMessage() + TextFile.hint(line)));
       }
     }
-    return new Parsed(parser.keys, parser.keyLines, parser.steps, parser.stepLines);
+    return new Parsed(parser.keys, parser.keyLines, parser.steps, parser.stepLines, needs);
   }
 
   /** A message about a line of the schedule with this name. */

@@ -227,4 +227,20 @@ class FaultScheduleTest {
     assertThatThrownBy(() -> FaultSchedule.parse("s", "tuning=program:/bin/sh"))
         .hasMessage("s, line 1: tuning must be NAME:VALUE,NAME:VALUE, not 'program:/bin/sh'");
   }
+
+  @Test
+  void theCommentNeedsSelectsOnlyVirtualTimeAndASeed() {
+    assertThat(FaultSchedule.parse("s", ScheduleNeeds.line(-7) + "rate=1").needs())
+        .isEqualTo(new ScheduleNeeds(true, -7L));
+    assertThat(FaultSchedule.parse("s", "#Needs --seed=3\r\nrate=1").needs())
+        .isEqualTo(new ScheduleNeeds(false, 3L));
+    assertThat(FaultSchedule.parse("s", "# Needs three nodes --nodes 3\nrate=1").needs())
+        .isEqualTo(ScheduleNeeds.NONE);
+    for (String wrong :
+        List.of("--out /x", "--seed", "--cluster docker", "--seed 9999999999999999999")) {
+      assertThatThrownBy(() -> FaultSchedule.parse("s", "rate=1\n# Needs " + wrong))
+          .isInstanceOf(UsageException.class)
+          .hasMessageContaining("s, line 2: ");
+    }
+  }
 }

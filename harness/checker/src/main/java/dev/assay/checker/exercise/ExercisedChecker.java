@@ -25,8 +25,9 @@ import java.util.stream.Stream;
  * Checks the {@code exercised} guarantee: every kind of operation named in the {@code run} event or
  * invoked before the final phase succeeded at least once, every requested kind of fault was proven
  * in effect at least once, every proven fault was proven healed, and no link fault was bypassed. A
- * {@linkplain LeftOutFaults kind that does not apply} need not be proven if another one is. The
- * verdict is never invalid: a run that tested nothing proves nothing about the system.
+ * {@linkplain LeftOutFaults kind that does not apply} need not be proven if another one is. Each
+ * {@linkplain ScheduleStep step} of a user's schedule must strike, and a client needs {@link
+ * Rivals}. The verdict is never invalid: a run that tested nothing proves nothing about the system.
  */
 public final class ExercisedChecker implements Checker {
   private static final String NAME = "exercised";
@@ -51,9 +52,27 @@ public final class ExercisedChecker implements Checker {
           "the run ended early, because the healed cluster acknowledged no write or lacked a node");
     }
     List<FaultTally> faults = FaultTally.of(history);
-    List<String> askedFor = FaultTally.kindsAskedFor(history);
     List<RecordedFault> recorded = RecordedFault.all(history);
     Map<String, String> leftOut = LeftOutFaults.of(recorded, RecordedFault.faults(history));
+    gaps.addAll(faultGaps(history, recorded, leftOut, notes));
+    Rivals.gap(history).ifPresent(gaps::add);
+    Optional<String> missed = missedTraffic(history, faults);
+    boolean complete = gaps.isEmpty() && missed.isEmpty();
+    Guarantee result =
+        complete ? valid(history, faults, notes) : unknown(gaps, missed).followedBy(notes);
+    return List.of(LeftOutFaults.addedTo(result, leftOut));
+  }
+
+  private static List<String> faultGaps(
+      List<Entry> history,
+      List<RecordedFault> recorded,
+      Map<String, String> leftOut,
+      List<String> notes) {
+    List<String> gaps = new ArrayList<>();
+    List<FaultTally> faults = FaultTally.of(history);
+    List<String> askedFor = FaultTally.kindsAskedFor(history);
+    List<ScheduleStep> missed = new ArrayList<>(ScheduleStep.of(history));
+    missed.removeIf(step -> step.optional() || step.struck(recorded));
     for (FaultTally fault : faults) {
       if (leftOut.containsKey(fault.kind())) {
         notes.add(leftOut(fault.kind()));
@@ -61,6 +80,7 @@ public final class ExercisedChecker implements Checker {
         notes.add("The fault %s had no occasion, and was left out.".formatted(fault.kind()));
       } else if (fault.proven() == 0 && askedFor.contains(fault.kind())) {
         gaps.add(neverProven(fault, recorded));
+        missed.removeIf(step -> step.kind().equals(fault.kind()));
       } else if (FaultTally.faults(faults).contains(fault)) {
         skipped(fault, recorded).ifPresent(notes::add);
       }
@@ -68,11 +88,14 @@ public final class ExercisedChecker implements Checker {
         gaps.add(unhealed(fault));
       }
     }
-    Optional<String> missed = missedTraffic(history, faults);
-    boolean complete = gaps.isEmpty() && missed.isEmpty();
-    Guarantee result =
-        complete ? valid(history, faults, notes) : unknown(gaps, missed).followedBy(notes);
-    return List.of(LeftOutFaults.addedTo(result, leftOut));
+    missed.forEach(step -> gaps.add(neverStruck(step, recorded)));
+    return gaps;
+  }
+
+  private static String neverStruck(ScheduleStep step, List<RecordedFault> all) {
+    String cause = cause(step.executions(all));
+    return "the schedule's step '%s %d' never took effect%s; correct it, or add optional=true to it"
+        .formatted(step.kind(), step.atMillis(), cause.isEmpty() ? ": it was skipped" : cause);
   }
 
   private static boolean isStuck(List<Entry> history) {
@@ -82,12 +105,21 @@ public final class ExercisedChecker implements Checker {
 
   /**
    * A search writes steps that may not come to pass: their event does not occur, their node has
-   * exited, or the time is up. Its trial needs only some proven fault to have a verdict.
+   * exited, or the time is up. Its trial needs only some proven fault to have a verdict, and so
+   * does a schedule for the steps that it calls optional.
    */
   private static boolean isSpare(FaultTally kind, List<Entry> history, List<RecordedFault> all) {
-    return Boolean.TRUE.equals(Events.run(history).get(Events.OPTIONAL))
+    boolean searched = Boolean.TRUE.equals(Events.run(history).get(Events.OPTIONAL));
+    List<ScheduleStep> steps =
+        ScheduleStep.of(history).stream().filter(it -> it.kind().equals(kind.kind())).toList();
+    boolean spare =
+        searched
+            ? all.stream()
+                .filter(it -> it.kind.equals(kind.kind()))
+                .allMatch(RecordedFault::isNothing)
+            : !steps.isEmpty() && steps.stream().allMatch(ScheduleStep::optional);
+    return spare
         && kind.proven() == 0
-        && all.stream().filter(it -> it.kind.equals(kind.kind())).allMatch(RecordedFault::isNothing)
         && RecordedFault.faults(history).stream().anyMatch(RecordedFault::isProven);
   }
 

@@ -6,6 +6,7 @@ import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.core.run.RunFiles;
+import dev.assay.core.run.StartDate;
 import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.EarlyStop;
@@ -220,6 +221,10 @@ public final class RunCommand extends Subcommand.WithNodeData {
           "%s needs the crash state %s: keep that folder beside it".formatted(schedule, replay));
       return requested();
     }
+    if (file.needs().virtualTime() && !target.choosesHosting()) {
+      target.cluster = StartDate.CLUSTER;
+    }
+    seed = given(seed, Optional.ofNullable(file.needs().seed()));
     faults = file.kinds().isEmpty() ? List.of("none") : file.kinds();
     workloads = workloads.isEmpty() ? file.get("workload").stream().toList() : workloads;
     target.nodes = given(target.nodes, file.get("nodes").map(Integer::valueOf));

@@ -121,6 +121,11 @@ final class TargetOptions {
     return request;
   }
 
+  /** Whether an option says where the nodes run. */
+  boolean choosesHosting() {
+    return cluster != null || endpoints != null || hosts != null || compose != null;
+  }
+
   boolean sharesMachines() {
     return hosts != null || !own().faultCommands().isEmpty();
   }

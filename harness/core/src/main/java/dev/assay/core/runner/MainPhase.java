@@ -1,5 +1,6 @@
 package dev.assay.core.runner;
 
+import dev.assay.checker.exercise.ScheduleStep;
 import dev.assay.checker.fault.DeadConnection;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -150,6 +152,27 @@ final class MainPhase {
     if (run.spec().faultPolicy().optional() && (isScripted() || plan.hasOnlyStretches())) {
       event.put(Events.OPTIONAL, true);
     }
+    if (isScripted()) {
+      event.put(ScheduleStep.FIELD, steps().stream().map(ScheduleStep::fields).toList());
+    }
+  }
+
+  /** Stretches number their faults anew in each repetition, whether or not those are skipped. */
+  private List<ScheduleStep> steps() {
+    Map<Integer, Long> times = new TreeMap<>();
+    run.plan().forEach(line -> times.put(line.id(), line.atNanos() / 1_000_000));
+    int every = plan.hasOnlyStretches() ? plan.faults().size() : 0;
+    int firstId = plan.firstIdOfExecutions(run.cluster().nodes().size());
+    List<ScheduleStep> steps = new ArrayList<>();
+    for (Fault fault : plan.faults()) {
+      boolean optional =
+          run.spec().faultPolicy().optional()
+              || Boolean.TRUE.equals(fault.parameters().get(Events.OPTIONAL));
+      long id = every == 0 ? fault.id() : firstId + steps.size();
+      steps.add(
+          new ScheduleStep(fault.kind(), times.getOrDefault(fault.id(), 0L), id, every, optional));
+    }
+    return steps;
   }
 
   /** Receives every history entry. */

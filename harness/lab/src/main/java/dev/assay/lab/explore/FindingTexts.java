@@ -3,16 +3,20 @@ package dev.assay.lab.explore;
 import dev.assay.checker.exercise.Circumstance;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.history.History;
+import dev.assay.checker.history.HistoryException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunFiles;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.ScheduleComments;
+import dev.assay.engine.ScheduleNeeds;
 import dev.assay.lab.explore.finding.Finding;
 import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.report.suite.FindingSteps;
 import dev.assay.report.suite.SearchSummary;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -33,6 +37,7 @@ final class FindingTexts {
   private final Map<Integer, List<Entry>> crashes = new HashMap<>();
 
   private final Map<Integer, Steps> steps = new HashMap<>();
+  private final Map<Map.Entry<Path, Long>, OptionalSteps> optional = new HashMap<>();
 
   private record Steps(long endMillis, List<String> sentences) {}
 
@@ -97,11 +102,22 @@ final class FindingTexts {
 
   private String schedule(Outcome smallest) {
     Trial trial = smallest.job().trial();
-    return files
-            .exactSeed(smallest)
-            .map(it -> "# Needs --cluster virtual --seed " + it + "\n")
-            .orElse("")
-        + ScheduleComments.added(hostings.schedule(trial).text());
+    return files.exactSeed(smallest).map(ScheduleNeeds::line).orElse("")
+        + ScheduleComments.added(optional(smallest).markedIn(hostings.schedule(trial).text()));
+  }
+
+  /** Without the run's history, every step is required. */
+  private OptionalSteps optional(Outcome smallest) {
+    Path file = new RunFiles(files.resolve(smallest.folder())).history();
+    Map.Entry<Path, Long> run = Map.entry(file, smallest.endMillis());
+    try {
+      if (!optional.containsKey(run)) {
+        optional.put(run, OptionalSteps.of(History.read(file).entries()));
+      }
+      return optional.getOrDefault(run, OptionalSteps.NONE);
+    } catch (IOException | HistoryException _) {
+      return OptionalSteps.NONE;
+    }
   }
 
   /** Only a replay restores the nodes' environment, on which a run on virtual time depends. */

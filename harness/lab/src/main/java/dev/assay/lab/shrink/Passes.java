@@ -1,5 +1,6 @@
 package dev.assay.lab.shrink;
 
+import dev.assay.checker.exercise.Rivals;
 import dev.assay.checker.exercise.SuspectStretches;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.fault.FaultAction;
@@ -246,11 +247,13 @@ public final class Passes {
 
   /**
    * Bisection: if N clients do not fail, fewer are assumed not to. Stretches keep a client per
-   * node.
+   * node. A run that needs {@link Rivals} keeps two, or no fixed server could pass the result.
    */
   public static void clients(Reducer reducer) throws IOException, InterruptedException {
     int few =
-        reducer.candidate().stretches().isEmpty() ? 0 : reducer.candidate().spec().nodes() - 1;
+        Math.max(
+            Rivals.areNeeded(reducer.best().history()) ? 1 : 0,
+            reducer.candidate().stretches().isEmpty() ? 0 : reducer.candidate().spec().nodes() - 1);
     while (reducer.candidate().spec().concurrency() - few > 1) {
       RunSpec spec = reducer.candidate().spec();
       int middle = (few + spec.concurrency()) / 2;
