@@ -18,6 +18,9 @@ class Page(HTMLParser):
         self.feed(file.read_text(encoding="utf-8"))
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, Optional[str]]]) -> None:
+        # `mkdocs serve` gives each page a canonical address, which no browser loads.
+        if tag == "link" and ("rel", "canonical") in attrs:
+            return
         for name, value in attrs:
             if name == "id" and value:
                 self.anchors.add(value)
