@@ -4,7 +4,6 @@ import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.LogTimes;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.RunFiles;
-import dev.assay.core.spi.Driver;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -17,16 +16,18 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes {@link LogTimes} by sampling the size of each node's log. That works however the output
- * gets there, and puts no pipe in its way that could block the node or lose its last lines.
+ * gets there, and puts no pipe in its way that could block the node or lose its last lines. On
+ * virtual time, it is notified of each write instead.
  */
 public final class LogTimesRecorder implements AutoCloseable {
   private static final long INTERVAL_MILLIS = 10;
 
-  /** Idle virtual time would otherwise go into sampling. The traced events have the exact times. */
-  private static final long VIRTUAL_INTERVAL_MILLIS = 50;
+  /** On virtual time, so many instants of a node's output are exact: at most 5 MB of rows. */
+  static final int EXACT_ROWS = 1 << 17;
 
   /**
    * After each so many rows of a node, the least time between its rows doubles. A node that logs
@@ -54,6 +55,9 @@ public final class LogTimesRecorder implements AutoCloseable {
     long unchanged;
 
     long nextRow;
+
+    /** The times of the first and the last reported write that have no row yet. */
+    LogTimes.@Nullable Arrival written;
 
     Log(String node, File file) {
       this.node = node;
@@ -85,17 +89,38 @@ public final class LogTimesRecorder implements AutoCloseable {
     return recorder;
   }
 
-  /** Like {@link #start}, but samples in the tasks of a driver on virtual time. */
-  public static LogTimesRecorder on(
-      Driver driver, RunFiles run, Collection<String> nodes, Consumer<String> warnings) {
-    LogTimesRecorder recorder = new LogTimesRecorder(run, nodes, driver::now, warnings);
-    recorder.sampleOn(driver);
+  /** For virtual time, which reports each write with {@link #wrote}. */
+  public static LogTimesRecorder ofWrites(
+      RunFiles run, Collection<String> nodes, LongSupplier clock, Consumer<String> warnings) {
+    LogTimesRecorder recorder = new LogTimesRecorder(run, nodes, clock, warnings);
+    recorder.sample(false);
     return recorder;
   }
 
-  private void sampleOn(Driver driver) {
-    sample(false);
-    driver.after(TimeUnit.MILLISECONDS.toNanos(VIRTUAL_INTERVAL_MILLIS), () -> sampleOn(driver));
+  /** Dates the output that a node has just written. */
+  public synchronized void wrote(String node) {
+    long now = clock.getAsLong();
+    for (Log log : logs) {
+      if (log.node.equals(node)) {
+        if (log.written != null && now > log.written.by() && now >= log.nextRow) {
+          writeRow(log);
+        }
+        log.written = new LogTimes.Arrival(log.written == null ? now : log.written.after(), now);
+        log.size = log.file.length();
+      }
+    }
+  }
+
+  /** Beyond the exact rows, a row spans ever more writes, as it does ever more samples. */
+  private void writeRow(Log log) {
+    if (log.written != null) {
+      write(LogTimes.row(log.node, log.size, log.written));
+      long beyond = ++log.rows - EXACT_ROWS;
+      long gapMillis = beyond < 0 ? 0 : INTERVAL_MILLIS << (beyond / ROWS_PER_DOUBLING);
+      log.nextRow = clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(gapMillis);
+      log.unchanged = log.written.by();
+      log.written = null;
+    }
   }
 
   synchronized void sample(boolean last) {
@@ -130,6 +155,7 @@ public final class LogTimesRecorder implements AutoCloseable {
   @Override
   public synchronized void close() {
     timer.shutdown();
+    logs.forEach(this::writeRow);
     sample(true);
     over = true;
     try {

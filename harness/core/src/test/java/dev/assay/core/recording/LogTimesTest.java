@@ -74,4 +74,41 @@ final class LogTimesTest {
       assertThat(line * 10 * MILLI).isBetween(arrival.after() + 1, arrival.by());
     }
   }
+
+  private void writeAt(long nanos, String output) throws IOException {
+    now = nanos;
+    Files.writeString(run.nodeLog("n1"), output, CREATE, APPEND);
+    recorder.wrote("n1");
+  }
+
+  @Test
+  void aReportedWriteHasItsExactTimeHoweverCloseTheNextOneIs() throws IOException {
+    writeAt(5, "one\n");
+    writeAt(6, "two\n");
+    writeAt(6, "six\n");
+    writeAt(900 * MILLI, "ten\n");
+    now += 70 * MILLI;
+    LogTimes times = times();
+    assertThat(times.reached(4)).contains(new Arrival(5, 5));
+    assertThat(times.reached(8)).isEqualTo(times.reached(12)).contains(new Arrival(6, 6));
+    assertThat(times.reached(16)).contains(new Arrival(900 * MILLI, 900 * MILLI));
+  }
+
+  @Test
+  void theRowsOfReportedWritesAreBoundedAndTheirIntervalsStillHold() throws IOException {
+    int writes = LogTimesRecorder.EXACT_ROWS + 5_000;
+    try (var log = Files.newOutputStream(run.nodeLog("n1"))) {
+      for (now = MILLI; now <= writes * MILLI; now += MILLI) {
+        log.write('\n');
+        recorder.wrote("n1");
+      }
+    }
+    LogTimes times = times();
+    assertThat(Files.readAllLines(run.logTimes()))
+        .hasSizeLessThan(LogTimesRecorder.EXACT_ROWS + 1_000);
+    for (long line = LogTimesRecorder.EXACT_ROWS - 10; line <= writes; line++) {
+      Arrival arrival = times.reached(line).orElseThrow();
+      assertThat(line * MILLI).isBetween(arrival.after(), arrival.by());
+    }
+  }
 }

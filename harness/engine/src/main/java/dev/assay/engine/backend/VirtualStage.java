@@ -304,8 +304,11 @@ final class VirtualStage implements Stage {
   private RunCompletion complete(Execution runner) throws IOException {
     Timeline timeline = machine.timeline;
     RunFiles files = recording.files();
-    try (var _ = LogTimesRecorder.on(timeline, files, NodeGroups.of(cluster).all(), LOG::warn);
+    try (var times =
+            LogTimesRecorder.ofWrites(
+                files, NodeGroups.of(cluster).all(), timeline::now, LOG::warn);
         ProgressLines.Ticker _ = progress.tick(() -> recording.listener().spent(meter.cost()))) {
+      cluster.onOutput(times::wrote);
       CompletableFuture<RunCompletion> ended = runner.start();
       long limit =
           timeline.now()

@@ -161,6 +161,11 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
     return helpers;
   }
 
+  /** Passes on a node's name after each write to its log. */
+  public void onOutput(Consumer<String> listener) {
+    nodes.values().forEach(node -> node.onOutput = listener);
+  }
+
   private void halted(Kernel.Halt halt) {
     String node = nodes.containsKey(halt.guest().name) ? halt.guest().name : nodes().getFirst();
     tell(new NodeEvent(node, Overrun.EVENT, false, halt.reason()));

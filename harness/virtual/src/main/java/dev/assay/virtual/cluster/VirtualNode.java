@@ -55,6 +55,9 @@ final class VirtualNode implements FaultyNode {
 
   private long logged;
 
+  /** Gets the node's name after each write to its log. */
+  Consumer<String> onOutput = _ -> {};
+
   /** What the nodes of a cluster have in common. */
   record Shared(
       VirtualMachine machine,
@@ -171,6 +174,7 @@ final class VirtualNode implements FaultyNode {
         shared.kernel.overrun(guest, Bounds.Resource.LOG);
       }
       OutputException.unlessWritten(log(), () -> out.write(bytes));
+      onOutput.accept(name());
       return bytes.length;
     }
 
