@@ -7,6 +7,8 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.cluster.linux.Program;
+import dev.assay.core.run.LogTimes;
+import dev.assay.core.run.RunFiles;
 import dev.assay.engine.backend.Backends;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,6 +70,35 @@ final class VirtualTimeIT {
     assertThat(again.err()).contains("equal to the replayed run's");
     assertThat(latest()).isNotEqualTo(first);
     assertThat(latest().resolve("history.jsonl"))
+        .hasSameBinaryContentAs(first.resolve("history.jsonl"));
+  }
+
+  @Test
+  void thePageDatesALogLineByItsWriteAndItsCommandRepeatsTheRunInAnotherShell() throws Exception {
+    describeStore("echo one; sleep 0.013; echo two; exec python3 store.py {{name}} {{data}}");
+    String words = "run --file assay.yaml --cluster virtual --nodes 1 --faults none --seed 1";
+    AssayProcess run = assay(words + " --rate 100 --time-limit 1s");
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    Path first = latest();
+
+    LogTimes times = LogTimes.read(new RunFiles(first), "n1").orElseThrow();
+    LogTimes.Arrival one = times.reached(4).orElseThrow();
+    assertThat(one.after()).isEqualTo(one.by());
+    assertThat(times.reached(8).orElseThrow().by() - one.by()).isBetween(13_000_000L, 30_000_000L);
+
+    String offered =
+        Files.readString(first.resolve("report.html"))
+            .replaceFirst("(?s).*Repeat this run</span>(.*?)</code>.*", "$1")
+            .replaceAll("<[^>]*>", "");
+    assertThat(run.out()).contains("again:  " + offered + "\n");
+    Process process =
+        AssayProcess.beginBehind(
+            List.of("env", "PATH=/a:/b:" + System.getenv("PATH")),
+            folder,
+            offered.substring(offered.indexOf("run --")).split(" ", -1));
+    assertThat(AssayProcess.await(folder, process).err()).contains("equal to the replayed run's");
+    assertThat(latest().resolve("history.jsonl"))
+        .isNotEqualTo(first.resolve("history.jsonl"))
         .hasSameBinaryContentAs(first.resolve("history.jsonl"));
   }
 

@@ -108,7 +108,7 @@ public record RunResult(
 
   /** Writes verdict.json, report.html, summary.md, junit.xml, trace.json and any failure.dot. */
   public void write(List<Entry> history) {
-    write(history, repeatCommand());
+    write(history, faithfulCommand());
   }
 
   /** The same, with another command for repeating the run. */
@@ -195,16 +195,22 @@ public record RunResult(
   }
 
   /**
-   * The command that replays a failure with the faults' actual timing, which the seed does not
-   * determine. Empty if {@link #repeatCommand} does as well.
+   * The command that replays the run, if {@link #repeatCommand} may not. A seed determines neither
+   * the faults' timing in a failure on real time, nor the nodes' environment on virtual time.
    */
   public Optional<String> replayCommand() {
-    boolean again =
-        judgement.verdict() == Verdict.INVALID
-            && rerun.isEmpty()
-            && !hosting.supports(Backend.Feature.EXACT_REPLAY)
-            && seeded;
-    return again ? Optional.of(fromCommand()) : Optional.empty();
+    boolean differs =
+        hosting.supports(Backend.Feature.EXACT_REPLAY)
+            ? !hosting.deterministic()
+            : judgement.verdict() == Verdict.INVALID;
+    return differs && rerun.isEmpty() && seeded ? Optional.of(fromCommand()) : Optional.empty();
+  }
+
+  /** The command for the pages: on virtual time, the one that gives the same history. */
+  public String faithfulCommand() {
+    return replayCommand()
+        .filter(_ -> hosting.supports(Backend.Feature.EXACT_REPLAY))
+        .orElseGet(this::repeatCommand);
   }
 
   /**
@@ -212,7 +218,7 @@ public record RunResult(
    * inexact replay has a fixed schedule, and so may pass where the run had no verdict.
    */
   public String shortCommand() {
-    String usual = repeatCommand();
+    String usual = faithfulCommand();
     boolean replays =
         rerun.isEmpty()
             && (judgement.verdict() != Verdict.UNKNOWN

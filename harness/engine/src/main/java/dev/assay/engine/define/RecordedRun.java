@@ -85,7 +85,7 @@ public record RecordedRun(
 
   /** Checks a run's history again and rewrites its files. Loads only the given plugin, if any. */
   public static RunResult rewrite(Path folder, String plugin) throws IOException {
-    return rewrite(folder, plugin, RunResult::repeatCommand);
+    return rewrite(folder, plugin, RunResult::faithfulCommand);
   }
 
   /** The same, with another command for repeating the run. */

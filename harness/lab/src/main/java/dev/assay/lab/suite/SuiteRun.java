@@ -87,7 +87,7 @@ public record SuiteRun(
   public String again() {
     return checked == null
         ? RepeatCommand.of(test.run().spec(), test.run().faultWords())
-        : checked.repeatCommand();
+        : checked.faithfulCommand();
   }
 
   /** The reason, with those of its waivers. */
