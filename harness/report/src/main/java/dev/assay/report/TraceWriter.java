@@ -280,6 +280,6 @@ public final class TraceWriter {
   }
 
   private static String shown(String text) {
-    return Wording.visible(Wording.shortened(text, TEXT_LENGTH));
+    return Wording.visible(Wording.cut(text, TEXT_LENGTH));
   }
 }

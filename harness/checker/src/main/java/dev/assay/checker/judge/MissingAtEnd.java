@@ -147,7 +147,7 @@ final class MissingAtEnd {
             ? "%s (%s)%s".formatted(title, MISSING_AT_END, sentence)
             : "%s Also %s%s".formatted(result.reason(), MISSING_AT_END, sentence);
     List<String> story = new ArrayList<>(result.story());
-    shown.map(MissingAtEnd::lastRead).ifPresent(story::add);
+    shown.map(MissingAtEnd::lastRead).ifPresent(it -> story.add(result.proofLength(), it));
     Guarantee renamed =
         new Guarantee(
             result.name(),
@@ -158,7 +158,8 @@ final class MissingAtEnd {
             result.evidence(),
             details,
             result.graph(),
-            result.known());
+            result.known(),
+            result.proofLength() + (shown.isPresent() ? 1 : 0));
     return AnomalyNames.adding(renamed, unexplained(result, shown.isPresent()));
   }
 

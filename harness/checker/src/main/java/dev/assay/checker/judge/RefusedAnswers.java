@@ -54,6 +54,7 @@ public final class RefusedAnswers {
             first.evidence(),
             first.details(),
             first.graph(),
-            first.known()));
+            first.known(),
+            first.proofLength()));
   }
 }

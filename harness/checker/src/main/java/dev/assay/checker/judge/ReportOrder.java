@@ -22,6 +22,8 @@ public final class ReportOrder {
 
   private enum Rank {
     SAFETY,
+    /** A node's exit explains the deadlines that were missed. */
+    EXIT,
     LIVENESS,
     NO_COUNTEREXAMPLE,
     /** What a gap of the emulation has broken explains the other unknown verdicts. */
@@ -66,6 +68,9 @@ public final class ReportOrder {
     }
     if (guarantee.evidence().isEmpty()) {
       return Rank.NO_COUNTEREXAMPLE;
+    }
+    if (guarantee.name().equals("survives")) {
+      return Rank.EXIT;
     }
     return Judge.LIVENESS.contains(guarantee.name()) ? Rank.LIVENESS : Rank.SAFETY;
   }

@@ -214,6 +214,7 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
       sentences.addAll(new CycleExplainer(history, lists).introduce(first.transactions()));
     }
     sentences.addAll(first.sentences());
+    int proofLength = sentences.size();
     sentences.addAll(others(analysis.anomalies(), first, against));
     sentences.add(
         "The weakest violated %s %s. All violated models: %s."
@@ -234,7 +235,8 @@ public record TxnChecker(boolean lists, Consistency consistency, boolean witness
         evidence(first, operations),
         details,
         graph(analysis, first, against),
-        List.of());
+        List.of(),
+        proofLength);
   }
 
   /** One line for each kind of anomaly that the history has besides the counterexample. */

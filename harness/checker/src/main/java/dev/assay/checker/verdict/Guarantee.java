@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param details machine-readable figures and the witness, with values as in {@link Entry#value}
  * @param graph if invalid, the counterexample as a graph, where there is one
  * @param known if invalid, annotations on entries of the evidence
+ * @param proofLength how many sentences of the story lead to its conclusion; the rest are remarks
  */
 public record Guarantee(
     String name,
@@ -28,7 +29,8 @@ public record Guarantee(
     List<Entry> evidence,
     Map<String, Object> details,
     FailureGraph graph,
-    List<KnownThen> known) {
+    List<KnownThen> known,
+    int proofLength) {
   /** Begins the reason of a valid result that the history gave no chance to fail. */
   public static final String NOT_TESTED = "Not tested: ";
 
@@ -37,6 +39,21 @@ public record Guarantee(
     evidence = List.copyOf(evidence);
     details = new TreeMap<>(details);
     known = List.copyOf(known);
+    proofLength = Math.clamp(proofLength, 0, story.size());
+  }
+
+  /** A result whose story has no remarks. */
+  public Guarantee(
+      String name,
+      Verdict verdict,
+      String anomaly,
+      String reason,
+      List<String> story,
+      List<Entry> evidence,
+      Map<String, Object> details,
+      FailureGraph graph,
+      List<KnownThen> known) {
+    this(name, verdict, anomaly, reason, story, evidence, details, graph, known, story.size());
   }
 
   /** A result without a graph or annotations. */
@@ -76,19 +93,23 @@ public record Guarantee(
 
   /** A copy with these annotations. */
   public Guarantee knowing(List<KnownThen> steps) {
-    return new Guarantee(name, verdict, anomaly, reason, story, evidence, details, graph, steps);
+    return new Guarantee(
+        name, verdict, anomaly, reason, story, evidence, details, graph, steps, proofLength);
   }
 
-  /** A copy with these sentences appended to the explanation. */
+  /** A copy with these remarks after the conclusion of its explanation. */
   public Guarantee followedBy(List<String> sentences) {
     List<String> all =
         new ArrayList<>(story.isEmpty() && !sentences.isEmpty() ? List.of(reason) : story);
+    int proof = story.isEmpty() ? all.size() : proofLength;
     all.addAll(sentences);
-    return new Guarantee(name, verdict, anomaly, reason, all, evidence, details, graph, known);
+    return new Guarantee(
+        name, verdict, anomaly, reason, all, evidence, details, graph, known, proof);
   }
 
   /** A copy with these details. */
   public Guarantee withDetails(Map<String, Object> others) {
-    return new Guarantee(name, verdict, anomaly, reason, story, evidence, others, graph, known);
+    return new Guarantee(
+        name, verdict, anomaly, reason, story, evidence, others, graph, known, proofLength);
   }
 }

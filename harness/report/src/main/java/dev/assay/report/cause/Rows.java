@@ -126,7 +126,6 @@ final class Rows {
           Boolean.TRUE.equals(event.value()) ? "the majority does not serve" : "that wait ends";
       case Events.HEALED -> "all faults are healed";
       case Events.NOT_SERVING -> "still not serving: " + Wording.value(event.value());
-      case Events.CRASH -> "crash: " + Wording.value(Events.fields(event).get("text"));
       case Overrun.EVENT -> detail;
       case Assertion.EVENT ->
           Assertion.of(event)

@@ -30,9 +30,12 @@ public record NodeStory(String name, String group, List<Reign> reigns, List<Down
   public static List<NodeStory> of(RunHistory history) {
     Narrator narrator = new Narrator(history.end());
     history.groups().forEach((group, names) -> names.forEach(name -> narrator.node(name, group)));
+    List<Entry> crashes = Events.crashes(history.events());
     for (Entry event : history.events()) {
       if (event.actor() instanceof Actor.Node(String name)) {
         narrator.hear(event, narrator.node(name).name);
+      } else if (crashes.contains(event)) {
+        narrator.crash(event, ComputedCrashes.nodes(history.events()));
       }
     }
     narrator.finish();
@@ -124,6 +127,12 @@ public record NodeStory(String name, String group, List<Reign> reigns, List<Down
         case "started" -> revive(node, event.time());
         default -> {}
       }
+    }
+
+    void crash(Entry event, List<String> all) {
+      dethrone(event.time());
+      Entry death = event.withValue(Map.of("provoked", true, "detail", "a computed crash"));
+      all.forEach(node -> dead.put(node, death));
     }
 
     private void lead(Entry event, String node) {

@@ -42,9 +42,14 @@ public record Operation(Entry invocation, @Nullable Entry completion) {
 
   /** Its error or result, as {@link Wording#answered} words it. */
   public String answer() {
+    return answer(Wording.VALUE_LENGTH);
+  }
+
+  /** The same, cut off after {@code length} characters. */
+  public String answer(int length) {
     boolean nil =
         reads() && outcome() == EntryType.OK && completion != null && completion.value() == null;
-    return nil ? "nil" : Wording.answered(invocation, completion);
+    return nil ? "nil" : Wording.answered(invocation, completion, length);
   }
 
   /** The known-state notes attached to either of the operation's lines. */

@@ -5,6 +5,7 @@ import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.verdict.AnomalyNames;
+import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.KnownThen;
 import dev.assay.report.text.Names;
@@ -47,6 +48,22 @@ public final class PlainWords {
     return clause(violation.name(), ambiguous ? "ambiguous" : violation.anomaly())
         .map(clause -> filled(clause, violation.anomaly(), culprit, operations, names))
         .orElse(names.in(violation.reason()).replaceFirst("\\.$", ""));
+  }
+
+  /** The same with the number of its cases, and with the worst anomaly if that came later. */
+  public static String counted(Guarantee violation, Names names) {
+    String worst = Earliest.worstAnomaly(violation);
+    String first = of(violation, names) + times(violation, violation.anomaly());
+    String later = of(violation.name(), worst);
+    return later.equals(of(violation.name(), violation.anomaly()))
+        ? first
+        : first + "; later, " + later + times(violation, worst);
+  }
+
+  private static String times(Guarantee violation, String anomaly) {
+    return violation.details().get(anomaly) instanceof Number count && count.longValue() > 1
+        ? " (" + Wording.count(count.longValue(), "time") + ")"
+        : "";
   }
 
   /** Without a counterexample, and so without the names of nodes and clients. */

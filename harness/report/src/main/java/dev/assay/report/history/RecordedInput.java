@@ -110,7 +110,8 @@ public final class RecordedInput {
         guarantee.evidence().stream().map(moved).toList(),
         guarantee.details(),
         guarantee.graph(),
-        guarantee.known());
+        guarantee.known(),
+        guarantee.proofLength());
   }
 
   /**

@@ -47,7 +47,7 @@ public record RunHistory(
         events.add(entry);
       }
     }
-    List<FaultEpisode> faults = episodes(history, nemesis.operations);
+    List<FaultEpisode> faults = episodes(history, nemesis.operations, events);
     return new RunHistory(clients.operations, faults, events, clientEvents, end);
   }
 
@@ -75,8 +75,11 @@ public record RunHistory(
     return events.stream().anyMatch(event -> event.f().equals("interrupted"));
   }
 
-  private static List<FaultEpisode> episodes(List<Entry> history, List<Operation> nemesis) {
+  private static List<FaultEpisode> episodes(
+      List<Entry> history, List<Operation> nemesis, List<Entry> events) {
     List<RecordedFault> faults = new ArrayList<>(RecordedFault.all(history));
+    long unusedId = faults.stream().mapToLong(RecordedFault::id).max().orElse(-1) + 1;
+    faults.addAll(ComputedCrashes.asFaults(events, unusedId));
     nemesis.stream()
         .filter(each -> FaultEpisode.field(each.invocation(), FaultFields.FAULT) == null)
         .forEach(each -> faults.add(RecordedFault.unplanned(each.invocation(), each.completion())));

@@ -11,7 +11,9 @@ import dev.assay.report.text.Html;
 import dev.assay.report.text.Names;
 import dev.assay.report.text.ShortenedList;
 import dev.assay.report.text.Wording;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -21,18 +23,19 @@ record CounterexampleSection(PageModel model) {
   private static final int SHOWN_SENTENCES = 30;
   private static final int LONGEST_SENTENCE = 1_000;
 
-  /** Starts the lines on the whole history, which follow the counterexample's conclusion. */
-  private static final Pattern REMARK =
-      Pattern.compile("Also \\S+: |Anomalies: |The weakest violated ");
-
   private static final Pattern TIMED = Pattern.compile("Shortly before: |Meanwhile: ");
 
   void write(Html html) {
     List<Guarantee> broken = model.input().broken();
     proof(html, broken.getFirst());
+    Set<String> linked = new HashSet<>(Set.of(broken.getFirst().name()));
     for (Guarantee each : broken.subList(1, Math.min(SHOWN_GUARANTEES, broken.size()))) {
       html.open("details", "class", "further");
-      html.leaf("summary", "Also: " + PlainWords.of(each, model.names()));
+      html.leaf("summary", "Also: " + PlainWords.counted(each, model.names()));
+      if (linked.add(each.name())) {
+        // A browser unfolds the element that contains the target of a link.
+        html.leaf("div", "", "id", Page.anchor(each.name()));
+      }
       Violation violation = new Violation(model, each);
       violation.explain(html);
       violation.draw(html);
@@ -51,16 +54,20 @@ record CounterexampleSection(PageModel model) {
     UnaryOperator<String> words =
         line -> Wording.shortened(model.wording(guarantee).apply(line), LONGEST_SENTENCE);
     List<String> around = Circumstance.sentences(guarantee, model.input().history());
-    List<String> all =
-        Names.numbered(guarantee.story().stream().filter(each -> !around.contains(each)).toList());
-    List<String> steps = all.stream().takeWhile(each -> !REMARK.matcher(each).lookingAt()).toList();
+    List<String> all = Names.numbered(guarantee.story());
+    List<String> steps = all.subList(0, guarantee.proofLength());
     if (steps.isEmpty()) {
       html.leaf("p", words.apply(guarantee.reason()));
     } else {
       steps(html, steps, words);
     }
     cycle(html, guarantee);
-    all.stream().skip(steps.size()).limit(SHOWN_SENTENCES).map(words).forEach(html::note);
+    all.stream()
+        .skip(steps.size())
+        .filter(each -> !around.contains(each))
+        .limit(SHOWN_SENTENCES)
+        .map(words)
+        .forEach(html::note);
     around.stream()
         .filter(line -> !isStep(line))
         .forEach(line -> html.leaf("p", words.apply(line), "class", "circumstance"));

@@ -74,7 +74,7 @@ public record OperationPack(
       differences(operation -> operation.invocation().index());
       column(operation -> text(operation.invocation().key()));
       column(operation -> text(operation.invocation().value()));
-      column(operation -> text(operation.answer()));
+      column(operation -> entry(operation.answer(TEXT_LENGTH)));
       column(operation -> text(operation.node()));
       byte[] texts = Page.json(List.copyOf(dictionary.keySet())).getBytes(StandardCharsets.UTF_8);
       return new OperationPack(
@@ -131,13 +131,16 @@ public record OperationPack(
     }
 
     private long text(@Nullable Object value) {
-      if (value == null || value.equals("")) {
-        return 0;
-      }
       if (value instanceof Long number && number >= 0 && number < LARGEST_NUMBER) {
         return 2 * number + 1;
       }
-      String text = Wording.shortened(Wording.value(value), TEXT_LENGTH);
+      return entry(Wording.value(value, TEXT_LENGTH));
+    }
+
+    private long entry(String text) {
+      if (text.isEmpty()) {
+        return 0;
+      }
       if (text.length() < 15 && text.chars().allMatch(c -> c >= '0' && c <= '9')) {
         long number = Long.parseLong(text);
         if (Long.toString(number).equals(text)) {

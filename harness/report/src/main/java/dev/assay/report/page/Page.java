@@ -112,4 +112,9 @@ public final class Page {
   public static String link(String path) {
     return path.replace("%", "%25").replace("#", "%23").replace("?", "%3F");
   }
+
+  /** The id of a guarantee's violation in a run's report. */
+  public static String anchor(String guarantee) {
+    return "violation-" + guarantee.replaceAll("[^\\w-]", "-");
+  }
 }

@@ -139,7 +139,7 @@ public record PageData(
         micros(confirmed.to()),
         micros(asked.to()),
         Wording.visible(fault.targets()),
-        Wording.visible(Wording.shortened(fault.proof(), 300)),
+        Wording.visible(Wording.cut(fault.proof(), 300)),
         fault.nodes().stream().map(Wording::visible).toList(),
         fault.clients());
   }

@@ -26,6 +26,7 @@ record VerdictSection(PageModel model) {
     ReportInput input = model.input();
     Verdict verdict = input.verdict();
     html.open("div", "class", "verdict " + verdict.word());
+    input.broken().stream().limit(1).forEach(it -> html.with("id", Page.anchor(it.name())));
     VerdictBadge.large(html, verdict);
     html.open("div", "class", "verdict-words").open("h1");
     html.leaf("strong", Wording.title(verdict), "id", "verdict-word");
@@ -113,7 +114,7 @@ record VerdictSection(PageModel model) {
       case INVALID ->
           model.input().broken().stream()
               .findFirst()
-              .map(it -> PlainWords.of(it, model.names()))
+              .map(it -> PlainWords.counted(it, model.names()))
               .orElse("a guarantee is violated");
       case UNKNOWN -> "no violation was found, but the run is inconclusive";
     };

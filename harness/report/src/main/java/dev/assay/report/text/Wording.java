@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The wording of the page: times, counts, outcomes and faults. */
 public final class Wording {
-  private static final int VALUE_LENGTH = 200;
+  /** The usual number of characters shown of a value. */
+  public static final int VALUE_LENGTH = 200;
+
+  /** The rest of a longer value is not even formatted, since a run may have thousands of them. */
+  private static final int MEASURED_LENGTH = 100_000;
 
   /** The mark of a guarantee that a run has not tested. */
   public static final String UNTESTED_MARK = "–";
@@ -39,11 +43,19 @@ public final class Wording {
 
   /** A value of the history, cut off when it is long. */
   public static String value(@Nullable Object value) {
-    StringBuilder text = new StringBuilder();
-    append(text, value);
-    return shortened(text.toString(), VALUE_LENGTH);
+    return value(value, VALUE_LENGTH);
   }
 
+  /** The same, cut off after {@code length} characters. */
+  public static String value(@Nullable Object value, int length) {
+    StringBuilder text = new StringBuilder();
+    append(text, value);
+    return text.length() > MEASURED_LENGTH
+        ? text.substring(0, length) + "… (over " + count(MEASURED_LENGTH) + " characters)"
+        : shortened(text.toString(), length);
+  }
+
+  /** Cuts off a text, and states its whole length. It must not have been shortened before. */
   public static String shortened(String text, int length) {
     return text.length() <= length
         ? text
@@ -73,7 +85,7 @@ public final class Wording {
   }
 
   private static void append(StringBuilder text, @Nullable Object value) {
-    if (text.length() > 100_000) {
+    if (text.length() > MEASURED_LENGTH) {
       return;
     }
     switch (value) {
@@ -159,21 +171,21 @@ public final class Wording {
   }
 
   /** An operation's error or result, minus what merely echoes the request; may be empty. */
-  public static String answered(Entry invocation, @Nullable Entry completion) {
+  public static String answered(Entry invocation, @Nullable Entry completion, int length) {
     if (completion == null) {
       return "";
     }
     if (completion.error() != null) {
-      return shortened(completion.error(), VALUE_LENGTH);
+      return shortened(completion.error(), length);
     }
     Object asked = invocation.value();
     Object result = completion.value();
     if (result instanceof Map<?, ?> fields && asked instanceof Map<?, ?> known) {
       Map<Object, Object> added = new LinkedHashMap<>(fields);
       added.entrySet().removeAll(known.entrySet());
-      return added.isEmpty() ? "" : value(added);
+      return added.isEmpty() ? "" : value(added, length);
     }
-    return result == null || result.equals(asked) ? "" : value(result);
+    return result == null || result.equals(asked) ? "" : value(result, length);
   }
 
   /** The verdict as a word that opens a sentence. */
