@@ -42,7 +42,8 @@ public final class SampleRuns {
 
   /**
    * The suite of build {@code number}, an hour after the previous one. Each test has a letter: P
-   * passed, F failed, C failed with a crash, U is unknown, and W is waived.
+   * passed, F failed, C failed with a crash, U is unknown, W is waived, L was left out, and N was
+   * not run.
    */
   public static Path suite(Path results, int number, Map<String, Character> tests)
       throws IOException {
@@ -52,7 +53,10 @@ public final class SampleRuns {
             results.resolve("suite-" + began.toString().replaceAll("[-:]", "") + "-" + number));
     List<Object> runs = new ArrayList<>();
     tests.forEach((test, letter) -> runs.add(run(test, letter, number)));
-    String verdict = tests.containsValue('F') || tests.containsValue('C') ? "invalid" : "valid";
+    String verdict =
+        tests.containsValue('F') || tests.containsValue('C')
+            ? "invalid"
+            : tests.containsValue('U') || tests.containsValue('N') ? "unknown" : "valid";
     Map<String, Object> json =
         Map.of(
             "verdict",
@@ -75,7 +79,8 @@ public final class SampleRuns {
 
   private static Map<String, Object> run(String test, char letter, int number) {
     String status =
-        List.of("valid", "invalid", "invalid", "unknown", "waived").get("PFCUW".indexOf(letter));
+        List.of("valid", "invalid", "invalid", "unknown", "waived", "left-out", "not-run")
+            .get("PFCUWLN".indexOf(letter));
     Map<String, String> checked =
         Map.of(
             "name",

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param subject what it tested; builds of one subject have a common history
  * @param commit of the tested project, if a CI job has named it; else empty
  * @param about its size, in a few words
+ * @param reason of its verdict; while it runs, its progress
  * @param results a suite's runs, or a search's findings
  */
 public record Build(
@@ -27,6 +28,9 @@ public record Build(
     String about,
     String reason,
     List<Result> results) {
+  /** The file in which a running suite or search keeps one line on its progress. */
+  public static final String PROGRESS = "progress.txt";
+
   /** Each is the prefix of its folders, and the name of its JSON file and its page. */
   public enum Kind {
     SUITE,
@@ -49,7 +53,7 @@ public record Build(
   public record Result(String test, Status status, String headline, String cause, String page) {}
 
   /** Its link from the results folder; empty until it has a page. */
-  String page() {
+  public String page() {
     return standing.checked() || !results.isEmpty() || !about.isEmpty()
         ? folder.getFileName() + "/" + kind.word() + ".html"
         : "";
@@ -60,6 +64,11 @@ public record Build(
     return results.stream()
         .filter(each -> each.test.equals(test))
         .min(Comparator.comparing(Result::status));
+  }
+
+  /** Without a named commit, a build stands alone. */
+  boolean isOfSameCommit(Build other) {
+    return commit.isEmpty() ? folder.equals(other.folder) : commit.equals(other.commit);
   }
 
   /** Its time to the minute, and its commit. */

@@ -9,6 +9,8 @@ import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.suite.Symptom;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -33,6 +35,8 @@ final class BuildFiles {
   private static final Pattern FAULTS = Pattern.compile(" --faults (\\S+)");
   private static final Pattern LAST_TWO_NAMES = Pattern.compile("[^/.][^/]*/[^/.][^/]*$");
 
+  private static final int LONGEST_PROGRESS = 1_000;
+
   private BuildFiles() {}
 
   /** By the folder's files, or by its name if it has none yet. */
@@ -56,7 +60,9 @@ final class BuildFiles {
   /** Throws if its file is malformed. */
   static Build read(Path folder, Kind kind, boolean running) throws IOException {
     if (!exists(json(folder, kind))) {
-      return empty(folder, kind, running ? Standing.RUNNING : Standing.OPEN, "");
+      return running
+          ? empty(folder, kind, Standing.RUNNING, progress(folder))
+          : empty(folder, kind, Standing.OPEN, "");
     }
     return switch (kind) {
       case SUITE -> suite(folder, RunSummary.parse(json(folder, kind), SuiteFile.class));
@@ -64,6 +70,15 @@ final class BuildFiles {
           search(folder, RunSummary.parse(json(folder, kind), SearchFile.class), running);
       case HUNT -> hunt(folder, RunSummary.parse(json(folder, kind), HuntFile.class));
     };
+  }
+
+  private static String progress(Path folder) {
+    Path file = folder.resolve(Build.PROGRESS);
+    try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
+      return new String(in.readNBytes(LONGEST_PROGRESS), StandardCharsets.UTF_8).strip();
+    } catch (IOException notYet) {
+      return "";
+    }
   }
 
   static Build empty(Path folder, Kind kind, Standing standing, String reason) {
@@ -101,6 +116,11 @@ final class BuildFiles {
 
   private static Build suite(Path folder, SuiteFile json) {
     String systems = json.systems.stream().map(Named::name).collect(Collectors.joining(", "));
+    List<Result> results = json.runs.stream().map(run -> result(folder, run)).toList();
+    long done =
+        results.stream()
+            .filter(it -> it.status() != Status.NOT_RUN && it.status() != Status.LEFT_OUT)
+            .count();
     return new Build(
         Kind.SUITE,
         folder,
@@ -108,9 +128,10 @@ final class BuildFiles {
         json.began,
         "%s, cluster %s, %s profile".formatted(systems, json.cluster, json.profile),
         json.commit,
-        Wording.count(json.runs.size(), "run"),
+        Wording.count(done, "run")
+            + (done == results.size() ? "" : " of the " + results.size() + " planned"),
         json.reason,
-        json.runs.stream().map(run -> result(folder, run)).toList());
+        results);
   }
 
   private static Result result(Path suite, SuiteRun run) {
@@ -174,7 +195,7 @@ final class BuildFiles {
         "",
         Wording.count(json.trials.size(), "trial")
             + (millis == 0 ? "" : " in " + Wording.lasting(millis * 1_000_000)),
-        json.reason,
+        running ? progress(folder) : json.reason,
         json.findings.stream().map(each -> result(folder, each, json.findings)).toList());
   }
 

@@ -38,7 +38,7 @@ final class BuildList {
           "about");
       if (build.kind() == Kind.EXPLORE && !build.results().isEmpty()) {
         findings(html, build, builds.subList(at + 1, builds.size()));
-      } else if (!build.reason().isEmpty() && standing != RunSummary.Standing.RUNNING) {
+      } else if (!build.reason().isEmpty()) {
         html.leaf("p", Wording.cut(build.reason(), LONGEST_REASON), "class", "about");
       }
       html.close(2);

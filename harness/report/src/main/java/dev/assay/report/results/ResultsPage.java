@@ -47,7 +47,7 @@ public record ResultsPage(Results results, Path root, boolean served, Html html)
         .findFirst()
         .ifPresent(latest -> {
           if (latest.standing().checked()) {
-            health(suites.getFirst());
+            new Health(results.of(Kind.SUITE)).write(html);
           } else {
             noVerdict(latest);
           }
@@ -70,22 +70,6 @@ public record ResultsPage(Results results, Path root, boolean served, Html html)
     return html.close().finished();
   }
 
-  /** Only the newest suite decides, or an abandoned experiment would keep the page red. */
-  private void health(SuitesSection suites) {
-    Build latest = suites.latest();
-    Verdict verdict = Verdict.valueOf(latest.standing().name());
-    String usual = verdict == Verdict.VALID ? "no test fails" : "the latest suite is inconclusive";
-    VerdictBadge.openHeadline(html, verdict, Wording.title(verdict));
-    html.text(" ").leaf("span", suites.changes().isEmpty() ? usual : suites.changes()).close();
-    html.open("p", "class", "promise")
-        .leaf("a", "The latest suite", "href", Page.link(latest.page()));
-    html.text(" began at " + latest.name() + ", and had " + latest.about() + ".").close();
-    if (verdict == Verdict.UNKNOWN) {
-      html.leaf("p", latest.reason(), "class", "promise");
-    }
-    html.close(3);
-  }
-
   /** A suite that dies every night must not leave the page green. */
   private void noVerdict(Build latest) {
     VerdictBadge.openHeadline(html, Verdict.UNKNOWN, Wording.title(Verdict.UNKNOWN));
@@ -102,11 +86,13 @@ public record ResultsPage(Results results, Path root, boolean served, Html html)
       return;
     }
     html.open("section", "id", "live").leaf("h2", "In progress");
-    BuildList.write(html, builds);
     if (served) {
       boolean busy = RunsSection.count(results.runs(), Standing.RUNNING) > 0;
-      html.open("div", "id", "live-runs", "class", busy ? "busy" : "").note("Loading…").close();
+      html.open("div", "id", "live-runs", "class", busy ? "busy" : "");
+      BuildList.write(html, builds);
+      html.note("Loading…").close();
     } else {
+      BuildList.write(html, builds);
       html.open("p", "class", "note").text("This page is written again when the work ends. ");
       html.leaf("code", PastedCommand.of("serve")).text(" shows its progress.").close();
     }

@@ -92,6 +92,7 @@ public final class ResultsScan {
     String stamp =
         stamp(folder.resolve(kind.word() + ".json"))
             + running
+            + stamp(folder.resolve(Build.PROGRESS))
             + stamp(results.resolve(PrunedRuns.FILE));
     KnownBuild before = knownBuilds.get(folder);
     try {

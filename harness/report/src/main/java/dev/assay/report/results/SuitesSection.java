@@ -11,13 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The suites of one subject: what fails and since when, and a grid of tests by builds. */
 final class SuitesSection {
   /** The grid's columns. The style sheet shows fewer on a narrow screen. */
-  private static final int SHOWN = 24;
+  static final int SHOWN = 24;
 
   private final List<Build> builds;
   private final List<Build> shown;
@@ -39,38 +38,13 @@ final class SuitesSection {
     return subjects.values().stream().map(SuitesSection::new).toList();
   }
 
-  Build latest() {
+  private Build latest() {
     return builds.getLast();
-  }
-
-  /** As in "1 new failure, 2 still failing, 1 fixed"; empty if all tests keep passing. */
-  String changes() {
-    Stream<String> states =
-        Stream.of(State.values())
-            .filter(state -> state != State.PASSING && count(state) > 0)
-            .map(state ->
-                state == State.NEW
-                    ? Wording.count(count(state), "new failure")
-                    : count(state) + " " + state.word());
-    long omitted = tests.stream().filter(it -> isListed(it) && !isInLatest(it)).count();
-    Stream<String> absent =
-        omitted == 0
-            ? Stream.empty()
-            : Stream.of(Wording.count(omitted, "failing test") + " not run");
-    return Stream.concat(states, absent).collect(Collectors.joining(", "));
-  }
-
-  private long count(State state) {
-    return tests.stream().filter(it -> it.state() == state && isInLatest(it)).count();
-  }
-
-  private boolean isInLatest(TestHistory test) {
-    return latest().result(test.test()).isPresent();
   }
 
   /** A failure stays listed if later builds omit its test, since that fixes nothing. */
   private boolean isListed(TestHistory test) {
-    return test.state() != State.PASSING && (test.fails() || isInLatest(test));
+    return test.state() != State.PASSING && (test.fails() || test.isCheckedIn(List.of(latest())));
   }
 
   void write(Html html) {
@@ -106,7 +80,7 @@ final class SuitesSection {
     html.open("span", "class", "about")
         .text(state == State.FLAKY ? " failed in " + test.failures() + ", since " : " since ");
     html.leaf("a", test.since().name(), "href", Page.link(test.since().page()));
-    if (!test.checked().getLast().build().equals(latest())) {
+    if (!test.isCheckedIn(List.of(latest()))) {
       html.text("; it has no verdict in the latest build");
     }
     html.close(3);

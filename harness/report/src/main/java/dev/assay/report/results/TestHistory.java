@@ -87,7 +87,10 @@ record TestHistory(String test, List<Point> checked) {
     for (int at = 0; at < recent.size(); at++) {
       episodes += recent.get(at).failed() && (at == 0 || !recent.get(at - 1).failed()) ? 1 : 0;
     }
-    if (episodes > 1 && streak < STREAK) {
+    // No fix lies between a failure and a pass of one commit.
+    boolean unfixed =
+        !fails() && lastFailure().orElseThrow().build.isOfSameCommit(recent.getLast().build);
+    if ((unfixed || episodes > 1) && streak < STREAK) {
       return State.FLAKY;
     }
     if (fails()) {
@@ -96,8 +99,21 @@ record TestHistory(String test, List<Point> checked) {
     return streak == (episodes > 1 ? STREAK : 1) ? State.FIXED : State.PASSING;
   }
 
+  /** The latest results. Once a streak of passes has settled a failure, the next one is new. */
   private List<Point> recent() {
-    return checked.subList(Math.max(0, checked.size() - RECENT), checked.size());
+    int from = Math.max(0, checked.size() - RECENT);
+    int passes = 0;
+    for (int at = from; at < checked.size(); at++) {
+      boolean failed = checked.get(at).failed();
+      from = failed && passes >= STREAK ? at - passes : from;
+      passes = failed ? 0 : passes + 1;
+    }
+    return checked.subList(from, checked.size());
+  }
+
+  /** Whether its latest result comes from one of these builds. */
+  boolean isCheckedIn(List<Build> builds) {
+    return !checked.isEmpty() && builds.contains(checked.getLast().build);
   }
 
   /** Whether its latest result is a failure. */

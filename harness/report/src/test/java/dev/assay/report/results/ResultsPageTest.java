@@ -131,6 +131,12 @@ final class ResultsPageTest {
     "FPFPPPPP, PASSING, 3",
     "FPFFFF, STILL_FAILING, 2",
     "FPPPPPPPPPF, NEW, 10",
+    "FPPPPPPPPF, NEW, 9",
+    "FPPPPF, NEW, 5",
+    "FPPPF, FLAKY, 0",
+    "FPPPPFF, STILL_FAILING, 5",
+    "FPPPPFP, FIXED, 6",
+    "FPPPPFPF, FLAKY, 5",
     "FW, PASSING, 0",
     "FWWF, STILL_FAILING, 0",
     "FWP, FIXED, 2"
@@ -143,15 +149,6 @@ final class ResultsPageTest {
 
     assertThat(history.state()).isEqualTo(state);
     assertThat(history.since().commit()).isEqualTo("c0ffee" + since);
-  }
-
-  @Test
-  void aFailingTestThatTheLatestSuiteOmitsIsNeitherNewNorForgotten() throws IOException {
-    SampleRuns.suite(results, 0, Map.of("set", 'F', "queue", 'P'));
-    SampleRuns.suite(results, 1, Map.of("queue", 'P'));
-
-    assertThat(SuitesSection.of(look().builds()).getFirst().changes())
-        .isEqualTo("1 failing test not run");
   }
 
   @Test
