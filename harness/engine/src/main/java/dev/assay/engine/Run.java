@@ -10,6 +10,7 @@ import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.disk.NodeDisk;
+import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
@@ -66,7 +67,7 @@ public final class Run {
       if (records || test.state() != null) {
         CrashState.prepareDisks(test.state(), files, run.spec().nodeNames(), clock);
       }
-      Backend.Sequel sequel = hosting.record(new Recording(test, run, files, clock, listener));
+      Backend.Sequel sequel = record(hosting, new Recording(test, run, files, clock, listener));
       files.requireWritable();
       List<Entry> history = History.read(files.history()).entries();
       Judgement judgement = explained(test, run, files, history);
@@ -87,6 +88,17 @@ public final class Run {
         discard(files, listener);
       }
       throw failed;
+    }
+  }
+
+  /** The index takes a run with a record for running. A real cluster keeps that record itself. */
+  private static Backend.Sequel record(Backend hosting, Recording recording)
+      throws IOException, InterruptedException {
+    if (!hosting.supports(Backend.Feature.EXACT_REPLAY)) {
+      return hosting.record(recording);
+    }
+    try (RunRecord _ = RunRecord.open(recording.files().folder())) {
+      return hosting.record(recording);
     }
   }
 

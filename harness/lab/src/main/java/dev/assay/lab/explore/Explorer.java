@@ -8,6 +8,7 @@ import dev.assay.engine.NotStartedException;
 import dev.assay.engine.ReplayOverrides;
 import dev.assay.engine.Run;
 import dev.assay.engine.Stopwatch;
+import dev.assay.lab.ProgressFile;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.Waivers;
@@ -72,6 +73,7 @@ public final class Explorer {
   private final Seed seed;
   private final ExploreFiles files;
   private final SearchListener listener;
+  private final ProgressFile progress;
   private final SearchRecord record;
   private final Findings findings;
   private final RunningTrials runs = new RunningTrials();
@@ -109,6 +111,7 @@ public final class Explorer {
     this.seed = new Seed(target.place().seed()).fork(shard.index());
     this.files = files;
     this.listener = listener;
+    this.progress = new ProgressFile(files.resolve(""));
     this.record = new SearchRecord(hostings, shard, files, waivers, listener::announce);
     this.findings = record.findings;
   }
@@ -120,7 +123,8 @@ public final class Explorer {
         new TrialRunner(
             hostings, files, record.generators.states, record.waivers, listener, watcher, runs);
     Search search = new Search(limits);
-    try (Interruption interruption = Interruption.watch()) {
+    try (Interruption interruption = Interruption.watch();
+        progress) {
       interruption.then(search::interrupt);
       search.run(runner::run);
       search.requirePace();
@@ -135,8 +139,10 @@ public final class Explorer {
   SearchSummary search(Limits limits, Trials.Trial<Task, Optional<TrialRunner.Result>> runner)
       throws IOException, InterruptedException {
     Search search = new Search(limits);
-    search.run(runner);
-    return search.finish();
+    try (progress) {
+      search.run(runner);
+      return search.finish();
+    }
   }
 
   /** The part of a search that one command runs. */
@@ -254,7 +260,22 @@ public final class Explorer {
     }
 
     private SearchVerdict.Ending ending(String why) {
-      return new SearchVerdict.Ending(interrupted, why, record.errors.all(), undone.all(), stopped);
+      return new SearchVerdict.Ending(
+          interrupted, why, record.errors.all(), undone.all(), stopped, end());
+    }
+
+    private SearchSummary.End end() {
+      if (hasEnough()) {
+        return SearchSummary.End.MAX_FINDINGS;
+      }
+      return isPrevented() ? SearchSummary.End.OBSTACLE : SearchSummary.End.TIME;
+    }
+
+    private boolean isPrevented() {
+      return record.generators.gaps.preventSearch()
+          || record.errors.preventSearch()
+          || !obstacle.isEmpty()
+          || started >= MOST_TRIALS;
     }
 
     private boolean hasEnough() {
@@ -262,12 +283,7 @@ public final class Explorer {
     }
 
     private @Nullable Task next() {
-      boolean prevented =
-          record.generators.gaps.preventSearch()
-              || record.errors.preventSearch()
-              || !obstacle.isEmpty()
-              || isLeaving();
-      if (started >= MOST_TRIALS || prevented || hasEnough()) {
+      if (isPrevented() || isLeaving() || hasEnough()) {
         return null;
       }
       budget.reserve(findings.leads().stream().anyMatch(Finding::needsShrinking));
@@ -365,13 +381,15 @@ public final class Explorer {
           loop.leave();
         }
       }
-      listener.progress(
+      String line =
           "%d s of %d: %s%s"
               .formatted(
                   budget.elapsedMillis() / 1_000,
                   loop.budget().toSeconds(),
                   record.counts(runs.counts()),
-                  activity()));
+                  activity());
+      listener.progress(line);
+      progress.show(line);
     }
 
     private String activity() {

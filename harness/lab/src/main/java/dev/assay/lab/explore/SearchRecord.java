@@ -193,7 +193,8 @@ final class SearchRecord {
                 generators.unproven.givenUp(target.kinds()),
                 target.scope().unavailable(),
                 List.copyOf(sources.values()))
-            .with(ending.stopped(), target.namesLeader());
+            .with(ending.stopped(), target.namesLeader())
+            .ended(ending.end(), reach.unreached(target));
     List<SearchSummary.Finding> leads =
         SearchVerdict.leads(
             findings.all().stream().map(it -> texts.of(it, onRealTime.get(it.number()))).toList());

@@ -3,6 +3,7 @@ package dev.assay.lab.explore;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.lab.explore.finding.CauseGroup;
 import dev.assay.lab.explore.trial.Purpose;
+import dev.assay.report.suite.SearchSummary.End;
 import dev.assay.report.suite.SearchSummary.Failure;
 import dev.assay.report.suite.SearchSummary.Finding;
 import dev.assay.report.suite.SearchSummary.Point;
@@ -45,7 +46,8 @@ record SearchVerdict(Verdict verdict, String reason) {
       String obstacle,
       List<Failure> failures,
       List<Undone> undone,
-      Stopped stopped) {}
+      Stopped stopped,
+      End end) {}
 
   /**
    * If none of the {@link #leads} remains after the waivers, the search is valid only if it hit a
@@ -83,7 +85,10 @@ record SearchVerdict(Verdict verdict, String reason) {
         List.of(
             ending.interrupted ? "The search was interrupted." : "",
             ending.obstacle,
-            ending.interrupted || stopped ? reason.replace(ADVICE, "") : reason,
+            ending.interrupted || stopped || ending.end != End.TIME
+                ? reason.replace(ADVICE, "")
+                : reason,
+            ending.end == End.MAX_FINDINGS ? "It stopped at the limit of --max-findings." : "",
             internal == 0
                 ? ""
                 : "Assay itself failed in " + Wording.count(internal, "trial") + ".");

@@ -40,6 +40,11 @@ final class WorkloadReach {
     }
   }
 
+  /** The workloads that no trial with a verdict has run. */
+  List<String> unreached(Target target) {
+    return target.workloads().stream().filter(each -> !tried.contains(each)).sorted().toList();
+  }
+
   /** Sentences for the user; a single workload needs none. */
   List<String> notes(Target target) {
     List<String> notes = new ArrayList<>();

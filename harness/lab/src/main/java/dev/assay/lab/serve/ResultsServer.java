@@ -155,7 +155,17 @@ public final class ResultsServer implements AutoCloseable {
     }
     int judged = results.runs().size() - running.size();
     String listed = judged + " " + results.builds().stream().map(Build::standing).toList();
-    return JSON.writeValueAsString(Map.of("runs", runs, "listed", listed));
+    return JSON.writeValueAsString(
+        Map.of("builds", running(results), "runs", runs, "listed", listed));
+  }
+
+  /** The suites and searches in progress. A page is empty until it has been written. */
+  private List<Map<String, String>> running(Results results) {
+    return results.builds().stream()
+        .filter(it -> it.standing() == Standing.RUNNING)
+        .map(
+            it -> Map.of("path", relative(it.folder()), "page", it.page(), "progress", it.reason()))
+        .toList();
   }
 
   private String relative(Path file) {

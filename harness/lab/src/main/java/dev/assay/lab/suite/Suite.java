@@ -12,6 +12,7 @@ import dev.assay.engine.Stopwatch;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.Versions;
 import dev.assay.lab.Overtime;
+import dev.assay.lab.ProgressFile;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
@@ -134,18 +135,34 @@ public final class Suite {
   public SuiteSummary run(Overtime time, RunListener listener, Consumer<SuiteRun> progress)
       throws IOException, InterruptedException {
     List<SuiteRun> ended = new ArrayList<>();
+    ProgressFile file = new ProgressFile(folder);
     Consumer<SuiteRun> keep =
         run -> {
           ended.add(run);
+          file.show(progress(ended));
           writePart(ended, Part.UNFINISHED);
           progress.accept(run);
         };
     StoppableRuns stoppable = new StoppableRuns(listener, folder);
     SuiteRunner runner = new SuiteRunner(time, request.sizing(), stoppable::stop);
-    List<SuiteRun> runs = runner.run(planned, each -> attempt(each, stoppable), keep);
+    List<SuiteRun> runs;
+    try (file) {
+      file.show(progress(ended));
+      runs = runner.run(planned, each -> attempt(each, stoppable), keep);
+    }
     Path memory = results().resolve(FailedSeeds.FILE);
     failed.after(runs).write(memory, watch.began().toString(), Versions.all());
     return new SuiteSummary(runs, waivers, runner.wasCancelled());
+  }
+
+  /** As in "3 of 21 runs done, 1 invalid, 2 valid". */
+  private String progress(List<SuiteRun> ended) {
+    StringBuilder line =
+        new StringBuilder(ended.size() + " of " + Wording.count(size(), "run") + " done");
+    new SuiteSummary(ended, waivers, false)
+        .counts()
+        .forEach((status, count) -> line.append(", " + count + " " + status.word()));
+    return line.toString();
   }
 
   /** A broken run does not end the suite, unless nothing can be written. */

@@ -12,6 +12,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
+import dev.assay.report.results.Build;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SearchSummary.Finding;
 import dev.assay.report.suite.SuiteTable.Status;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +76,32 @@ class ExplorerTest {
     assertThat(interim)
         .isNotEmpty()
         .allMatch(it -> it.startsWith("unknown: The search has not ended."));
+  }
+
+  @Test
+  void aSearchThatHasEnoughFindingsSaysSoAndAdvisesNoMoreTime() throws Exception {
+    search.server = _ -> LOST;
+    search.mostFindings = 1;
+    SearchSummary table = search.run(ofMinutes(5));
+    assertThat(table.reason()).endsWith("It stopped at the limit of --max-findings.");
+    assertThat(table.reached().unreachedWorkloads()).contains("lock");
+    assertThat(folder.resolve("explore.html")).content().doesNotContain("Raise --time-budget");
+  }
+
+  @Test
+  void aSearchKeepsItsProgressInAFileUntilItEnds() throws Exception {
+    Path file = folder.resolve(Build.PROGRESS);
+    Set<String> seen = new HashSet<>();
+    search.server =
+        _ -> {
+          if (search.outcomes.size() == 2) {
+            seen.add(Assertions.contentOf(file.toFile()));
+          }
+          return "";
+        };
+    var _ = search.run(ofMinutes(2));
+    assertThat(seen).singleElement().asString().contains(" s of 120: 2 trials");
+    assertThat(file).doesNotExist();
   }
 
   @Test

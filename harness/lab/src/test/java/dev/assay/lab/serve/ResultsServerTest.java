@@ -8,6 +8,7 @@ import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.lab.ProgressFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -171,6 +172,23 @@ final class ResultsServerTest {
           .contains("\"course\":{\"seconds\":0.5,\"ok\":[1],\"other\":[0],\"faults\":[]}");
     }
     assertThat(get("/live.json")).contains("\"runs\":[]");
+  }
+
+  @Test
+  void reportsTheProgressOfSuitesAndSearchesWhileTheyRun() throws IOException {
+    for (String name : List.of("suite-20261120T100000Z-1", "explore-20261120T100000Z-1")) {
+      Path build = Files.createDirectory(results.resolve(name));
+      try (RunRecord _ = RunRecord.open(build);
+          ProgressFile progress = new ProgressFile(build)) {
+        for (String line : List.of("1 of 9 done", "2 of 9 done")) {
+          progress.show(line);
+          assertThat(get("/live.json")).contains(name, line);
+          assertThat(get("/")).contains(line);
+        }
+      }
+      assertThat(get("/live.json")).contains("\"builds\":[]");
+      assertThat(build).isEmptyDirectory();
+    }
   }
 
   @Test

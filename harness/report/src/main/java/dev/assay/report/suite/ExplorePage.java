@@ -127,7 +127,8 @@ public final class ExplorePage {
     String time = table.millis() == 0 ? "" : " in " + lasting(table.millis());
     String result = table.trials().isEmpty() ? "no trial finished" : found + besides;
     html.text(" ").leaf("span", result + time).close();
-    if (open == 0 || table.interrupted() || !table.failures().isEmpty()) {
+    boolean early = table.interrupted() || table.reached().end() != SearchSummary.End.TIME;
+    if (open == 0 || early || !table.failures().isEmpty()) {
       html.leaf("p", table.reason(), "class", "reason");
     }
     html.close(3);
@@ -140,7 +141,7 @@ public final class ExplorePage {
   private void reached() {
     html.open("div").open("table", "class", "reached stacked");
     html.headings("What", "Result", "How to reach the rest, and notes");
-    for (ReachedRows.Row row : table.rows().all()) {
+    for (ReachedRows.Row row : table.rows().withWorkloads()) {
       html.open("tr").open("th", "scope", "row");
       switch (row.extent()) {
         case ALL -> html.badge("valid", "✓", row.what());
@@ -239,7 +240,9 @@ public final class ExplorePage {
     html.open("p", "class", "note");
     html.text("Found after " + lasting(finding.foundMillis()) + "; " + finding.state() + ". ");
     if (!finding.report().isEmpty()) {
-      html.leaf("a", "The full report of this run", "href", Page.link(finding.report()));
+      // The run may have further violations, of which its report puts the earliest first.
+      String link = Page.link(finding.report()) + "#" + Page.anchor(finding.symptom().guarantee());
+      html.leaf("a", "The full report of this run", "href", link);
     }
     html.close();
     SearchSummary.OnRealTime real = finding.realTime();

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  * @param anyFinished if no trial has, the counts say nothing about the server or its description
  */
 record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
-  private static final String MORE_TIME = "Raise --time-budget, or continue with --resume.";
   private static final int NAMED_ASSERTIONS = 8;
   private static final int LARGE_CLUSTER = 5;
 
@@ -68,6 +67,47 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
             stopped())
         .flatMap(rows -> rows)
         .toList();
+  }
+
+  /** For the page; on a terminal, a note names these workloads. */
+  List<Row> withWorkloads() {
+    Stream<Row> workloads =
+        missing("Workloads not reached", reached.unreachedWorkloads(), goOn(), List.of());
+    return Stream.concat(workloads, all().stream()).toList();
+  }
+
+  /** What makes the search run further trials. */
+  private String goOn() {
+    return switch (reached.end()) {
+      case TIME -> "Raise --time-budget, or continue with --resume.";
+      case MAX_FINDINGS -> "Raise --max-findings, or fix or waive the findings.";
+      case OBSTACLE -> "Remove the obstacle that has ended the search.";
+    };
+  }
+
+  /** Advises those of these kinds that are possible, or else says why the first is not. */
+  private String add(FaultKind... kinds) {
+    List<String> possible =
+        Stream.of(kinds)
+            .map(FaultKind::word)
+            .filter(kind -> !reached.unavailableKinds().containsKey(kind))
+            .toList();
+    return possible.isEmpty()
+        ? impossible(kinds[0].word())
+        : "Add " + String.join(" or ", possible) + " to --faults.";
+  }
+
+  private String impossible(String kind) {
+    String needs = FaultKind.of(kind).map(this::needs).orElse("");
+    return (sentence(reached.unavailableKinds().getOrDefault(kind, "")) + " " + needs).strip();
+  }
+
+  private boolean removesNodes() {
+    return allowed().anyMatch(kind -> kind.effect() == FaultKind.Effect.STOPS || kind.cutsPeers());
+  }
+
+  private String addRemoval() {
+    return add(FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION);
   }
 
   /** One line for each row, and an indented one for its advice. */
@@ -121,28 +161,22 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
         ? Row.counted(
             "Operations",
             0,
-            clientWorks ? MORE_TIME : "Check the server and its client with assay try.")
+            clientWorks ? goOn() : "Check the server and its client with assay try.")
         : new Row("Operations", Extent.ALL, Wording.count(count) + " acknowledged", "", List.of());
   }
 
   private Row elections() {
-    boolean removesLeader =
-        allowed().anyMatch(kind -> kind.effect() == FaultKind.Effect.STOPS || kind.cutsPeers());
     String advice =
         reached.reportsLeader()
-            ? MORE_TIME
+            ? goOn()
             : "If the nodes elect a leader, report it with the hook leader or the client's answer"
-                + " to leads, and raise --time-budget.";
-    return Row.counted(
-        "Elections",
-        activity().elections(),
-        removesLeader ? advice : "Add kill, pause or partition to --faults.");
+                + " to leads.";
+    return Row.counted("Elections", activity().elections(), removesNodes() ? advice : addRemoval());
   }
 
   private Row restarts() {
     boolean possible = allowed().anyMatch(kind -> kind.has(FaultKind.Trait.RESTARTS));
-    return Row.counted(
-        "Restarts", activity().restarts(), possible ? MORE_TIME : "Add kill to --faults.");
+    return Row.counted("Restarts", activity().restarts(), possible ? goOn() : add(FaultKind.KILL));
   }
 
   private Row snapshots() {
@@ -157,10 +191,22 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
             what,
             Extent.NONE,
             "none recognised in the logs",
-            "Make the server compact its log after about 100 writes, with --set or in the"
-                + " description's command or files. If it does install snapshots, name their log"
-                + " line with snapshot-log, or report snapshots_installed in its state.",
+            snapshotAdvice(),
             List.of(method + " If the server has none of these, its snapshots are not counted."));
+  }
+
+  private String snapshotAdvice() {
+    if (activity().clusterSizes().equals(List.of(1))) {
+      return "A node installs a snapshot from another node, and the trials had only one.";
+    }
+    if (!removesNodes()) {
+      return addRemoval();
+    }
+    return reached.end() != SearchSummary.End.TIME
+        ? goOn()
+        : "Make the server compact its log after about 100 writes, with --set or in the"
+            + " description's command or files. If it does install snapshots, name their log"
+            + " line with snapshot-log, or report snapshots_installed in its state.";
   }
 
   /** What the search has tried to make a node need a snapshot, and what came of it. */
@@ -178,14 +224,11 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
 
   private Row memberships() {
     String kind = FaultKind.MEMBERSHIP.word();
-    String why = reached.unavailableKinds().get(kind);
     String advice;
-    if (why != null) {
-      advice = sentence(why) + " " + needs(FaultKind.MEMBERSHIP);
-    } else if (!reached.allowedKinds().contains(kind)) {
-      advice = "Add membership to --faults.";
+    if (!reached.allowedKinds().contains(kind)) {
+      advice = add(FaultKind.MEMBERSHIP);
     } else {
-      advice = activity().unproven().containsKey(kind) ? seeProof(kind) : MORE_TIME;
+      advice = activity().unproven().containsKey(kind) ? seeProof(kind) : goOn();
     }
     Row row = Row.counted("Membership changes", activity().membershipChanges(), advice);
     // Other faults delay some joins too.
@@ -204,11 +247,8 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
   /** A row for each allowed maintenance action. */
   private Stream<Row> actions() {
     List<String> kinds = ActionNames.among(reached.allowedKinds());
-    String advice =
-        "Name the system's maintenance actions, such as a compaction, with the description's key"
-            + " actions, and allow them in --faults.";
     return kinds.isEmpty()
-        ? Stream.of(Row.counted("Actions", 0, advice))
+        ? Stream.of(Row.counted("Actions", 0, add(FaultKind.ACTION)))
         : kinds.stream().map(this::action);
   }
 
@@ -220,29 +260,25 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
     if (done > 0) {
       return new Row(what, Extent.ALL, Wording.count(done) + " succeeded" + others, "", List.of());
     }
-    String advice =
-        failed == 0 ? MORE_TIME : "A run with --faults " + kind + " reports why it fails.";
+    String advice = failed == 0 ? goOn() : "A run with --faults " + kind + " reports why it fails.";
     return new Row(what, Extent.NONE, "never succeeded" + others, advice, List.of());
   }
 
   private Row crashPoints() {
     String what = "Crash points";
     if (points.isEmpty()) {
-      return Row.counted(
-          what,
-          0,
-          reached.excludesCrashes()
-              ? "Add kill to --faults."
-              : "Raise --time-budget. A server that claims keeps-data: false has none.");
+      String advice = reached.excludesCrashes() ? add(FaultKind.KILL) : goOn();
+      boolean none = reached.unavailableKinds().containsKey(Reached.CRASH_POINTS);
+      return Row.counted(what, 0, none ? impossible(Reached.CRASH_POINTS) : advice);
     }
     long hit = points.stream().filter(Point::hit).count();
     Extent extent = hit == points.size() ? Extent.ALL : hit > 0 ? Extent.SOME : Extent.NONE;
     String result = Wording.share(hit, points.size()) + " tested";
-    return new Row(what, extent, result, extent == Extent.ALL ? "" : MORE_TIME, List.of());
+    return new Row(what, extent, result, extent == Extent.ALL ? "" : goOn(), List.of());
   }
 
   private Stream<Row> assertions() {
-    String advice = "Raise --time-budget, or add the faults and workloads that lead there.";
+    String advice = goOn() + " Some may need other faults or workloads.";
     return Stream.concat(
         assertions("Assertions reached", true, ""),
         assertions("Assertions not reached", false, advice));
@@ -299,17 +335,15 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
             .sorted()
             .toList();
     String proof = unproven.isEmpty() ? "" : seeProof(unproven.getFirst());
-    String add = "Add them to --faults; Assay refuses those that are impossible here.";
+    List<String> impossible = new ArrayList<>(reached.unavailableKinds().keySet());
+    // These have a row of their own.
+    impossible.remove(FaultKind.ACTION.word());
     return Stream.of(
             Stream.of(proven()),
             missing("Faults never proven", unproven, proof, givenUp()),
-            missing(
-                "Faults not tried",
-                untried,
-                "Raise --time-budget, or pass fewer kinds to --faults.",
-                List.of()),
-            missing("Faults not selected", unselected(), add, List.of()),
-            missing("Faults not possible", reached.unavailableKinds().keySet(), "", reasons()))
+            missing("Faults not tried", untried, goOn(), List.of()),
+            missing("Faults not selected", unselected(), "Add them to --faults.", List.of()),
+            missing("Faults not possible", impossible, "", reasons(impossible)))
         .flatMap(rows -> rows);
   }
 
@@ -358,15 +392,10 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
   }
 
   /** One entry for each reason, with the kinds that it rules out. */
-  private List<String> reasons() {
+  private List<String> reasons(List<String> impossible) {
     Map<String, List<String>> kinds = new TreeMap<>();
-    reached
-        .unavailableKinds()
-        .forEach((kind, why) -> {
-          String needs = FaultKind.of(kind).map(this::needs).orElse("");
-          String reason = (why.replaceFirst("\\.?$", ". ") + needs).strip();
-          kinds.computeIfAbsent(reason, _ -> new ArrayList<>()).add(kind);
-        });
+    impossible.forEach(
+        kind -> kinds.computeIfAbsent(impossible(kind), _ -> new ArrayList<>()).add(kind));
     return kinds.entrySet().stream()
         .map(each -> String.join(", ", each.getValue()) + ": " + each.getKey())
         .sorted()
@@ -377,6 +406,7 @@ record ReachedRows(Reached reached, List<Point> points, boolean anyFinished) {
   private String needs(FaultKind kind) {
     return switch (kind) {
       case MEMBERSHIP -> "A description needs the hooks members, leave and join.";
+      case ACTION -> "A description names them, such as a compaction, with the key actions.";
       case BIT_FLIP, TRUNCATE -> "A description needs the claim checked-files.";
       default ->
           kind.hitsLeader() && !reached.reportsLeader()

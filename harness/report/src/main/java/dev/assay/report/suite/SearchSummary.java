@@ -107,6 +107,15 @@ public record SearchSummary(
     }
   }
 
+  /** What has ended the latest command, and so what lets the search go on. */
+  public enum End {
+    /** The budget, or an interruption. */
+    TIME,
+    MAX_FINDINGS,
+    /** Something that more time does not remove. */
+    OBSTACLE
+  }
+
   /** Work for which no time was left, with the command that does it. */
   public record Undone(String what, String command) {}
 
@@ -229,12 +238,14 @@ public record SearchSummary(
    *
    * @param allowedKinds the kinds of fault that it could inject
    * @param omittedKinds those that it gave up, because they stayed unproven
-   * @param unavailableKinds the kinds that it could not inject, each with the reason
+   * @param unavailableKinds the kinds that it could not inject, selected or not, each with the
+   *     reason
    * @param happened how often each allowed maintenance action succeeded, a snapshot was installed,
    *     and the members changed
    * @param never those of these that did not happen
    * @param stopped the trials that are missing from all of this
    * @param reportsLeader whether the nodes report their leader
+   * @param unreachedWorkloads those of the search that no trial with a verdict has run
    */
   public record Reached(
       Activity activity,
@@ -245,7 +256,9 @@ public record SearchSummary(
       Map<String, Long> happened,
       List<String> never,
       Stopped stopped,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) boolean reportsLeader) {
+      @JsonSetter(nulls = Nulls.AS_EMPTY) boolean reportsLeader,
+      End end,
+      List<String> unreachedWorkloads) {
     public static final Reached NONE =
         new Reached(Activity.NONE, List.of(), List.of(), Map.of(), List.of());
 
@@ -255,6 +268,8 @@ public record SearchSummary(
       unavailableKinds = Collections.unmodifiableMap(new TreeMap<>(unavailableKinds));
       sources = List.copyOf(sources);
       stopped = Objects.requireNonNullElse(stopped, Stopped.NONE);
+      end = Objects.requireNonNullElse(end, End.TIME);
+      unreachedWorkloads = List.copyOf(Objects.requireNonNullElse(unreachedWorkloads, List.of()));
       // Both are derived, so that the file of an earlier release has them too.
       happened = counts(activity, allowedKinds);
       never =
@@ -279,7 +294,9 @@ public record SearchSummary(
           Map.of(),
           List.of(),
           Stopped.NONE,
-          false);
+          false,
+          End.TIME,
+          List.of());
     }
 
     public Reached with(Stopped others, boolean leaderIsReported) {
@@ -292,7 +309,24 @@ public record SearchSummary(
           happened,
           never,
           others,
-          leaderIsReported);
+          leaderIsReported,
+          end,
+          unreachedWorkloads);
+    }
+
+    public Reached ended(End how, List<String> unreached) {
+      return new Reached(
+          activity,
+          allowedKinds,
+          omittedKinds,
+          unavailableKinds,
+          sources,
+          happened,
+          never,
+          stopped,
+          reportsLeader,
+          how,
+          unreached);
     }
 
     private static Map<String, Long> counts(Activity activity, List<String> allowed) {
@@ -306,6 +340,9 @@ public record SearchSummary(
 
     /** Why a search of a client library leaves something out. */
     public static final String TRUSTED = "the server is trusted (subject: client)";
+
+    /** A key of {@code unavailableKinds}, if the system rules them out. */
+    public static final String CRASH_POINTS = "crash points";
 
     public boolean trustsServer() {
       return unavailableKinds.containsValue(TRUSTED);

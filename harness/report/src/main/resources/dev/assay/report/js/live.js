@@ -1,4 +1,4 @@
-// How runs go that are under way: asked again each second while the page is looked at.
+// How runs, suites and searches go that are under way: asked again each second while the page is looked at.
 
 const FACTS = [
   ["time", (run) => run.seconds.toFixed(0) + " s, " + run.phase],
@@ -63,19 +63,31 @@ function curve(course) {
   return box;
 }
 
-function shown(run) {
+function named(path, target) {
   const box = element("div", "", "live-run");
   const name = element("p", "", "live-name");
-  const link = element("a", run.path);
-  link.href = run.path.split("/").map(encodeURIComponent).join("/") + "/";
+  const link = element("a", path);
+  link.href = target.split("/").map(encodeURIComponent).join("/");
   name.append(link);
+  box.append(name);
+  return box;
+}
+
+function shownBuild(build) {
+  const box = named(build.path, build.page || build.path + "/");
+  box.append(element("p", build.progress || "starting"));
+  return box;
+}
+
+function shown(run) {
+  const box = named(run.path, run.path + "/");
   const facts = element("dl", "", "live");
   for (const [title, words] of FACTS) {
     const fact = element("div", "");
     fact.append(element("dt", title), element("dd", words(run)));
     facts.append(fact);
   }
-  box.append(name, facts, curve(run.course));
+  box.append(facts, curve(run.course));
   return box;
 }
 
@@ -86,9 +98,10 @@ async function ask() {
   if (!document.hidden) {
     try {
       const answer = await (await fetch("live.json", { cache: "no-store" })).json();
-      place.replaceChildren(...(answer.runs.length === 0
+      const all = [...answer.builds.map(shownBuild), ...answer.runs.map(shown)];
+      place.replaceChildren(...(all.length === 0
         ? [element("p", "No run is in progress.", "note")]
-        : answer.runs.map(shown)));
+        : all));
       if (before !== "" && before !== answer.listed) {
         place.append(element("p", "The list below is out of date. Reload the page.", "note"));
       } else {

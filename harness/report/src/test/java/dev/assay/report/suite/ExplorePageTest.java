@@ -2,9 +2,11 @@ package dev.assay.report.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.report.ReportWriter;
 import dev.assay.report.Samples;
+import dev.assay.report.suite.SearchSummary.End;
 import dev.assay.report.suite.SearchSummary.Finding;
 import dev.assay.report.suite.SearchSummary.Point;
 import dev.assay.report.suite.SearchSummary.Reached;
@@ -111,7 +113,7 @@ class ExplorePageTest {
   @Test
   void aRunOfAnOlderVersionHasALinkButNoDiagram() throws IOException {
     assertThat(body(table(List.of(finding(1, "")), List.of(), Reached.NONE)))
-        .contains("href=\"run/report.html\"")
+        .contains("href=\"run/report.html#violation-survives\"")
         .doesNotContain("message-diagram");
   }
 
@@ -187,6 +189,33 @@ class ExplorePageTest {
             "Restarts none\n Raise --time-budget",
             "Membership changes none\n It needs real time.",
             "Crash points 1 of 2 tested\n Raise --time-budget");
+  }
+
+  @Test
+  void noAdviceNamesAKindThatIsImpossibleOrAKeyThatTheDescriptionHas() {
+    Map<String, String> lacking =
+        Map.of("membership", "it needs hooks", "kill", "it cannot", "action", "it names none");
+    assertThat(lines(List.of(), allowing(lacking, "pause")))
+        .contains("Restarts none\n It cannot.", "It names none. A description names them")
+        .doesNotContain("Add ki", "Add me", "Add ac")
+        .containsPattern("Faults not possible kill, membership\n")
+        .doesNotContainPattern("Faults not selected.* (kill|membership),");
+    assertThat(lines(List.of(), allowing(Map.of(), "pause")))
+        .contains("Actions none\n Add " + FaultKind.ACTION.word() + " to --faults.");
+    assertThat(lines(List.of(), allowing(Map.of(Reached.CRASH_POINTS, "no data"), "pause")))
+        .contains("Crash points none\n No data.");
+  }
+
+  @Test
+  void aSearchThatTimeDidNotEndIsNotAdvisedToTakeMoreTime() throws IOException {
+    for (End end : List.of(End.MAX_FINDINGS, End.OBSTACLE)) {
+      Reached reached = allowing(Map.of(), "kill", "delay").ended(end, List.of("lock", "set"));
+      String body = body(table(List.of(finding(1, "")), List.of(), reached));
+      assertThat(body)
+          .containsSubsequence("A reason.", "Finding 1", "Workloads not reached", "lock, set")
+          .doesNotContain("time-budget", "resume");
+      assertThat(body.contains("max-findings")).isEqualTo(end == End.MAX_FINDINGS);
+    }
   }
 
   private static SearchSummary unfinished(Reached reached) {

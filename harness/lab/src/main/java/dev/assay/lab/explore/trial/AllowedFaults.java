@@ -9,20 +9,31 @@ import dev.assay.report.suite.SearchSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The faults of a search.
  *
- * @param unavailable what the user's words imply but the search leaves out, with the reasons
+ * @param unavailable what the search cannot try, with the reasons. It does not depend on the user's
+ *     choice, so that the summary advises only kinds that can be added
  */
 record AllowedFaults(List<String> kinds, Map<String, String> unavailable) {
+  private static final String ALL = "all";
+
   /** A kind that the user names is allowed whatever the claims are. */
   static AllowedFaults of(
       List<String> words, int nodes, FaultKinds.Means means, LeaseClaims lease) {
     List<String> kinds =
         new ArrayList<>(UsageException.unlessGiven(() -> FaultKinds.searched(words, nodes, means)));
-    Map<String, String> unavailable = FaultKinds.leftOut(words, nodes, means, kinds, "");
-    for (String kind : List.copyOf(kinds)) {
+    List<String> everything = Stream.concat(words.stream(), Stream.of(ALL)).toList();
+    Map<String, String> unavailable = FaultKinds.leftOut(everything, nodes, means, kinds, "");
+    Set<String> candidates = new TreeSet<>(kinds);
+    if (FaultKinds.groups(nodes, means).contains(ALL)) {
+      candidates.addAll(FaultKinds.expand(List.of(ALL), nodes, means));
+    }
+    for (String kind : candidates) {
       String why = words.contains(kind) ? "" : obstacle(kind, nodes, means, lease);
       if (!why.isEmpty()) {
         kinds.remove(kind);
@@ -30,7 +41,13 @@ record AllowedFaults(List<String> kinds, Map<String, String> unavailable) {
       }
     }
     if (lease.ofClient()) {
-      unavailable.put("crash points", SearchSummary.Reached.TRUSTED);
+      unavailable.put(SearchSummary.Reached.CRASH_POINTS, SearchSummary.Reached.TRUSTED);
+    } else if (!means.usual().keepsData()) {
+      unavailable.put(
+          SearchSummary.Reached.CRASH_POINTS, "the system keeps no data across restarts");
+    }
+    if (means.maintenance().kinds().isEmpty()) {
+      unavailable.put(FaultKind.ACTION.word(), "the system names no maintenance actions");
     }
     UsageException.refuse(kinds.isEmpty(), "explore needs faults: name at least one in --faults");
     return new AllowedFaults(List.copyOf(kinds), unavailable);

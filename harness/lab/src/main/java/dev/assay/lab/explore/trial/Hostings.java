@@ -30,7 +30,7 @@ public record Hostings(Target usual, Target real) {
   public static Hostings sharing(Target virtual, Target real, boolean slowStart) {
     Scope own = virtual.scope();
     Map<String, String> inNeither = new TreeMap<>(own.unavailable());
-    inNeither.keySet().removeAll(real.kinds());
+    inNeither.keySet().retainAll(real.scope().unavailable().keySet());
     Scope.Sharing how = slowStart ? Scope.Sharing.SLOW_START : Scope.Sharing.USUAL;
     NonVoters others = real.scope().nonVoters();
     return new Hostings(

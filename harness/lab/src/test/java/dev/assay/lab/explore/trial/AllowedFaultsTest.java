@@ -54,4 +54,11 @@ final class AllowedFaultsTest {
   void aKindThatTheUserNamesIsAllowed() {
     assertThat(allowed(LIBRARY, true, "power-loss").kinds()).containsExactly("power-loss");
   }
+
+  @Test
+  void theImpossibleKindsAreKnownHoweverFewAreSelected() {
+    assertThat(allowed(LIBRARY, false, "kill").unavailable())
+        .containsKeys("kill-leader", "power-loss", "partition-one", FaultKind.ACTION.word())
+        .doesNotContainKeys("kill", "pause");
+  }
 }
