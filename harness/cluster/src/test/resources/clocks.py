@@ -1,6 +1,7 @@
-"""A node for PatchedClocksIT: clocks.py PORT [waits]. It appends its wall clocks to the file "clocks".
+"""A node for PatchedClocksIT: clocks.py PORT [waits|late].
 
-With "waits", a thread sleeps until a time on the wall clock.
+It appends its wall clocks to the file "clocks".
+With "waits", a thread sleeps until a time on the wall clock. With "late", one does so after a jump.
 """
 import ctypes
 import select
@@ -12,9 +13,17 @@ import time
 libc: ctypes.CDLL = ctypes.CDLL(None)
 libc.time.restype = ctypes.c_long
 pair = (ctypes.c_long * 2)()
-if sys.argv[2:] == ["waits"]:
-    deadline = (ctypes.c_long * 2)(int(time.time()) + 600, 0)
-    threading.Thread(target=libc.clock_nanosleep, args=(0, 1, deadline, None), daemon=True).start()
+
+
+def wait(after: float) -> None:
+    while time.time() < after:
+        time.sleep(0.01)
+    libc.clock_nanosleep(0, 1, (ctypes.c_long * 2)(int(time.time()) + 600, 0), None)
+
+
+if sys.argv[2:]:
+    after: float = time.time() + 1000 if sys.argv[2] == "late" else 0
+    threading.Thread(target=wait, args=(after,), daemon=True).start()
 listener: socket.socket = socket.create_server(("127.0.0.1", int(sys.argv[1])))
 while True:
     libc.gettimeofday(pair, None)

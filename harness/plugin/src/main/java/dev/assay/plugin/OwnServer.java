@@ -213,8 +213,8 @@ public interface OwnServer {
   }
 
   /**
-   * A glob for the log files below {@code data}, such as {@code wal/*.log}; shorter and lower names
-   * are older. It enables {@code bit-flip} and {@code truncate}, which the server must detect.
+   * A glob for the files with checksums below {@code data}, such as {@code wal/*.log}. It enables
+   * {@code bit-flip} and {@code truncate}, which the server must detect.
    */
   default String logFiles() {
     return "";

@@ -14,7 +14,6 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -200,12 +199,7 @@ public final class OwnSystem implements SystemUnderTest {
   public DurableFiles durableFiles(List<String> names) {
     PathMatcher log = FileSystems.getDefault().getPathMatcher("glob:" + server.logFiles());
     return new DurableFiles(
-        names.stream()
-            .filter(file -> log.matches(Path.of(file)))
-            .sorted(
-                Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
-            .toList(),
-        List.of());
+        names.stream().filter(file -> log.matches(Path.of(file))).toList(), List.of());
   }
 
   @Override

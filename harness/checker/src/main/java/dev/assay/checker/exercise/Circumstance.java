@@ -35,8 +35,11 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
   private static final String DURING = "Meanwhile: ";
   private static final String CRASH = "Crash: ";
   private static final String UNSYNCED = "Not yet synced on ";
+
+  /** Only in the explanations that versions up to 1.2 have stored. */
   private static final String NO_SYNCFS =
       "This assumes that the server relies on neither sync() nor syncfs(), which Assay cannot see.";
+
   private static final Pattern TIMED =
       Pattern.compile(
           "(?:"
@@ -87,26 +90,7 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
     long begin = evidence.stream().mapToLong(Entry::time).min().orElse(0);
     since(line, history, evidence).forEach(each -> all.add(each.sentence(begin)));
     all.addAll(ofCrashes(history));
-    long end = evidence.stream().mapToLong(Entry::index).max().orElse(Long.MAX_VALUE);
-    if (!all.contains(NO_SYNCFS) && missesSyncfs(history) && discardedData(history, end)) {
-      all.add(NO_SYNCFS);
-    }
     return List.copyOf(all);
-  }
-
-  /** Only virtual time intercepts these calls. */
-  private static boolean missesSyncfs(List<Entry> history) {
-    return !"virtual".equals(Events.run(history).get("cluster"));
-  }
-
-  /** Only the power losses of real disks record the bytes that they discard. */
-  private static boolean discardedData(List<Entry> history, long lastLine) {
-    return RecordedFault.all(history).stream()
-        .filter(fault -> FaultKind.of(fault.kind).equals(Optional.of(FaultKind.POWER_LOSS)))
-        .anyMatch(fault ->
-            fault.proven != null
-                && fault.asked.index() < lastLine
-                && fault.proof().contains(" unsynced bytes"));
   }
 
   /** Where each computed crash was, and what the disks had not synced then. */
@@ -122,12 +106,6 @@ public record Circumstance(boolean fault, String text, long fromNanos, long toNa
                   crash.moment(),
                   String.join(", ", Events.texts(fields, "first"))));
       Events.texts(fields, "unsynced").forEach(line -> all.add(UNSYNCED + line + "."));
-    }
-    if (missesSyncfs(history)
-        && Events.crashes(history).stream()
-            .anyMatch(
-                crash -> FaultKind.POWER_LOSS.word().equals(Events.fields(crash).get("kind")))) {
-      all.add(NO_SYNCFS);
     }
     return all;
   }

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * Decides which {@linkplain Events#GAP gaps} of the emulation could explain an exit, a stall or a
  * failed start. No gap excuses a violation of safety: a difference that could corrupt data ends the
  * run at once. For the same reason, a node's gap has no effect on its later starts. A missed
- * deadline may also be excused by {@link UnpreparedNodes}.
+ * deadline may also be excused by {@link UnpreparedNodes} or {@link Events#UNSHIFTED_DEADLINES}.
  */
 public final class GapExcuses {
   /** The detail of an unknown result that holds the gap which could explain it. */
@@ -34,9 +34,13 @@ public final class GapExcuses {
   private final List<Entry> gaps;
 
   private final UnpreparedNodes unprepared;
+  private final boolean unshifted;
 
   public GapExcuses(List<Entry> history) {
     unprepared = new UnpreparedNodes(history);
+    unshifted =
+        Events.besideOperations(history)
+            .anyMatch(it -> Boolean.TRUE.equals(Events.fields(it).get(Events.UNSHIFTED_DEADLINES)));
     events = Events.besideOperations(history).filter(it -> RELEVANT.contains(it.f())).toList();
     gaps =
         Events.of(events, Events.GAP)
@@ -72,7 +76,7 @@ public final class GapExcuses {
   /** The same for a majority's silence. Any client, hook or running node may have caused it. */
   public Guarantee stall(Guarantee violated, long fromNanos, long deadlineNanos) {
     Guarantee result = excused(violated, until(deadlineNanos, end -> end.time() <= fromNanos));
-    return unprepared.excused(result, fromNanos, deadlineNanos);
+    return overslept(unprepared.excused(result, fromNanos, deadlineNanos));
   }
 
   /** The same for a recovery, which also needs the nodes that have exited for good. */
@@ -80,7 +84,19 @@ public final class GapExcuses {
     Predicate<Entry> replaced =
         end -> end.f().equals(Events.CRASH) || (end.index() < healed.index() && isRestarted(end));
     Guarantee result = excused(violated, until(deadlineNanos, replaced));
-    return unprepared.excused(result, Math.min(healed.time(), deadlineNanos), deadlineNanos);
+    long from = Math.min(healed.time(), deadlineNanos);
+    return overslept(unprepared.excused(result, from, deadlineNanos));
+  }
+
+  private Guarantee overslept(Guarantee missed) {
+    return unshifted && missed.verdict() == Verdict.INVALID
+        ? Guarantee.unknown(
+            missed.name(),
+            missed.reason()
+                + " The system may not be to blame, because it sleeps until times on the wall"
+                + " clock, which a clock fault could not shift. Install libfaketime and link the"
+                + " server dynamically, or use --cluster virtual.")
+        : missed;
   }
 
   /** The only result of a run that did not start, if a gap could explain that. */

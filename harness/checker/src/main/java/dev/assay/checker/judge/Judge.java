@@ -66,6 +66,7 @@ public final class Judge {
       guarantees.addFirst(Guarantee.unknown("connected", lost.reason()));
     }
     addLimitsOfEmulation(history, guarantees);
+    MissedSyncs.excuse(guarantees, history);
     RefusedAnswers.addTo(guarantees, history);
     Verdict verdict = Verdict.merge(guarantees.stream().map(Guarantee::verdict).toList());
     List<OperationTally> operations = OperationTally.of(history);

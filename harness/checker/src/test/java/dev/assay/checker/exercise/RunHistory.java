@@ -58,6 +58,18 @@ public final class RunHistory {
     return fault(id, kind, phase, true, proven);
   }
 
+  /** A proven fault whose heal has these fields. */
+  public RunHistory endOfFault(String kind, Map<String, Object> fields) {
+    long id = nextOperation;
+    fault(id, kind, "begin", true);
+    Map<String, Object> value = new HashMap<>(Map.of("fault", id, "phase", "end"));
+    line(EntryType.INVOKE, new Actor.Nemesis(), kind, nextOperation, Map.copyOf(value));
+    value.putAll(Map.of("applied", true, "proven", true));
+    value.putAll(fields);
+    line(EntryType.INFO, new Actor.Nemesis(), kind, nextOperation++, Map.copyOf(value));
+    return this;
+  }
+
   /** A proven removal of a member, and a join with these fields. */
   public RunHistory membership(long id, String node, Map<String, Object> end) {
     for (String phase : List.of("begin", "end")) {

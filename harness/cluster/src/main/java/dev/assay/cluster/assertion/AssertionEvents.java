@@ -79,12 +79,20 @@ final class AssertionEvents {
     firstProblem = malformed++ == 0 ? problem : firstProblem;
   }
 
-  /** No more lines come from the node's latest start. */
-  void endStart() {
+  /**
+   * No more lines come from the node's latest start.
+   *
+   * @param endsWithBuffer whether the file ends where a full buffer would. An unfinished record is
+   *     then the first of many that were never flushed, and not one that an exit has cut short
+   */
+  void endStart(boolean endsWithBuffer) {
     List<String> problems = new ArrayList<>();
     String text = readLine(problems);
     boolean unfinished = problems.equals(List.of(SdkLine.NOT_JSON)) && text.startsWith("{");
-    if (!problems.isEmpty()) {
+    if (unfinished && endsWithBuffer) {
+      skip("ends with a full buffer, so the server does not flush its records; it must do so");
+      unfinished = false;
+    } else if (!problems.isEmpty()) {
       skip((unfinished ? "ends within a record" : problems.getFirst()) + ": " + Words.quoted(text));
     }
     failedInStart.clear();

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +47,9 @@ public final class AssertionFile {
    */
   private static final int LATE_CHUNKS = 16;
 
+  /** The size of a buffer of C's stdio. A writer that never flushes writes multiples of it. */
+  private static final int BUFFER_BYTES = 4096;
+
   private final String node;
   private final Path file;
   private final AssertionEvents events;
@@ -56,6 +60,9 @@ public final class AssertionFile {
 
   /** The bytes before the offset, which differ if the file was truncated and written again. */
   private byte[] tail = new byte[0];
+
+  /** Of all bytes before the offset, which a second writer with its own offset would change. */
+  private final CRC32C sum = new CRC32C();
 
   private boolean unreadable;
 
@@ -100,7 +107,38 @@ public final class AssertionFile {
   /** Reports all lines so far, also an unfinished one, and the count of the malformed ones. */
   public synchronized void finish() {
     read();
-    events.endStart();
+    if (offset > 0 && !events.isOver() && wasOverwritten()) {
+      startOver(identity);
+      read();
+    }
+    events.endStart(offset > 0 && offset % BUFFER_BYTES == 0);
+  }
+
+  private boolean wasOverwritten() {
+    CRC32C now = new CRC32C();
+    try (FileChannel channel = FileChannel.open(file, READ, WRITE, NOFOLLOW_LINKS)) {
+      ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+      for (long at = 0; at < offset; at += CHUNK_BYTES) {
+        var _ = channel.read(chunk.clear().limit((int) Math.min(CHUNK_BYTES, offset - at)), at);
+        now.update(chunk.flip());
+      }
+    } catch (IOException _) {
+      // The node has removed the file, and with it any record that was not read yet.
+    }
+    return now.getValue() != sum.getValue();
+  }
+
+  /** A record that was written just before the file changed is lost. */
+  private void startOver(@Nullable Object key) {
+    if (offset > 0) {
+      events.endLine();
+      events.skip(
+          "was overwritten or removed. Several processes may share the file only by appending to"
+              + " it; unset "
+              + VARIABLE
+              + " for the others");
+    }
+    rewind(key);
   }
 
   /** Reports the complete lines that are new. */
@@ -113,7 +151,7 @@ public final class AssertionFile {
       if (!found.isRegularFile()) {
         cannotRead("is not in a regular file");
       } else if (!Objects.equals(found.fileKey(), identity)) {
-        rewind(found.fileKey());
+        startOver(found.fileKey());
         readUpTo(found.size());
       } else if (found.size() != offset) {
         readUpTo(found.size());
@@ -137,6 +175,7 @@ public final class AssertionFile {
     identity = key;
     offset = 0;
     tail = new byte[0];
+    sum.reset();
   }
 
   private void readUpTo(long size) throws IOException {
@@ -145,7 +184,7 @@ public final class AssertionFile {
       ByteBuffer before = ByteBuffer.allocate(tail.length);
       var _ = channel.read(before, offset - tail.length);
       if (!Arrays.equals(before.array(), tail)) {
-        rewind(identity);
+        startOver(identity);
       }
       ByteBuffer chunk = ByteBuffer.allocate(Math.clamp(size - offset, 1, CHUNK_BYTES));
       int late = 0;
@@ -156,6 +195,7 @@ public final class AssertionFile {
         }
         offset += length;
         total += length;
+        sum.update(chunk.array(), 0, length);
         tail = Arrays.copyOfRange(chunk.array(), Math.max(0, length - 256), length);
         events.accept(chunk.array(), length);
         // A node can write much faster than this loop parses.

@@ -119,7 +119,10 @@ final class ClockFaults implements FaultFamily, AutoCloseable {
     for (String name : action.nodes()) {
       clock(name).remove(action.id());
     }
-    return evidence(true, watch(action, Duration.ZERO));
+    Evidence seen = evidence(true, watch(action, Duration.ZERO));
+    return action.nodes().stream().anyMatch(probe::hasMisled)
+        ? seen.with(Events.UNSHIFTED_DEADLINES, true)
+        : seen;
   }
 
   /** Keeps the wall clocks at an offset, also those of processes that start later. */

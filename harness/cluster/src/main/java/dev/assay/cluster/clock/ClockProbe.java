@@ -18,6 +18,11 @@ interface ClockProbe {
   List<ServerClock> look(FaultyNode node, NodeClock clock, boolean monotonic)
       throws IOException, InterruptedException;
 
+  /** Whether a process of the node may have passed a shifted deadline to the kernel. */
+  default boolean hasMisled(String node) {
+    return false;
+  }
+
   /** The clock of one process. */
   sealed interface ServerClock {}
 

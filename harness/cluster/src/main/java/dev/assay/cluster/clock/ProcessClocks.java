@@ -9,12 +9,15 @@ import dev.assay.cluster.fault.NodeFaults;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * its patch shifts only the calls that come straight from the executable.
  *
  * <p>The patch cannot shift a deadline that is passed to the kernel, so after a jump of an hour
- * such a wait lasts an hour too long. One that begins after the injection goes unnoticed.
+ * such a wait lasts an hour too long. A program with {@link WallDeadlines} is therefore left alone.
+ * If its first such wait shows only under the patch, it gets the true time back.
  */
 final class ProcessClocks implements ClockProbe {
   private static final long MILLI = 1_000_000;
@@ -42,6 +46,12 @@ final class ProcessClocks implements ClockProbe {
 
   /** By node and pid, what a process's next reading will show. Guarded by this. */
   private final Map<String, Map<Long, Awaited>> awaited = new HashMap<>();
+
+  /** The executables that were seen to have {@link WallDeadlines}. Guarded by this. */
+  private final Set<Path> sleepers = new HashSet<>();
+
+  /** The nodes on which such a program has had the patch. Guarded by this. */
+  private final Set<String> misled = new HashSet<>();
 
   /** The true time and the shift at which the recorded reading was forgotten. */
   private record Awaited(long version, boolean monotonic, long nanos, long offsetNanos) {}
@@ -71,10 +81,14 @@ final class ProcessClocks implements ClockProbe {
     if (patch == null) {
       return;
     }
-    long wall = Math.round(clock.setting().offsetMillis() * MILLI);
+    boolean oversleeps = wouldOversleep(process, memory);
+    if (oversleeps && patch.isInstalled()) {
+      misled.add(node);
+    }
+    long wall = oversleeps ? 0 : Math.round(clock.setting().offsetMillis() * MILLI);
     long ppm = process.isGo() ? clock.ppm() : 0;
     if (!patch.isInstalled()) {
-      boolean wanted = (wall != 0 || ppm != 0) && !wouldOversleep(process, memory);
+      boolean wanted = (wall != 0 || ppm != 0) && !oversleeps;
       Callers callers = hasLibrary(memory) ? executable(process, memory) : Callers.ALL;
       if (!wanted || !whileStopped(node, process, counters -> patch.install(counters, callers))) {
         return;
@@ -111,9 +125,20 @@ final class ProcessClocks implements ClockProbe {
     return library != null && library.isIn(memory);
   }
 
-  /** Whether a thread waits for a deadline on the wall clock that nothing would correct. */
+  @Override
+  public synchronized boolean hasMisled(String node) {
+    return misled.contains(node);
+  }
+
+  /** Whether the program waits for deadlines on the wall clock that nothing would correct. */
   private boolean wouldOversleep(ServingProcess process, ProcessMemory memory) throws IOException {
-    return !hasLibrary(memory) && ThreadCalls.awaitsWallClock(process.pid());
+    if (hasLibrary(memory)) {
+      return false;
+    }
+    if (sleepers.size() < MOST_PROCESSES && WallDeadlines.areUsedBy(process.pid())) {
+      sleepers.add(process.executable());
+    }
+    return sleepers.contains(process.executable());
   }
 
   /** Go's runtime calls the vDSO from there, but C code calls it through the library. */
@@ -182,7 +207,7 @@ final class ProcessClocks implements ClockProbe {
     if (patch.isEmpty()) {
       return "does not use libfaketime, and Assay can patch only the vDSO of x86-64 programs";
     }
-    return !patch.get().isInstalled() && wouldOversleep(process, memory)
+    return wouldOversleep(process, memory)
         ? "sleeps until times on the wall clock, which only libfaketime can shift; install that"
             + " package, and link the server dynamically"
         : "";

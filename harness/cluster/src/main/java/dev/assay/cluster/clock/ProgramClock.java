@@ -59,7 +59,7 @@ public final class ProgramClock {
       if (nanos == 0) {
         return new Seen("", true, false);
       }
-      if (ThreadCalls.awaitsWallClock(pid)) {
+      if (WallDeadlines.areUsedBy(pid)) {
         return new Seen(
             "it sleeps until times on the wall clock, which the kernel would not shift",
             false,

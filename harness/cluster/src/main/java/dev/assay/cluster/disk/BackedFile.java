@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The link between an inode and the real file that serves its reads. The model holds only the
- * <em>loaded</em> pages of such a file. Every other page is the same in the real file and in every
- * crash state. Not thread-safe.
+ * <em>loaded</em> pages of such a file. Every other page is the same in every crash state, and in
+ * the real file but for stores to a mapping that have not been found yet. Not thread-safe.
  */
 final class BackedFile {
   private static final int PAGE = SparseFile.PAGE;
@@ -29,13 +29,11 @@ final class BackedFile {
 
   final Inode inode;
   final FileDamages damages = new FileDamages();
+  final FileWrites writes = new FileWrites();
   private final NavigableSet<Long> loaded = new TreeSet<>();
 
   /** The file has only ever had zeros from here on, as when it is preallocated. */
   private long dataEnd;
-
-  /** The durable size before the last sync that extended the file. */
-  long settled;
 
   /** Its number in the disk's journal; 0 until it is first opened. */
   int number;
@@ -46,15 +44,17 @@ final class BackedFile {
   /** While it has a writable mapping: the checksums of the pages, as the model knows them. */
   private @Nullable Map<Long, Long> sums;
 
-  /** Whether the model holds all pages, so that it can undo the stores to a mapping. */
-  private boolean pinned;
+  /**
+   * While it has a writable mapping: a sparse copy with the durable content of the pages that are
+   * not loaded, since a store changes the real file without notice.
+   */
+  private @Nullable FileChannel copy;
 
   private BackedFile(Inode inode) {
     this.inode = inode;
     loaded.addAll(inode.data.synced().pages().keySet());
     inode.data.unsynced().forEach(change -> change.pages().forEach(loaded::add));
     dataEnd = loaded.isEmpty() ? 0 : loaded.last() + PAGE;
-    settled = inode.data.synced().size();
   }
 
   /** At the first call, the model must hold all of the file's pages. */
@@ -80,9 +80,9 @@ final class BackedFile {
       if (sums != null) {
         sums.put(page, UNKNOWN);
       }
-      if (loaded.add(page) && page < dataEnd && !pinned) {
+      if (loaded.add(page) && page < dataEnd) {
         ByteBuffer bytes = ByteBuffer.allocate(PAGE);
-        fill(file, bytes, page);
+        fill(copy == null ? file : copy, bytes, page);
         inode.data.synced().load(page, bytes.array());
       }
     }
@@ -91,19 +91,20 @@ final class BackedFile {
 
   /**
    * Begins to look for stores through a mapping. If they may have begun {@code earlier}, all pages
-   * count as changed. Pins the pages if they fit into {@code room}.
+   * count as changed. Takes over {@code empty}, a file without a name.
    */
-  void watchStores(FileChannel file, boolean earlier, long room) throws IOException {
+  void watchStores(FileChannel file, boolean earlier, FileChannel empty) throws IOException {
+    copy = empty;
     long end = Math.min(dataEnd, file.size());
-    if (end <= room) {
-      load(file, 0, end);
-      pinned = true;
-    }
     Map<Long, Long> known = new HashMap<>();
     for (long at = 0; at < end; at += PAGE) {
       ByteBuffer page = ByteBuffer.allocate(PAGE);
       fill(file, page, at);
-      known.put(at, earlier ? UNKNOWN : checksum(page.array()));
+      long sum = checksum(page.array());
+      if (sum != ZEROS) {
+        write(empty, page.array(), at);
+      }
+      known.put(at, earlier ? UNKNOWN : sum);
     }
     sums = known;
   }
@@ -133,26 +134,24 @@ final class BackedFile {
     return (sum.getValue() << 32) ^ Arrays.hashCode(page);
   }
 
-  /** From now on, a power loss mostly keeps the stores to its mapping, which a kernel may do. */
-  void unpin() {
-    pinned = false;
-    if (inode.data.unsynced().isEmpty()) {
-      unload();
-    }
-  }
-
-  void ignoreStores() {
+  void ignoreStores() throws IOException {
     sums = null;
-    unpin();
+    try (FileChannel _ = copy) {
+      copy = null;
+    }
   }
 
   /** Frees the pages that the real file holds too. The file must have no unsynced changes. */
-  void unload() {
-    if (pinned) {
-      return;
+  void unload() throws IOException {
+    SparseFile synced = inode.data.synced();
+    if (copy != null) {
+      for (long page : loaded.headSet(synced.size())) {
+        write(copy, synced.page(page), page);
+      }
+      copy.truncate(synced.size());
     }
     loaded.retainAll(inode.data.dropped().keySet());
-    inode.data.synced().retain(loaded);
+    synced.retain(loaded);
   }
 
   /** Gives the real file this content of the model, and keeps its modification time. */

@@ -1,5 +1,9 @@
 package dev.assay.cluster.disk;
 
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.assay.cluster.disk.DiskCall.Kind;
 import dev.assay.cluster.disk.NameLog.View;
 import dev.assay.core.run.RunFiles;
@@ -38,6 +42,7 @@ final class BackingFolder {
   private final Path removed;
   private final DiskJournal journal;
   private final DiskModel model = new DiskModel();
+  final ObservedWrites observed = new ObservedWrites();
 
   /** The deleted and replaced files that a power loss may bring back. */
   private final List<Held> held = new ArrayList<>();
@@ -74,6 +79,14 @@ final class BackingFolder {
 
   Path path(String name) {
     return FileNames.resolve(root, name);
+  }
+
+  /** A new file without a name, which not even a crash of the harness leaves behind. */
+  FileChannel scratchFile() throws IOException {
+    Path file = removed.resolve(Long.toString(++lastRemoved));
+    FileChannel channel = FileChannel.open(file, CREATE_NEW, READ, WRITE);
+    Files.delete(file);
+    return channel;
   }
 
   /** Fills the new folder. */
@@ -130,8 +143,25 @@ final class BackingFolder {
     return model.names.tree(View.CURRENT, 0);
   }
 
+  /** The size that no power loss can reduce, as the node sees it. */
   long durableSize(BackedFile file) {
-    return file.inode.data.durableSize(model.committed());
+    return file.damages.size(file.inode.data.durableSize(model.committed()));
+  }
+
+  List<String> openForWriting() {
+    return tree().entrySet().stream()
+        .filter(each -> BackedFile.of(each.getValue()).writes.isOpen())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  boolean mayRelyOnMissedSyncs() {
+    return model.mayRelyOnMissedSyncs();
+  }
+
+  /** What the node has written to each of its files. */
+  Stream<FileWrites> writes() {
+    return tree().values().stream().map(inode -> BackedFile.of(inode).writes);
   }
 
   /** Removes a fault's damage, also from deleted files that may come back. */
@@ -261,6 +291,7 @@ final class BackingFolder {
   void written(BackedFile file, DiskCall call) throws IOException {
     model.changeData(call, file.inode);
     journal.add(call);
+    observed.changed(file.writes, call);
     changed(2L * call.data().length + SparseFile.PAGE);
   }
 
@@ -283,12 +314,12 @@ final class BackingFolder {
   }
 
   void sync(BackedFile file, DiskCall call) throws IOException {
-    long before = durableSize(file);
     model.changeData(call, file.inode);
     journal.add(call);
-    if (call.kind() != Kind.SYNC_FAILED && file.inode.data.unsynced().isEmpty()) {
-      long size = durableSize(file);
-      file.settled = Math.min(size > before ? before : file.settled, size);
+    if (call.kind() == Kind.SYNC_FAILED) {
+      file.writes.interrupted();
+    } else if (file.inode.data.unsynced().isEmpty()) {
+      file.writes.synced();
       file.damages.synced();
       file.unload();
     }
@@ -334,7 +365,12 @@ final class BackingFolder {
     List<Inode> written = List.copyOf(model.dirty());
     model.writeBack();
     journal.add(DiskCall.of(Kind.WRITE_BACK, ""));
-    written.forEach(inode -> BackedFile.of(inode).unload());
+    for (Inode inode : written) {
+      BackedFile file = BackedFile.of(inode);
+      file.writes.synced();
+      file.damages.synced();
+      file.unload();
+    }
     release();
     unsyncedBytes = 0;
   }

@@ -44,8 +44,9 @@ final class DamageFaults implements FaultFamily {
 
   DamageFaults(Map<String, NodeDisk> disks, NodeFaults processes) {
     this.disks = disks;
-
     this.processes = processes;
+    processes.beforeKill(name -> Objects.requireNonNull(disks.get(name)).killing());
+    processes.beforeRestart(name -> Objects.requireNonNull(disks.get(name)).restarting());
   }
 
   @Override
@@ -64,7 +65,7 @@ final class DamageFaults implements FaultFamily {
       }
       boolean flip = action.kind() == ActionKind.BIT_FLIP;
       DurableFiles files = checkedFiles(name, disk);
-      if (Damage.places(disk, files, flip).isEmpty()) {
+      if (DamageTarget.all(disk, files, flip).isEmpty()) {
         return Evidence.inapplicableNow(name + obstacle(files, flip));
       }
     }
@@ -82,17 +83,15 @@ final class DamageFaults implements FaultFamily {
 
   /** Why none of the files can be damaged, to follow the node's name. */
   private static String obstacle(DurableFiles files, boolean flip) {
-    if (files.log().isEmpty()) {
+    if (files.log().isEmpty() && files.snapshot().isEmpty()) {
       return " has no file in its data folder that matches the declared log files";
     }
-    if (!flip && files.log().size() == 1) {
-      return " has only one log file, "
-          + files.log().getFirst()
-          + ", and the newest is never truncated because that looks like a crash during a write;"
-          + " make the server start new log files sooner, or use bit-flip";
-    }
-    return " has synced too little of its log: only data that precedes a later synced write is"
-        + " damaged";
+    return flip
+        ? " has synced too little of its log: only data that precedes later synced writes is"
+            + " damaged"
+        : " has finished none of its checked files, and a live log is never truncated because that"
+            + " looks like a crash during a write; make the server start new log files sooner, or"
+            + " use bit-flip";
   }
 
   /** Damages a file of the node and starts the node on it; returns whether both happened. */
@@ -160,28 +159,24 @@ final class DamageFaults implements FaultFamily {
   }
 
   /**
-   * Damage to durable data of a stopped node, placed where the node must detect it. A crash may
-   * tear the tail of the newest log file, so that file is never truncated, and a bit is flipped in
-   * it only where durable data follows. A snapshot is eligible once it is complete. {@code details}
-   * holds the location, so that a later run can repeat it. {@code sign} tests whether a reader of
-   * the file sees the damage.
+   * Damage to a {@link DamageTarget} of a stopped node. {@code details} holds the location, so that
+   * a later run can repeat it. {@code sign} tests whether a reader of the file sees the damage.
    */
   record Damage(
       NodeDisk disk, int fault, String what, Map<String, Object> details, Deadline.Condition sign) {
-    private record Place(String name, long end) {}
-
     /** Damages one of the files; empty if none is eligible. */
     static Optional<Damage> to(NodeDisk disk, DurableFiles files, FaultAction action)
         throws IOException {
       boolean flip = action.kind() == ActionKind.BIT_FLIP;
-      List<Place> places = places(disk, files, flip);
+      List<DamageTarget> places = DamageTarget.all(disk, files, flip);
       if (places.isEmpty()) {
         return Optional.empty();
       }
-      Place drawn = places.get((int) Math.floorMod(action.figure("file", 0), (long) places.size()));
+      DamageTarget drawn =
+          places.get((int) Math.floorMod(action.figure("file", 0), (long) places.size()));
       @Nullable DamagedPlace then = DamagedPlace.of(action);
       List<String> named = action.texts("named");
-      Place place =
+      DamageTarget place =
           places.reversed().stream()
               .filter(each ->
                   then == null
@@ -193,15 +188,18 @@ final class DamageFaults implements FaultFamily {
       if (flip && then != null) {
         return Optional.of(flip(disk, action, place.name(), found(disk, place, then)));
       }
+      long from = flip ? place.from() : 1;
+      long offset = from + (place.end() - from) * millionths / 1_000_000;
       return Optional.of(
           flip
-              ? flip(disk, action, place.name(), place.end() * millionths / 1_000_000)
-              : cut(disk, action, place.name(), 1 + (place.end() - 1) * millionths / 1_000_000));
+              ? flip(disk, action, place.name(), offset)
+              : cut(disk, action, place.name(), offset));
     }
 
     /** The offset that best matches the one damaged in the run being repeated. */
-    private static long found(NodeDisk disk, Place place, DamagedPlace then) throws IOException {
-      long from = Math.clamp(then.offset() - DamagedPlace.WINDOW, 0, place.end() - 1);
+    private static long found(NodeDisk disk, DamageTarget place, DamagedPlace then)
+        throws IOException {
+      long from = Math.clamp(then.offset() - DamagedPlace.WINDOW, place.from(), place.end() - 1);
       int length = (int) Math.min(2L * DamagedPlace.WINDOW, place.end() - from);
       return then.find(disk.access().read(place.name(), from, length), from);
     }
@@ -237,27 +235,6 @@ final class DamageFaults implements FaultFamily {
           "the file %s is truncated to %d bytes (from %d)".formatted(name, end, before),
           Map.of(),
           () -> disk.access().size(name) == end && end < before);
-    }
-
-    private static List<Place> places(NodeDisk disk, DurableFiles files, boolean flip)
-        throws IOException {
-      List<Place> places = new ArrayList<>();
-      for (int i = 0; i < files.log().size(); i++) {
-        String name = files.log().get(i);
-        boolean newest = i == files.log().size() - 1;
-        FaultyDisk.Extent extent = disk.calls().extent(name);
-        if (!newest || flip) {
-          places.add(new Place(name, newest ? extent.settled() : extent.durable()));
-        }
-      }
-      for (String name : files.snapshot()) {
-        places.add(new Place(name, disk.calls().extent(name).durable()));
-      }
-      for (String name : files.replicated()) {
-        places.add(new Place(name, disk.access().size(name)));
-      }
-      places.removeIf(place -> place.end() < 2);
-      return places;
     }
 
     FileDamages.State undo() {

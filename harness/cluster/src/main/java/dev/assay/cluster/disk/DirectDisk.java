@@ -49,9 +49,6 @@ public final class DirectDisk {
 
   private static final int NO_REPLACE = 1;
 
-  /** The most data of mapped files that the model holds in order to undo their stores. */
-  private static final long MOST_PINNED_BYTES = 32L << 20;
-
   final NodeDisk disk;
   private final FaultyDisk calls;
   private final Path root;
@@ -156,9 +153,9 @@ public final class DirectDisk {
     public int map(String name, boolean earlier) {
       return calls.attempt(
           FaultyDisk.done(() -> {
-            long room = MOST_PINNED_BYTES - mappedBytes();
             if (mapped.merge(backed(), 1, Integer::sum) == 1) {
-              backed().watchStores(calls.handle(file).channel(), earlier, room);
+              backed()
+                  .watchStores(calls.handle(file).channel(), earlier, disk.backing().scratchFile());
             }
             disk.backing().record(DiskCall.of(DiskCall.Kind.MAPPED, name));
           }));
@@ -195,9 +192,6 @@ public final class DirectDisk {
                   open.write(name, page, at);
                   pages[0]++;
                 });
-        if (mappedBytes() > MOST_PINNED_BYTES) {
-          backed().unpin();
-        }
       }
       return pages[0];
     }
@@ -223,10 +217,6 @@ public final class DirectDisk {
         var _ = calls.release("", file);
       }
     }
-  }
-
-  private long mappedBytes() {
-    return mapped.keySet().stream().mapToLong(BackedFile::loadedBytes).sum();
   }
 
   /** Null if the model has no such file. */

@@ -52,7 +52,9 @@ record DiskCall(Kind kind, String name, int file, long number, byte[] data) {
     /**
      * An extended attribute: the data is its name, and a zero and its value unless it is removed.
      */
-    ATTRIBUTE("");
+    ATTRIBUTE(""),
+    /** The disk does not learn of the node's calls of {@code sync} and {@code syncfs}. */
+    MISSES_SYNCS("");
 
     /** Empty if reports omit such calls. */
     final String word;

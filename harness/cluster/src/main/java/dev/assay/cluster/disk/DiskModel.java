@@ -38,6 +38,14 @@ final class DiskModel {
 
   private long committed;
 
+  /** Set by {@link Kind#MISSES_SYNCS}. */
+  private boolean missesSyncs;
+
+  /** The writes and truncations since then, and those of them that a sync of their file covered. */
+  private long changes;
+
+  private long syncedChanges;
+
   /** The time on the journal's clock, which only a playback advances. */
   long now;
 
@@ -74,6 +82,7 @@ final class DiskModel {
       case COMMIT -> commit(calls);
       case WRITE_BACK -> writeBack();
       case EVICT -> dirty.forEach(file -> file.data.evict());
+      case MISSES_SYNCS -> missesSyncs = true;
       case CANCELLED, MAPPED, END, UNSYNCED -> {}
     }
   }
@@ -128,6 +137,7 @@ final class DiskModel {
     calls++;
     switch (call.kind()) {
       case SYNC, SYNC_DATA -> {
+        syncedChanges += missesSyncs ? file.data.unsynced().size() : 0;
         long needed = call.kind() == Kind.SYNC ? file.changed : file.resized;
         commit(file.data.allocates() ? calls : needed);
         sync(file);
@@ -144,6 +154,7 @@ final class DiskModel {
         file.data.failSync(calls, call.name());
       }
       default -> {
+        changes += missesSyncs ? 1 : 0;
         file.data.add(new FileData.Change(calls, call));
         file.changed = calls;
         file.status.stamp = new Stamp(now, false);
@@ -181,6 +192,14 @@ final class DiskModel {
     List.copyOf(dirty).forEach(this::sync);
     commit(calls);
     names.syncCommitted();
+  }
+
+  /**
+   * Whether {@code sync} or {@code syncfs} may have made data durable without the disk's knowledge.
+   * A node that syncs most of its writes file by file is taken to rely on neither.
+   */
+  boolean mayRelyOnMissedSyncs() {
+    return 2 * syncedChanges < changes;
   }
 
   Set<Inode> dirty() {

@@ -126,6 +126,11 @@ public final class DiskPlayback implements AutoCloseable {
     return model.unsynced(loss);
   }
 
+  /** Whether {@code sync} or {@code syncfs} may have made more durable than the journal shows. */
+  public boolean mayRelyOnMissedSyncs() {
+    return model.mayRelyOnMissedSyncs();
+  }
+
   /** The node's latest calls with their times, in words. */
   public List<String> lastCalls() {
     return last.stream()

@@ -207,14 +207,6 @@ final class FaultyDisk implements FuseOperations {
     return names.unsynced();
   }
 
-  /** A file's durable size, and its durable size before the last sync that extended it. */
-  synchronized Extent extent(String name) throws IOException {
-    BackedFile file = names.file(name);
-    long durable = names.durableSize(file);
-    return new Extent(
-        file.damages.size(durable), file.damages.size(Math.min(durable, file.settled)));
-  }
-
   /** Damages a file of a stopped node. */
   synchronized void damage(String name, Consumer<FileDamages> damage) throws IOException {
     journal.end();
@@ -227,8 +219,6 @@ final class FaultyDisk implements FuseOperations {
     cache.outdate();
     return names.removeDamage(fault);
   }
-
-  record Extent(long durable, long settled) {}
 
   @Override
   public int getattr(String path, Stat stat, @Nullable FileInfo info) {
@@ -436,6 +426,7 @@ final class FaultyDisk implements FuseOperations {
     info.setFh(lastHandle);
     if (file != null) {
       cache.opened(file, info);
+      handle.writes(info).ifPresent(FileWrites::opened);
     }
   }
 
@@ -549,6 +540,7 @@ final class FaultyDisk implements FuseOperations {
         done(() -> {
           OpenFile handle = handles.remove(info.getFh());
           if (handle != null) {
+            handle.writes(info).ifPresent(FileWrites::closed);
             handle.channel().close();
           }
         }));

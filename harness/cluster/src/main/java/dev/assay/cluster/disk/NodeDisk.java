@@ -5,6 +5,7 @@ import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.MonotonicClock;
 import dev.assay.cluster.linux.Libraries;
 import dev.assay.cluster.linux.Privileges;
+import dev.assay.cluster.linux.SyncCalls;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.RunFiles;
 import java.io.IOException;
@@ -57,6 +58,7 @@ public final class NodeDisk implements AutoCloseable {
   private final DiskJournal journal;
   private final FaultyDisk disk;
   private final DiskAccess access;
+  private volatile boolean open = true;
 
   /** Provides access to a prepared disk, usually by mounting it. */
   interface Opening {
@@ -151,6 +153,24 @@ public final class NodeDisk implements AutoCloseable {
   void configuring(boolean harness) {
     troubles.ofHarness(harness);
     journal.ofNode(!harness);
+    synchronized (disk) {
+      names.observed.ofHarness = harness;
+    }
+  }
+
+  /** Call before the node is killed. */
+  void killing() {
+    synchronized (disk) {
+      names.writes().forEach(FileWrites::killing);
+    }
+  }
+
+  /** Call before the node starts again. */
+  void restarting() {
+    synchronized (disk) {
+      names.observed.starting();
+      names.writes().forEach(FileWrites::interrupted);
+    }
   }
 
   /**
@@ -165,6 +185,43 @@ public final class NodeDisk implements AutoCloseable {
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Starts a program whose calls of {@code sync} and {@code syncfs} go to this disk. */
+  Process start(ProcessBuilder program) throws IOException, InterruptedException {
+    return SyncCalls.start(program, this::syncAll, () -> open);
+  }
+
+  private boolean syncAll() {
+    if (!power.staysOn(troubles.slowNanos())) {
+      return false;
+    }
+    List<String> mappable;
+    synchronized (disk) {
+      mappable = names.openForWriting();
+    }
+    for (String name : mappable) {
+      // Any close makes the kernel pass on the stores to the file's mappings, and waits for that.
+      try {
+        FileChannel.open(FileNames.resolve(mount, name)).close();
+      } catch (IOException e) {
+        LOG.debug("cannot flush {}: {}", name, e.toString());
+      }
+    }
+    return disk.attempt(FaultyDisk.done(names::writeBack)) == 0;
+  }
+
+  /** Notes that the node does not run under {@link #start}. */
+  void missSyncs() {
+    DiskCall note = DiskCall.of(DiskCall.Kind.MISSES_SYNCS, "");
+    var _ = disk.attempt(FaultyDisk.done(() -> names.record(note)));
+  }
+
+  /** See {@link DiskModel#mayRelyOnMissedSyncs}. */
+  boolean mayRelyOnMissedSyncs() {
+    synchronized (disk) {
+      return names.mayRelyOnMissedSyncs();
     }
   }
 
@@ -232,6 +289,7 @@ public final class NodeDisk implements AutoCloseable {
   /** Unmounts the disk after its last use, leaving the data where the node saw it. */
   @Override
   public void close() {
+    open = false;
     journal.end();
     try {
       access.close();

@@ -9,6 +9,7 @@ import dev.assay.cluster.disk.DiskTroubles.Call;
 import dev.assay.cluster.fault.Excuses;
 import dev.assay.cluster.fault.FaultFamily;
 import dev.assay.cluster.fault.NodeFaults;
+import dev.assay.cluster.linux.SyncCalls;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
@@ -44,6 +45,9 @@ public final class NodeDisks implements AutoCloseable {
 
   private final Map<String, NodeDisk> disks = new TreeMap<>();
 
+  /** Whether the disks learn of their nodes' calls of {@code sync} and {@code syncfs}. */
+  private boolean seesSyncs;
+
   private NodeDisks() {}
 
   /** The actions that need these disks. */
@@ -76,6 +80,25 @@ public final class NodeDisks implements AutoCloseable {
       }
     }
     return all.paced(planned);
+  }
+
+  /**
+   * Call before the nodes start. Only those that {@link #start} starts report {@code sync} and
+   * {@code syncfs}, so {@code containers} do not.
+   */
+  public NodeDisks watchSyncs(boolean containers) throws InterruptedException {
+    seesSyncs = !disks.isEmpty() && !containers && SyncCalls.isPossible();
+    if (!seesSyncs) {
+      disks.values().forEach(NodeDisk::missSyncs);
+    }
+    return this;
+  }
+
+  /** Starts a node's process. */
+  public Process start(String node, ProcessBuilder program)
+      throws IOException, InterruptedException {
+    NodeDisk disk = disks.get(node);
+    return disk != null && seesSyncs ? disk.start(program) : program.start();
   }
 
   /** Like {@link #open}, without mounts. Puts each disk into {@code direct}, by its node's name. */
@@ -350,21 +373,28 @@ public final class NodeDisks implements AutoCloseable {
           return new Evidence(false, killed.proof() + ", so no unsynced data was dropped", details);
         }
         processes.node(name).lostPower();
-        DiskLoss kind = all ? DiskLoss.UNSYNCED : LOSSES.get(random.nextInt(LOSSES.size()));
-        if (Boolean.TRUE.equals(action.parameters().get(FaultAction.ZEROS))) {
-          kind = DiskLoss.ZEROS;
-        } else if (kind == DiskLoss.UNSYNCED
-            && processes.node(name).server().ability(Abilities.SyncsFolders.class).isPresent()) {
-          kind = DiskLoss.FOLDERS;
-        }
+        DiskLoss drawn = all ? DiskLoss.UNSYNCED : LOSSES.get(random.nextInt(LOSSES.size()));
+        DiskLoss kind = variant(drawn, action, name);
         LostChanges loss = disk(name).calls().lose(kind, random.nextLong());
         details.put(name + " bytes lost", loss.bytes());
+        if (disk(name).mayRelyOnMissedSyncs()) {
+          details.put(Events.MISSED_SYNCS, true);
+        }
         seen.add(
             loss.text(name)
                 + (kind == DiskLoss.ZEROS && loss.bytes() > 0 ? "; any append left zeros" : ""));
       }
       return new Evidence(
           killed.proven(), killed.proof() + "; " + String.join(", ", seen), details);
+    }
+
+    private DiskLoss variant(DiskLoss drawn, FaultAction action, String node) {
+      if (Boolean.TRUE.equals(action.parameters().get(FaultAction.ZEROS))) {
+        return DiskLoss.ZEROS;
+      }
+      boolean posix =
+          processes.node(node).server().ability(Abilities.SyncsFolders.class).isPresent();
+      return drawn == DiskLoss.UNSYNCED && posix ? DiskLoss.FOLDERS : drawn;
     }
 
     private Evidence slow(FaultAction action) throws IOException {

@@ -4,10 +4,21 @@ import dev.assay.cluster.disk.DiskCall.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.Optional;
+import org.cryptomator.jfuse.api.FileInfo;
 import org.jspecify.annotations.Nullable;
 
 /** An open file. The harness's probe has no {@code file}, and stays outside the model. */
 record OpenFile(FileChannel channel, BackingFolder folder, @Nullable BackedFile file) {
+  private static final int ACCESS_MODE = 3;
+
+  /** Empty if the file was opened only for reading. */
+  Optional<FileWrites> writes(FileInfo info) {
+    return file == null || (info.getFlags() & ACCESS_MODE) == 0
+        ? Optional.empty()
+        : Optional.of(file.writes);
+  }
+
   /** The file size as the node sees it. */
   private long shown() throws IOException {
     return file == null ? channel.size() : file.damages.size(channel.size());

@@ -6,6 +6,9 @@
  * match. For the explorer, a disk also writes its calls to a {@code DiskJournal}, from which the
  * same model computes the state after a crash at any earlier instant.
  *
+ * <p>FUSE passes neither {@code sync} nor {@code syncfs} on, so {@code SyncCalls} reports those.
+ * {@code ObservedWrites} decides which files {@code bit-flip} and {@code truncate} may damage.
+ *
  * <p>A node that received an error may exit and is excused; healing restarts it in any case. A
  * fault is unproven if the node has created no file on the disk, since the server may keep its data
  * elsewhere. If a harness is killed, the reaper unmounts the disk and moves the data to the mount

@@ -71,6 +71,7 @@ public final class NodeFaults implements FaultFamily {
   private final Map<String, Set<Integer>> forbidden = new HashMap<>();
   private final Map<String, Set<Integer>> paused = new HashMap<>();
 
+  private final List<Consumer<String>> signalListeners = new ArrayList<>();
   private final List<Consumer<String>> killListeners = new ArrayList<>();
   private final List<Consumer<String>> restartListeners = new ArrayList<>();
   private volatile Predicate<String> stalled = _ -> false;
@@ -165,7 +166,7 @@ public final class NodeFaults implements FaultFamily {
       outage.awaitEnd();
       victims = running(action);
       down = joined(action, victims.keySet());
-      victims.forEach((node, life) -> node.excuses().signalling(life, stops));
+      victims.forEach((node, life) -> signalling(node, life, stops));
       if (!stops) {
         killHeld(victims);
       }
@@ -201,6 +202,11 @@ public final class NodeFaults implements FaultFamily {
     return node.name() + " was already down" + (expected ? "" : " unexpectedly");
   }
 
+  private void signalling(FaultyNode node, Life life, boolean stops) {
+    node.excuses().signalling(life, stops);
+    signalListeners.forEach(each -> each.accept(node.name()));
+  }
+
   private void killHeld(Map<FaultyNode, Life> victims) throws IOException, InterruptedException {
     for (Map.Entry<FaultyNode, Life> victim : victims.entrySet()) {
       String name = victim.getKey().name();
@@ -208,6 +214,11 @@ public final class NodeFaults implements FaultFamily {
         killListeners.forEach(each -> each.accept(name));
       }
     }
+  }
+
+  /** Registers a listener for the name of each node that is about to be killed or stopped. */
+  public synchronized void beforeKill(Consumer<String> listener) {
+    signalListeners.add(listener);
   }
 
   /** Registers a listener for the name of each node that was sent SIGKILL. It must not block. */

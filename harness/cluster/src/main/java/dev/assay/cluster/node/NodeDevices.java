@@ -34,7 +34,8 @@ public record NodeDevices(NodeDisks disks, NodeClocks clocks, Map<String, NodeUs
     UnaryOperator<String> options =
         node -> users.containsKey(node) ? users.get(node).mountOptions() : usual;
     List<NodePlan> plans = nodes.stream().map(PlannedNode::plan).toList();
-    return new NodeDevices(NodeDisks.open(planned, plans, mark, options), clocks, users);
+    NodeDisks disks = NodeDisks.open(planned, plans, mark, options).watchSyncs(containers);
+    return new NodeDevices(disks, clocks, users);
   }
 
   public static NodeDevices none() throws IOException {

@@ -220,7 +220,7 @@ final class NodeProcess implements FaultyNode {
     return started;
   }
 
-  private Process launch(SystemUnderTest.Command command) throws IOException {
+  private Process launch(SystemUnderTest.Command command) throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of(LAUNCHER));
     List<String> wired = new ArrayList<>(placement.starting(plan));
     Map<String, String> environment = devices.clocks().environment(name(), command.words());
@@ -250,7 +250,7 @@ final class NodeProcess implements FaultyNode {
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
     try {
-      return builder.start();
+      return devices.disks().start(name(), builder);
     } catch (IOException e) {
       throw new EnvironmentException("cannot start " + name() + ": " + e.getMessage(), e);
     }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -127,7 +128,27 @@ final class AssertionFileTest {
     append(always("first", true));
     Files.writeString(path, always("the second process", false));
     file.finish();
-    assertThat(events).hasSize(2).last().asString().contains("the second process");
+    assertThat(details(Assertion.EVENT)).hasSize(2).last().asString().contains("second process");
+    assertThat(details(Assertion.MALFORMED)).singleElement().asString().contains("overwritten");
+  }
+
+  @Test
+  void aFailureThatASecondProcessWritesOverEarlierRecordsIsRead() throws IOException {
+    append(always("early", true) + always("later", true).repeat(9));
+    Files.writeString(path, always("over", false), StandardOpenOption.WRITE);
+    file.finish();
+    assertThat(details(Assertion.EVENT)).last().asString().contains("over", "\"condition\":false");
+    assertThat(details(Assertion.MALFORMED)).singleElement().asString().contains("overwritten");
+  }
+
+  @Test
+  void aRecordThatEndsWithAFullBufferIsNotTakenForOneThatAnExitHasCut() throws IOException {
+    append(always("m", true).repeat(100).substring(0, 4096));
+    file.finish();
+    assertThat(details(Assertion.MALFORMED))
+        .singleElement()
+        .asString()
+        .contains("does not flush", "\"unfinished\":false");
   }
 
   @Test

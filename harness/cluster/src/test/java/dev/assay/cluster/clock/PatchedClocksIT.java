@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.assay.checker.fault.Parameters;
+import dev.assay.checker.history.Events;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.linux.Program;
 import dev.assay.cluster.process.FakeSystem;
@@ -211,6 +212,40 @@ final class PatchedClocksIT {
       assertThat(seen.wasInapplicable()).isTrue();
       assertThat(seen.proof()).contains("sleeps until times on the wall clock");
       assertThat(isAhead(0, 3)).isTrue();
+    }
+  }
+
+  @Test
+  void aSleepThatBeginsUnderThePatchEndsTheShiftAndIsReported() throws Exception {
+    try (ProcessCluster cluster = start(python("late"))) {
+      var _ = nextLine();
+      FaultAction jump = jump(HOUR);
+      var _ = PatchedClocksIT.<Evidence>await(done -> cluster.inject(jump, done));
+      assertThat(Deadline.in(LIMIT).poll(() -> isAhead(0, 3))).isTrue();
+      assertThat(proven(done -> cluster.heal(jump, done)).details())
+          .containsEntry(Events.UNSHIFTED_DEADLINES, true);
+      Evidence next = await(done -> cluster.inject(jump(-HOUR), done));
+      assertThat(next.wasInapplicable()).isTrue();
+    }
+  }
+
+  @Test
+  void aProgramThatImportsATimedWaitIsKnownBeforeItWaits() throws Exception {
+    assumeTrue(Program.isThere("gcc"), "it needs gcc");
+    String source =
+        """
+        #include <pthread.h>
+        #include <unistd.h>
+        void *wait_for = pthread_cond_timedwait;
+        int main(void) { return pause(); }
+        """;
+    Path program = build.resolve("program");
+    var _ = Program.run(source, List.of("gcc", "-xc", "-pthread", "-o", "" + program, "-"));
+    Process waiting = new ProcessBuilder("" + program).start();
+    try {
+      assertThat(WallDeadlines.areUsedBy(waiting.pid())).isTrue();
+    } finally {
+      waiting.destroyForcibly();
     }
   }
 

@@ -28,6 +28,7 @@ import org.cryptomator.jfuse.api.TimeSpec;
  * would. Calls fail with what a process would be told.
  */
 public final class UnmountedDisk implements DiskAccess {
+  private static final int READ_WRITE = 2;
   private static final int TRUNCATE = 0x200;
   private static final int DSYNC = 0x1000;
   private final NodeDisk disk;
@@ -171,6 +172,13 @@ public final class UnmountedDisk implements DiskAccess {
               call.setFh(file.getFh());
               return calls.write("/" + name, ByteBuffer.wrap(bytes), bytes.length, 0, call);
             });
+  }
+
+  /** Opens a file for writing, and returns how to close it. */
+  Runnable hold(String name) throws IOException {
+    Opened file = new Opened(READ_WRITE);
+    answer(calls.open("/" + name, file));
+    return () -> calls.release("/" + name, file);
   }
 
   /** Makes a file durable as it is. */

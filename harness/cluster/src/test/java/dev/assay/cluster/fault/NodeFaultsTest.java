@@ -268,7 +268,7 @@ class NodeFaultsTest {
         .contains("synced too little");
     disk.write("wal", 0, new byte[100], true);
     Evidence cut = damage.inject(on(3, ActionKind.TRUNCATE, "n1"));
-    assertThat(cut.proof()).startsWith("n1 has only one log file, wal,");
+    assertThat(cut.proof()).startsWith("n1 has finished none of its checked files");
     assertThat(cut.wasSkipped()).isTrue();
   }
 

@@ -204,8 +204,10 @@ public interface SystemUnderTest {
   /**
    * The files that a node reads at startup.
    *
-   * @param log the log files, oldest first; the newest may have a torn tail
-   * @param snapshot the files of the snapshot that the node starts from
+   * @param log the log files, in any order. Each may have a torn tail, unless the node's writes
+   *     show that it is finished
+   * @param snapshot the files that are known to be finished, such as the snapshot that the node
+   *     starts from
    * @param replicated files that the node must repair from the others, or refuse; they may be
    *     damaged anywhere, synced or not
    */

@@ -180,6 +180,18 @@ public final class Events {
   public static final String HARNESS_FAILED = "harnessFailed";
 
   /**
+   * A field of a power loss's completion, or of a crash: {@code true} if it may have discarded data
+   * that a node had made durable by calls which Assay could not see.
+   */
+  public static final String MISSED_SYNCS = "missedSyncs";
+
+  /**
+   * A field of the heal of a clock fault: {@code true} if a node waits for times on the wall clock
+   * that Assay could not shift, so that it may have stalled through no fault of its own.
+   */
+  public static final String UNSHIFTED_DEADLINES = "unshiftedDeadlines";
+
+  /**
    * A field of a nemesis completion: {@code true} if the fault could not be undone; no new fault
    * starts after that. A harness-run server that crashes after its restart is not a failed heal.
    */

@@ -92,6 +92,21 @@ class DurabilityIT {
   }
 
   @Test
+  void unsyncedStoresToALargeMappingAreUndone() throws IOException {
+    String before =
+        """
+        file = make("large")
+        os.pwrite(file, b"o", 40 << 20), os.fsync(file)
+        pages = mmap.mmap(file, 0)
+        pages[0] = ord("n")
+        pages.flush()
+        pages[0] = pages[4096] = pages[8192] = ord("x")
+        """;
+    assertThat(run(before, "print(open(\"large\", \"rb\").read(12288)[::4096].hex())"))
+        .containsExactly("6e6f00");
+  }
+
+  @Test
   void syncfsAndTheFlagsOfOneWriteMakeDataDurable() throws IOException {
     String before =
         """

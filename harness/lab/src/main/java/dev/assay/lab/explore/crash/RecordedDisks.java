@@ -126,7 +126,7 @@ public final class RecordedDisks implements AutoCloseable {
     return Objects.requireNonNull(disks.get(node));
   }
 
-  private Map<String, Object> event(StateCut cut) {
+  private List<String> unsynced(StateCut cut) {
     List<String> unsynced = new ArrayList<>();
     disks.forEach((node, disk) -> {
       List<String> all = disk.unsynced(cut.loss());
@@ -137,6 +137,11 @@ public final class RecordedDisks implements AutoCloseable {
             node + ": " + String.join("; ", all.stream().limit(MOST_UNSYNCED).toList()) + more);
       }
     });
+    return unsynced;
+  }
+
+  private Map<String, Object> event(StateCut cut) {
+    List<String> unsynced = unsynced(cut);
     DiskPlayback own = disk(cut.node());
     List<String> calls =
         own.lastCalls().reversed().stream()
@@ -156,6 +161,10 @@ public final class RecordedDisks implements AutoCloseable {
         && own.callAt(nanos).filter(call -> call.startsWith("sync ")).isPresent()) {
       value.put(BEFORE_SYNC, true);
       StateCuts.unsyncedData(cut).ifPresent(file -> value.put(DATA_FILE, file));
+    }
+    if (!unsynced.isEmpty()
+        && disks.values().stream().anyMatch(DiskPlayback::mayRelyOnMissedSyncs)) {
+      value.put(Events.MISSED_SYNCS, true);
     }
     value.put("first", cut.first());
     value.put("unsynced", unsynced);

@@ -180,7 +180,11 @@ public final class ReferenceSystem
         snapshot = List.of(name);
       }
     }
-    return new DurableFiles(log, snapshot);
+    // The server keeps its sealed segments open, so its writes do not show that they are finished.
+    int sealed = Math.max(0, log.size() - 1);
+    List<String> finished = new ArrayList<>(log.subList(0, sealed));
+    finished.addAll(snapshot);
+    return new DurableFiles(log.subList(sealed, log.size()), finished);
   }
 
   @Override
