@@ -8,8 +8,8 @@ lists:
   hosts: "{{name}}={{host}}"
 command: exec python3 bridge.py {{name}} {{list.hosts}} {{set.node}}
 client: {program: exec python3 client.py, follows: leader}
-# Maelstrom's nodes have no disk, and its nemesis never restarts them.
-claims: {keeps-data: false, power-loss: false, failover: none}
+# Maelstrom's nodes keep their state in memory, since it kills them only with --nemesis kill.
+claims: {restarts: false, keeps-data: false, power-loss: false, failover: none}
 defaults:
   workloads: [register]
   faults: [partition, partition-one, pause]

@@ -30,7 +30,7 @@ public final class DefaultFaults {
   public static List<String> words(int nodes, Means means) {
     List<String> kinds =
         means.addressed("", nodes).stream()
-            .filter(group -> CLAIMS.contains(group.means().powerLoss()))
+            .filter(DefaultFaults::claimsPowerLoss)
             .filter(group -> means.lack(FaultKind.POWER_LOSS, group).isEmpty())
             .map(DefaultFaults::powerLoss)
             .toList();
@@ -49,9 +49,18 @@ public final class DefaultFaults {
         .toList();
   }
 
-  /** The power losses that a run lacks, each with the reason. */
-  public static SortedMap<String, String> leftOut(RunSpec spec, Means means) {
+  static boolean claimsPowerLoss(Group group) {
+    return CLAIMS.contains(group.means().powerLoss());
+  }
+
+  /** The power losses and the claimed faults that a run lacks, each with the reason. */
+  public static SortedMap<String, String> leftOut(RunSpec spec, Means means, LeaseClaims lease) {
     SortedMap<String, String> kinds = new TreeMap<>();
+    List<String> claimed = EssentialFaults.claimed(spec, means, lease);
+    List<String> used =
+        Stream.concat(spec.faults().stream(), spec.faultPolicy().swarm().stream()).toList();
+    EssentialFaults.unproven(claimed, used)
+        .forEach(kind -> kinds.put(kind, "claimed, but not tested in this run; use --faults"));
     for (Group group : means.addressed("", spec.nodes())) {
       String lack = means.lack(FaultKind.POWER_LOSS, group);
       if (!spec.faults().contains(powerLoss(group))) {

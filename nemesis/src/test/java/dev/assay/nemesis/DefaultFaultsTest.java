@@ -84,10 +84,45 @@ class DefaultFaultsTest {
   void aRunWithoutPowerLossReportsTheReason() {
     Means bare = means(PowerLoss.CLAIMED, Set.of(ActionKind.KILL));
     assertThat(DefaultFaults.words(3, bare)).containsExactly("mixed");
-    assertThat(DefaultFaults.leftOut(run("kill"), bare)).isEqualTo(Map.of(LOSS, "no FUSE"));
-    assertThat(DefaultFaults.leftOut(run("kill"), means(PowerLoss.CLAIMED)).get(LOSS))
+    assertThat(DefaultFaults.leftOut(run("kill"), bare, LeaseClaims.NONE))
+        .isEqualTo(Map.of(LOSS, "no FUSE"));
+    assertThat(
+            DefaultFaults.leftOut(run("kill"), means(PowerLoss.CLAIMED), LeaseClaims.NONE)
+                .get(LOSS))
         .contains("defaults.faults");
-    assertThat(DefaultFaults.leftOut(run(LOSS), means(PowerLoss.CLAIMED))).isEmpty();
+    assertThat(DefaultFaults.leftOut(run(LOSS), means(PowerLoss.CLAIMED), LeaseClaims.NONE))
+        .isEmpty();
+  }
+
+  @Test
+  void aRunNamesEachClaimedFaultThatItLacks() {
+    RunSpec described = run(LOSS).withOwn(RunSpec.Own.NONE.withFile("assay.yaml"));
+    Means means = means(PowerLoss.CLAIMED, FaultKinds.actions());
+    assertThat(DefaultFaults.leftOut(described, means, LeaseClaims.of(1_000)))
+        .containsOnlyKeys(
+            "bit-flip",
+            "client-cut",
+            "client-kill",
+            "client-pause",
+            "clock-rate",
+            "disk-rollback",
+            "disk-wipe");
+  }
+
+  @Test
+  void aPowerLossIsEssentialOnlyIfItIsClaimedAndAnyKindProvesItsFamily() {
+    RunSpec described = run(LOSS).withOwn(RunSpec.Own.NONE.withFile("assay.yaml"));
+    List<String> kinds = List.of("partition-ring", "isolate-clients", "restart", LOSS, "delay");
+    for (PowerLoss claim : PowerLoss.values()) {
+      List<String> claimed = EssentialFaults.claimed(described, means(claim), LeaseClaims.NONE);
+      assertThat(EssentialFaults.among(kinds, claimed).contains(LOSS))
+          .isEqualTo(claim == PowerLoss.CLAIMED || claim == PowerLoss.MINORITY);
+    }
+    List<String> families = EssentialFaults.among(kinds, List.of(LOSS));
+    assertThat(families).containsExactly("kill", "partition", LOSS);
+    assertThat(EssentialFaults.unproven(families, List.of("isolate-clients", "kill-all")))
+        .containsExactly("partition", LOSS);
+    assertThat(EssentialFaults.unproven(families, List.of("partition-one", LOSS))).isEmpty();
   }
 
   @Test

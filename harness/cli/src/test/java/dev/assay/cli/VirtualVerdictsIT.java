@@ -102,6 +102,31 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  void withoutFuseAClaimedPowerLossUsesVirtualTimeOrIsRefused()
+      throws IOException, InterruptedException {
+    String text = Files.readString(STORED.resolve("assay.yaml"));
+    Files.writeString(
+        folder.resolve("assay.yaml"), text.replace("claims: {", "claims: {power-loss: true, "));
+    AssayProcess moved = withoutFuse("run --file assay.yaml --nodes 1 --time-limit 1s --seed 1");
+    assertThat(moved.err()).contains("using virtual time", "power-loss", "/dev/fuse");
+    assertThat(RunSpecJson.read(latest().resolve("run.json")).spec().faults())
+        .contains("power-loss");
+    for (String command : List.of("run", "suite", "explore")) {
+      AssayProcess refused = withoutFuse(command + " --file assay.yaml --cluster namespace");
+      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(75);
+      assertThat(refused.err()).contains("power-loss", "--cluster virtual", "--faults");
+    }
+  }
+
+  /** In a private mount namespace, the device is a read-only file. */
+  private AssayProcess withoutFuse(String words) throws IOException, InterruptedException {
+    String hide = "[ ! -e /dev/fuse ] || mount -o bind,ro assay.yaml /dev/fuse && exec \"$@\"";
+    List<String> prefix = List.of("unshare", "-rm", "sh", "-c", hide, "sh");
+    return AssayProcess.await(
+        folder, AssayProcess.beginBehind(prefix, folder, words.split(" ", -1)));
+  }
+
+  @Test
   void anExitAfterAGapIsUnknownInEveryCheck() throws IOException, InterruptedException {
     describe("(sleep 1; cat /proc/vmstat || kill $$) &", "");
     assertThat(assay(2, RUN.replace("1s", "2s")).out())

@@ -19,6 +19,7 @@ import dev.assay.core.run.RunSpecJson;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.Workload;
 import dev.assay.engine.StretchDecision.Origin;
+import dev.assay.nemesis.EssentialFaults;
 import dev.assay.nemesis.FaultKinds;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -197,8 +198,15 @@ public final class Run {
             + "; another seed selects other fault kinds";
     List<String> used =
         Stream.concat(spec.faults().stream(), spec.faultPolicy().swarm().stream()).toList();
-    Map<String, String> leftOut = new TreeMap<>(test.faults().leftOut());
-    leftOut.putAll(FaultKinds.leftOut(words, spec.nodes(), test.means(), used, late));
+    Map<String, String> leftOut =
+        new TreeMap<>(FaultKinds.leftOut(words, spec.nodes(), test.means(), used, late));
+    List<String> claimed =
+        EssentialFaults.claimed(spec, test.means(), test.system().server().lease());
+    // Other kinds that did not fit are only counted.
+    for (String kind : EssentialFaults.unproven(claimed, used)) {
+      leftOut.replace(kind, late, "claimed, but not tested in this run; raise --time-limit");
+    }
+    test.faults().leftOut().forEach(leftOut::putIfAbsent);
     return new RunDescription(
         spec,
         words,

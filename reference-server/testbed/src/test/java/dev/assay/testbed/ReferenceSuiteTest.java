@@ -64,14 +64,7 @@ final class ReferenceSuiteTest {
         new ArrayList<>(
             SuitePlan.of(
                 new SuiteRequest(
-                    Profile.QUICK,
-                    base,
-                    systems,
-                    Workloads.names(),
-                    false,
-                    List.of(),
-                    1,
-                    FaultFit.NONE)));
+                    Profile.QUICK, base, systems, Workloads.names(), List.of(), 1, FaultFit.NONE)));
     List<PlannedRun> others = plan("sim", SimCluster.ACTIONS, Workloads.names(), 1);
 
     assertThat(runs).containsAll(others);
@@ -89,14 +82,7 @@ final class ReferenceSuiteTest {
             "reference", new FaultKinds.Means(actions, Map.of(), true, true), Map.of());
     return SuitePlan.of(
         new SuiteRequest(
-            Profile.QUICK,
-            base,
-            List.of(system),
-            workloads,
-            false,
-            List.of(),
-            seeds,
-            FaultFit.NONE));
+            Profile.QUICK, base, List.of(system), workloads, List.of(), seeds, FaultFit.NONE));
   }
 
   private static List<String> workloads(List<PlannedRun> runs) {

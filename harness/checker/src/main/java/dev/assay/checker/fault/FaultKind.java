@@ -416,6 +416,11 @@ public enum FaultKind {
         || (restarts && (nodes < 3 || target().equals(ALL) || target().equals(EACH)));
   }
 
+  /** Whether it ends a node's process, or may make it exit. */
+  public boolean mayEndProcess() {
+    return has(RESTARTS) || has(MAY_CRASH) || track() == DISK || this == MEMBERSHIP;
+  }
+
   /** Whether it cuts links between nodes. Other faults of links affect clients too. */
   public boolean cutsPeers() {
     return effect() == CUTS && !isOfClients();

@@ -106,6 +106,7 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     Journal.Head earlier = resume == null ? null : Journal.Head.in(resume);
     long from =
         givenOrRandom(seed == null && earlier != null ? Long.valueOf(earlier.seed()) : seed);
+    target.hostClaimedFaults(system, faults);
     RunSpec place = request(target.cluster).place().withSeed(from);
     Waivers waivers =
         waiverFile == null

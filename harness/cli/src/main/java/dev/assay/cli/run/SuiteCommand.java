@@ -45,6 +45,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -159,7 +160,10 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     int each = UsageException.within("--seeds", asked, 1, MOST_SEEDS);
     WorkloadCatalog catalog = WorkloadCatalog.of(target.own().plugin());
     workloads.forEach(catalog::named);
-    RunSpec first = target.request(systems.isEmpty() ? null : systems.getFirst()).place();
+    String main = systems.isEmpty() ? null : systems.getFirst();
+    List<String> words = faults.stream().flatMap(it -> Stream.of(it.split("\\+", -1))).toList();
+    target.hostClaimedFaults(main, words.isEmpty() ? List.of("all") : words);
+    RunSpec first = target.request(main).place();
     List<SuiteRequest.Tested> tested = new ArrayList<>(List.of(SuiteRequest.Tested.of(first)));
     for (String system : systems.stream().distinct().skip(1).toList()) {
       tested.add(SuiteRequest.Tested.of(target.request(system).place()));
@@ -181,7 +185,6 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
         shared,
         tested,
         chosen.stream().distinct().toList(),
-        !named.isEmpty(),
         faults,
         each,
         new FaultFit(target.times(), timeLimit != null));

@@ -8,6 +8,7 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.lab.Capacity;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,6 +120,22 @@ final class TargetOptions {
     request.settings = settings;
     request.own = own();
     return request;
+  }
+
+  /** Selects virtual time, and says so, if only that has a claimed fault among these words. */
+  void hostClaimedFaults(@Nullable String system, List<String> words) throws IOException {
+    if (description.file() == null) {
+      return;
+    }
+    RunRequest request = request(system);
+    request.startDate = null;
+    var _ =
+        request.place(
+            words,
+            notice -> {
+              System.err.println(notice);
+              cluster = StartDate.CLUSTER;
+            });
   }
 
   /** Whether an option says where the nodes run. */

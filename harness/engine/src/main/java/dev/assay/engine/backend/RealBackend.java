@@ -187,7 +187,7 @@ abstract class RealBackend implements Backend {
 
   @Override
   public final Map<String, String> omittedByDefault(TestDefinition test) {
-    return DefaultFaults.leftOut(test.spec(), test.means());
+    return DefaultFaults.leftOut(test.spec(), test.means(), test.system().server().lease());
   }
 
   private String cachedVersion(RunSpec spec, NodeGroup group, Map<String, String> settings) {

@@ -5,8 +5,10 @@ import static dev.assay.engine.UsageException.unlessGiven;
 import static dev.assay.engine.UsageException.within;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.cluster.EnvironmentException;
 import dev.assay.core.run.FaultPolicy;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
@@ -44,7 +46,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +65,8 @@ final class RequestResolver {
   private final RunRequest request;
   private final Optional<Description> file;
 
-  /** A run whose system and nodes are resolved. */
-  private record Placed(RunSpec spec, TestSetup setup) {
+  /** A run whose system and nodes are resolved; {@code notice} explains a changed hosting. */
+  private record Placed(RunSpec spec, TestSetup setup, String notice) {
     List<String> defaultFaults(List<String> listed) {
       FaultKinds.Means means = setup.means(spec);
       LeaseClaims lease = setup.system().server().lease();
@@ -87,13 +91,14 @@ final class RequestResolver {
         request.bug == null
             ? file.map(each -> each.defaults().faults()).orElse(List.of())
             : base.faults();
+    List<String> asked = or(request.faults, words);
     List<String> workloads = Descriptions.workloads(request.workloads, request.own);
     List<Resolved> all = new ArrayList<>();
     for (String workload : workloads) {
-      all.add(new Resolved(drawn(base, placed(base), workload, words), null));
+      all.add(new Resolved(drawn(base, capable(base, asked), workload, words), null));
     }
     if (workloads.isEmpty()) {
-      Placed placed = placed(base);
+      Placed placed = capable(base, asked);
       String workload = placed.setup().defaultWorkload(base.workload());
       all.add(new Resolved(drawn(base, placed, workload, words), null));
     }
@@ -116,10 +121,9 @@ final class RequestResolver {
             : fitted.spec();
     setup.requireReady(spec);
     String dropped = base.variety().notice(spec.cluster());
+    String notice = (placed.notice() + "\n" + fitted.stretches().notice()).strip();
     TestDefinition test =
-        setup
-            .test(spec, words, null)
-            .withNotice((fitted.stretches().notice() + "\n" + dropped).strip());
+        setup.test(spec, words, null).withNotice((notice + "\n" + dropped).strip());
     return byDefault ? test.withOmissionsReported() : test;
   }
 
@@ -167,8 +171,10 @@ final class RequestResolver {
     return test.with(sameLoad ? variation : variation.sending(null));
   }
 
-  RunSpec place() throws IOException {
-    return completed(placed(defaults()), RunRequest.DEFAULTS.workload(), List.of("none")).spec();
+  RunSpec place(List<String> words, Consumer<String> notice) throws IOException {
+    Placed placed = capable(defaults(), words);
+    Optional.of(placed.notice()).filter(it -> !it.isEmpty()).ifPresent(notice);
+    return completed(placed, RunRequest.DEFAULTS.workload(), List.of("none")).spec();
   }
 
   private static List<String> or(List<String> given, List<String> otherwise) {
@@ -241,7 +247,35 @@ final class RequestResolver {
     spec =
         spec.withSettings(TestSetup.hidden(provider, settings))
             .withBug(requireNonNullElse(request.bug, base.bug()));
-    return new Placed(spec, loaded(spec, provider, supplied == null, hosting));
+    return new Placed(spec, loaded(spec, provider, supplied == null, hosting), "");
+  }
+
+  /**
+   * Places the run where it can have the claimed faults that these words imply. Without them, it
+   * would be valid whether or not the claims are true.
+   */
+  private Placed capable(RunSpec base, List<String> words) throws IOException {
+    Placed usual = placed(base);
+    String cluster = usual.spec().cluster();
+    if (file.isEmpty() || cluster.equals(StartDate.CLUSTER)) {
+      return usual;
+    }
+    SortedMap<String, String> lacking =
+        unlessGiven(() -> ClaimedFaults.lacking(usual.spec(), usual.setup(), words));
+    if (lacking.isEmpty()) {
+      return usual;
+    }
+    String lack =
+        "the description's claims cover the fault %s, which is not possible here: %s"
+            .formatted(lacking.firstKey(), lacking.firstEntry().getValue());
+    boolean virtual =
+        !lacking.containsKey(FaultKind.BIT_FLIP.word()) && Backends.VIRTUAL.unavailable().isEmpty();
+    EnvironmentException.refuse(
+        !virtual || request.cluster != null || !cluster.equals(Backends.NAMESPACE.name()),
+        "%s; %sname the faults to test in --faults"
+            .formatted(lack, virtual ? "use --cluster virtual, or " : ""));
+    Placed moved = placed(base.withCluster(StartDate.CLUSTER));
+    return new Placed(moved.spec(), moved.setup(), "using virtual time, because " + lack);
   }
 
   private String startDate(RunSpec base, Backend hosting) {

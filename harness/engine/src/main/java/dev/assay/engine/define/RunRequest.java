@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,6 +82,14 @@ public final class RunRequest {
 
   /** The requested cluster, system and seeded bug, whichever workloads the system supports. */
   public RunSpec place() throws IOException {
-    return new RequestResolver(this).place();
+    return place(List.of("none"), _ -> {});
+  }
+
+  /**
+   * The same, for runs with these kinds and groups of faults. If only virtual time has a claimed
+   * fault, the cluster is that, and {@code notice} gets the reason.
+   */
+  public RunSpec place(List<String> words, Consumer<String> notice) throws IOException {
+    return new RequestResolver(this).place(words, notice);
   }
 }

@@ -44,6 +44,7 @@ final class Generators {
   final Corpus corpus;
   final LearningTrials learning;
   final CrashTrials crashes;
+  final EssentialTrials essential;
 
   /** Of two generators that are equally far behind, the earlier is next. */
   final SequencedMap<Purpose, Generator> all = new LinkedHashMap<>();
@@ -57,6 +58,7 @@ final class Generators {
     corpus = new Corpus(target, states);
     learning = new LearningTrials(target, states, unproven);
     crashes = new CrashTrials(target, shard, corpus, states, learning);
+    essential = new EssentialTrials(hostings.combined());
     if (Boolean.parseBoolean(System.getenv(UNIFORM))) {
       add(Purpose.UNIFORM, it -> new WalkTrials(Purpose.UNIFORM, it, shard, unproven));
       return;
@@ -103,6 +105,7 @@ final class Generators {
   }
 
   void started(Job job) {
+    essential.started(job);
     all.values().forEach(each -> each.started(job));
   }
 
@@ -119,6 +122,7 @@ final class Generators {
             ? outcome.feedback().with(List.of(), List.of(), List.of())
             : corpus.add(outcome);
     gaps.add(outcome);
+    essential.ended(outcome);
     unproven.ended(outcome);
     all.values().stream().filter(it -> !it.equals(findings)).forEach(it -> it.ended(outcome));
     states.dropRepeats(findings::knows);

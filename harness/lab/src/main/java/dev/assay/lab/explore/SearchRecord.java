@@ -199,7 +199,9 @@ final class SearchRecord {
         SearchVerdict.leads(
             findings.all().stream().map(it -> texts.of(it, onRealTime.get(it.number()))).toList());
     List<SearchSummary.Point> points = generators.crashes.table();
-    SearchVerdict verdict = SearchVerdict.of(leads, points, trials, reached).after(ending);
+    SearchVerdict verdict =
+        SearchVerdict.of(leads, points, trials, reached, generators.essential.missing())
+            .after(ending);
     var table =
         new SearchSummary(
             target.place().system(),

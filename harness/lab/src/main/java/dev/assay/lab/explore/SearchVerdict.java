@@ -1,6 +1,7 @@
 package dev.assay.lab.explore;
 
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.checker.verdict.Words;
 import dev.assay.lab.explore.finding.CauseGroup;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.report.suite.SearchSummary.End;
@@ -51,10 +52,15 @@ record SearchVerdict(Verdict verdict, String reason) {
 
   /**
    * If none of the {@link #leads} remains after the waivers, the search is valid only if it hit a
-   * crash point, if any, and most trials had a verdict.
+   * crash point, if any, most trials had a verdict, and nothing {@linkplain EssentialTrials
+   * essential} is {@code missing}.
    */
   static SearchVerdict of(
-      List<Finding> leads, List<Point> points, List<Trial> trials, Reached reached) {
+      List<Finding> leads,
+      List<Point> points,
+      List<Trial> trials,
+      Reached reached,
+      List<String> missing) {
     if (trials.isEmpty()) {
       String stopped = reached.stopped().trials() == 0 ? "" : ": " + reached.stopped().text();
       return new SearchVerdict(
@@ -71,6 +77,11 @@ record SearchVerdict(Verdict verdict, String reason) {
           Wording.count(leads.size() - waived, "finding") + besides + done);
     }
     String gap = gap(trials, passed, points, reached);
+    if (gap.isEmpty() && !missing.isEmpty()) {
+      gap =
+          "No trial with a verdict tested %s (--faults and --workload select what must be tested)%s"
+              .formatted(Words.list(missing), MORE_TIME);
+    }
     return gap.isEmpty()
         ? new SearchVerdict(Verdict.VALID, "No finding" + besides + done)
         : new SearchVerdict(Verdict.UNKNOWN, gap + done);

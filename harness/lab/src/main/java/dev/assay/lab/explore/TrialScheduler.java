@@ -19,13 +19,15 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next trial. A trial that checks a violation comes first, and then one that leads to
- * crash points. Otherwise, it comes from the generator that has had the least time for its
- * {@linkplain Shares share}.
+ * crash points. In the second half of a search without findings, so do the {@link EssentialTrials}.
+ * Otherwise, it comes from the generator that has had the least time for its {@linkplain Shares
+ * share}.
  */
 final class TrialScheduler {
   /** A running trial is charged at least this. */
@@ -89,6 +91,10 @@ final class TrialScheduler {
     if (check != null) {
       return check.alone() && !jobs.isEmpty() ? null : check;
     }
+    Job essential = essential(budget).filter(it -> lanes.hasRoom(it, jobs, limits)).orElse(null);
+    if (essential != null) {
+      return essential;
+    }
     Generator.Turn turn = new Generator.Turn(avoidance.next(jobs, random), budget::admits, random);
     boolean early = needsCrashPoint(jobs);
     Job scenario = !early && needsScenario(jobs) ? proposal(Purpose.LEARN, turn) : null;
@@ -116,6 +122,13 @@ final class TrialScheduler {
       }
     }
     return next;
+  }
+
+  /** Until then, the generators mostly reach it all, and in an order that the seed decides. */
+  private Optional<Job> essential(TimeBudget budget) {
+    return budget.isHalfSpent() && generators.findings.count() == 0
+        ? generators.essential.next().map(generators::placed).filter(budget::admits)
+        : Optional.empty();
   }
 
   /**

@@ -73,7 +73,10 @@ public final class Suite {
               .formatted(memory, unreadable.getMessage()),
           unreadable);
     }
-    planned = shard == null ? failed.first(request, all) : shard.dealt(all);
+    planned =
+        shard == null
+            ? failed.first(request, all)
+            : request.isOpen() ? SuiteCase.neededFirst(shard.dealt(all)) : shard.dealt(all);
     folder = ResultFiles.folder(results(), "suite", watch.began(), request.base().seed());
   }
 

@@ -7,6 +7,7 @@ import dev.assay.engine.Backend;
 import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.nemesis.DefaultFaults;
+import dev.assay.nemesis.EssentialFaults;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.workloads.Workloads;
@@ -23,7 +24,6 @@ import java.util.stream.Stream;
  *
  * @param base shared by all runs: cluster, nodes, time limit, bug, settings and the user's own
  *     additions; all seeds derive from its seed
- * @param workloadsNamed whether the user or the description has chosen the workloads
  * @param faults kinds and groups, combined with plus signs, each run with each workload; empty for
  *     the profile's pairing
  * @param seeds the number of runs per cell
@@ -34,7 +34,6 @@ public record SuiteRequest(
     RunSpec base,
     List<Tested> systems,
     List<String> workloads,
-    boolean workloadsNamed,
     List<String> faults,
     int seeds,
     FaultFit fit) {
@@ -67,6 +66,14 @@ public record SuiteRequest(
   List<String> pairable(Tested system) {
     boolean builtIn = base.own().file().isEmpty() && base.own().plugin().isEmpty();
     return possible(system).stream().filter(kind -> !(builtIn && kind.equals(DATAGRAMS))).toList();
+  }
+
+  /** The {@link EssentialFaults} of a planned run. */
+  List<String> essential(RunSpec run) {
+    Tested system =
+        systems.stream().filter(it -> it.name().equals(run.system())).findFirst().orElseThrow();
+    return EssentialFaults.among(
+        run.faults(), EssentialFaults.claimed(run, system.means(), system.lease()));
   }
 
   private List<String> possible(Tested system) {

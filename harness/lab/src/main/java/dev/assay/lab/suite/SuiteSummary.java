@@ -6,6 +6,7 @@ import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.lab.Waivers;
 import dev.assay.lab.Waivers.Waiver;
+import dev.assay.nemesis.EssentialFaults;
 import dev.assay.report.suite.SuiteTable.Kind;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The result of a suite: every planned run, worst first.
@@ -67,7 +70,8 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
 
   /**
    * The kinds that a run need not prove, each with the reason. A waived bug may stop a cluster
-   * before the faults that the suite has chosen can hit it.
+   * before the faults that the suite has chosen can hit it. Another run must then prove those that
+   * are {@linkplain #essentialNotProven essential}.
    */
   private static Map<String, String> leftOut(SuiteRun run) {
     Map<String, String> kinds = new TreeMap<>();
@@ -105,6 +109,30 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
     return kinds().stream().filter(kind -> kind.proven() == 0).map(Kind::word).toList();
   }
 
+  /** The {@link EssentialFaults} that no run has proven, with the system if there are several. */
+  private List<String> essentialNotProven() {
+    Map<String, Set<String>> needed = new TreeMap<>();
+    Map<String, Set<String>> proven = new TreeMap<>();
+    for (SuiteRun run : runs) {
+      String system = run.planned().spec().system();
+      needed.computeIfAbsent(system, _ -> new TreeSet<>()).addAll(run.test().essential());
+      proven
+          .computeIfAbsent(system, _ -> new TreeSet<>())
+          .addAll(run.judgement().map(Judgement::kindsProven).orElse(List.of()));
+    }
+    List<String> missing = new ArrayList<>();
+    needed.forEach((system, families) ->
+        EssentialFaults.unproven(families, proven.getOrDefault(system, Set.of()))
+            .forEach(it -> missing.add(needed.size() == 1 ? it : it + " on " + system)));
+    return missing;
+  }
+
+  private List<String> missing() {
+    return Stream.concat(essentialNotProven().stream(), kindsNotProven().stream())
+        .distinct()
+        .toList();
+  }
+
   /** Live waivers that no run needed. */
   public List<Waiver> unusedWaivers() {
     List<Waiver> unused = new ArrayList<>(waivers.live());
@@ -121,7 +149,7 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
       return Verdict.INVALID;
     }
     boolean good = GOOD.containsAll(counts().keySet());
-    return good && !runs.isEmpty() && kindsNotProven().isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
+    return good && !runs.isEmpty() && missing().isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
   }
 
   /** Explains the verdict in one sentence, and an unknown one's remedy in further ones. */
@@ -132,7 +160,7 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
     List<String> parts = new ArrayList<>();
     counts().forEach((status, count) -> parts.add(count + " " + SuiteRun.word(status, " ")));
     String runsInAll = runs.size() + (runs.size() == 1 ? " run: " : " runs: ");
-    List<String> missing = kindsNotProven();
+    List<String> missing = missing();
     String leftOut = leftOut();
     if (cancelled) {
       return "The suite was cancelled. " + runsInAll + String.join(", ", parts) + ".";
@@ -156,7 +184,12 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
         case ERROR -> remedies.add(BROKEN);
         case UNKNOWN -> remedies.add(UNKNOWN);
         case NOT_RUN -> remedies.add(run.reason());
-        case INVALID, LEFT_OUT, WAIVED, VALID -> {}
+        case LEFT_OUT -> {
+          if (!run.test().essential().isEmpty() && !essentialNotProven().isEmpty()) {
+            remedies.add(run.reason());
+          }
+        }
+        case INVALID, WAIVED, VALID -> {}
       }
     }
     if (remedies.isEmpty()) {

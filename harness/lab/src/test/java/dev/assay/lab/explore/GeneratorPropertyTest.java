@@ -172,7 +172,8 @@ final class GeneratorPropertyTest {
             Scope.Sharing.NONE,
             tunable,
             new NonVoters(),
-            new Scope.Clients(_ -> partial == 0 ? 0 : 100_000, List.of(), List.of(), lease));
+            new Scope.Clients(_ -> partial == 0 ? 0 : 100_000, List.of(), List.of(), lease),
+            List.of());
     RunSpec place =
         all.place().withSeed(random.nextInt(1_000_000)).withConcurrency(1 + random.nextInt(40));
     List<String> workloads =

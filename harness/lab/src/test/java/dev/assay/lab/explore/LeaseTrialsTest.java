@@ -52,7 +52,16 @@ final class LeaseTrialsTest {
         usual.states(),
         usual.catalog(),
         new Scope(
-            false, 0, false, true, Map.of(), plain.sharing(), Map::of, plain.nonVoters(), clients));
+            false,
+            0,
+            false,
+            true,
+            Map.of(),
+            plain.sharing(),
+            Map::of,
+            plain.nonVoters(),
+            clients,
+            List.of()));
   }
 
   private static List<Job> jobs(Target target) {

@@ -112,7 +112,8 @@ final class ScopeTest {
                 Scope.Sharing.NONE,
                 Map::of,
                 new NonVoters(),
-                Scope.Clients.PLAIN));
+                Scope.Clients.PLAIN,
+                List.of()));
     assertThat(
             search(claiming, 300, (_, valid) -> valid).stream()
                 .filter(job -> job.purpose() == Purpose.MIX)
@@ -137,7 +138,8 @@ final class ScopeTest {
             Scope.Sharing.NONE,
             Map::of,
             new NonVoters(),
-            new Scope.Clients(_ -> 0, List.of(), List.of("deletes")));
+            new Scope.Clients(_ -> 0, List.of(), List.of("deletes")),
+            List.of());
     Target able =
         new Target(
             usual.place(),

@@ -19,7 +19,9 @@ class SearchVerdictTest {
         List.of(
             new SearchSummary.Trial("learn", Status.VALID, true, 1, 1, null),
             new SearchSummary.Trial("mix", Status.VALID, true, 2, 1, null));
-    return SearchVerdict.of(List.of(), points, trials, SearchSummary.Reached.NONE).verdict().word();
+    return SearchVerdict.of(List.of(), points, trials, SearchSummary.Reached.NONE, List.of())
+        .verdict()
+        .word();
   }
 
   private static List<SearchSummary.Point> point(Map<String, Status> tried) {
@@ -34,11 +36,21 @@ class SearchVerdictTest {
     assertThat(verdict(List.of())).isEqualTo("valid");
   }
 
+  @Test
+  void aSearchThatLacksAnEssentialFaultNamesIt() {
+    var trials = List.of(new SearchSummary.Trial("mix", Status.VALID, true, 2, 1, null));
+    SearchVerdict verdict =
+        SearchVerdict.of(
+            List.of(), List.of(), trials, SearchSummary.Reached.NONE, List.of("the fault pause"));
+    assertThat(verdict.verdict().word()).isEqualTo("unknown");
+    assertThat(verdict.reason()).contains("tested the fault pause", "--time-budget", "--faults");
+  }
+
   private static String verdictOf(Purpose purpose, String... allowed) {
     var trials = List.of(new SearchSummary.Trial(purpose.word(), Status.VALID, true, 1, 1, null));
     var reached =
         new SearchSummary.Reached(Activity.NONE, List.of(allowed), List.of(), Map.of(), List.of());
-    return SearchVerdict.of(List.of(), List.of(), trials, reached).verdict().word();
+    return SearchVerdict.of(List.of(), List.of(), trials, reached, List.of()).verdict().word();
   }
 
   @ParameterizedTest

@@ -38,7 +38,8 @@ class SnapshotLoadTest {
             Scope.Sharing.NONE,
             Map::of,
             new NonVoters(),
-            new Scope.Clients(_ -> largestValue, List.of(), List.of()));
+            new Scope.Clients(_ -> largestValue, List.of(), List.of()),
+            List.of());
     var target =
         new Target(
             usual.place(),

@@ -44,7 +44,6 @@ final class Requests {
         base("process", 8_000),
         List.of(tested("reference", PROCESS_ACTIONS)),
         workloads,
-        false,
         List.of(faults),
         1,
         FaultFit.NONE);

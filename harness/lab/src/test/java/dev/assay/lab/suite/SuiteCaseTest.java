@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class SuiteCaseTest {
   private static final List<String> WORKLOADS = List.of("set", "lock", "register");
 
-  private static SuiteRequest request(long seed, boolean named, int seeds, String... faults) {
+  private static SuiteRequest request(long seed, int seeds, String... faults) {
     Set<ActionKind> actions =
         Set.of(ActionKind.CUT, ActionKind.KILL, ActionKind.PAUSE, ActionKind.DATAGRAMS);
     return new SuiteRequest(
@@ -20,7 +20,6 @@ final class SuiteCaseTest {
         Requests.base("process", 8_000).withSeed(seed),
         List.of(Requests.tested("reference", actions)),
         WORKLOADS,
-        named,
         List.of(faults),
         seeds,
         new FaultFit(FaultPolicy.DEFAULT, false));
@@ -36,44 +35,61 @@ final class SuiteCaseTest {
 
   @Test
   void namesAreUniqueAndDoNotDependOnTheSeed() {
-    assertThat(names(request(1, false, 2)))
+    assertThat(names(request(1, 2)))
         .doesNotHaveDuplicates()
         .contains("register on reference, mixed", "register on reference, mixed #2")
-        .containsExactlyInAnyOrderElementsOf(names(request(2, false, 2)));
+        .containsExactlyInAnyOrderElementsOf(names(request(2, 2)));
   }
 
   @Test
   void theSeedOrdersAnOpenPlanBehindItsRunWithStretches() {
-    assertThat(names(request(1, false, 1)))
+    assertThat(names(request(1, 1)))
         .startsWith("register on reference, mixed")
-        .isEqualTo(names(request(1, false, 1)))
-        .isNotEqualTo(names(request(2, false, 1)));
+        .isEqualTo(names(request(1, 1)))
+        .isNotEqualTo(names(request(2, 1)));
   }
 
   @Test
-  void eachNamedWorkloadRunsOnceBeforeAnyRunsTwice() {
-    assertThat(cases(request(1, true, 1)).subList(0, 3))
+  void eachWorkloadRunsOnceBeforeAnyRunsTwice() {
+    assertThat(cases(request(1, 1)).subList(0, 3))
         .extracting(SuiteCase::subject)
         .containsExactlyInAnyOrder(
             "set on reference", "lock on reference", "register on reference");
-    assertThat(cases(request(1, false, 1)))
-        .extracting(SuiteCase::subject)
-        .containsOnly("reference");
+  }
+
+  @Test
+  void theFirstRunsCoverTheEssentialFaultsWhateverTheSeed() {
+    for (long seed = 0; seed < 20; seed++) {
+      SuiteRequest open = request(seed, 1);
+      var brief =
+          new SuiteRequest(
+              open.profile(),
+              open.base(),
+              open.systems(),
+              List.of("set"),
+              List.of(),
+              1,
+              FaultFit.NONE);
+      assertThat(cases(brief)).hasSizeGreaterThan(3);
+      assertThat(cases(brief).subList(0, 3).stream().flatMap(it -> it.essential().stream()))
+          .as("seed %d", seed)
+          .contains("kill", "partition", "pause");
+    }
   }
 
   @Test
   void noRunReplacesAnotherIfTheUserHasChosenTheFaultsOrTheNumberOfSeeds() {
-    assertThat(cases(request(1, false, 1, "kill", "pause")))
+    assertThat(cases(request(1, 1, "kill", "pause")))
         .extracting(SuiteCase::subject)
         .doesNotHaveDuplicates();
-    assertThat(cases(request(1, false, 2))).extracting(SuiteCase::subject).doesNotHaveDuplicates();
+    assertThat(cases(request(1, 2))).extracting(SuiteCase::subject).doesNotHaveDuplicates();
   }
 
   @Test
   void aBuiltInServerGetsNoFaultsOfDatagramsUnlessTheyAreNamed() {
-    assertThat(names(request(1, false, 1))).noneMatch(name -> name.contains("datagrams"));
-    assertThat(request(1, false, 1).notAvailable())
+    assertThat(names(request(1, 1))).noneMatch(name -> name.contains("datagrams"));
+    assertThat(request(1, 1).notAvailable())
         .contains("left out on reference: datagrams: the server sends none");
-    assertThat(names(request(1, false, 1, "datagrams"))).contains("set on reference, datagrams");
+    assertThat(names(request(1, 1, "datagrams"))).contains("set on reference, datagrams");
   }
 }

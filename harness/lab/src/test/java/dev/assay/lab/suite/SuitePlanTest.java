@@ -44,7 +44,6 @@ final class SuitePlanTest {
             quick.base(),
             quick.systems(),
             quick.workloads(),
-            false,
             List.of("kill"),
             1,
             FaultFit.NONE);
@@ -82,7 +81,6 @@ final class SuitePlanTest {
                 all.base().withNodes(1).withSettings(Map.of("bug", "stale")),
                 List.of(system),
                 all.workloads(),
-                false,
                 List.of(),
                 1,
                 FaultFit.NONE));
@@ -138,14 +136,7 @@ final class SuitePlanTest {
     RunSpec base = Requests.base("process", 30_000);
     return SuitePlan.of(
         new SuiteRequest(
-            profile,
-            base,
-            List.of(system),
-            List.of(workloads),
-            false,
-            List.of(),
-            1,
-            FaultFit.NONE));
+            profile, base, List.of(system), List.of(workloads), List.of(), 1, FaultFit.NONE));
   }
 
   @ParameterizedTest
@@ -202,7 +193,6 @@ final class SuitePlanTest {
         of.base(),
         of.systems(),
         of.workloads(),
-        false,
         of.faults(),
         1,
         new FaultFit(FaultPolicy.DEFAULT, false));

@@ -206,16 +206,29 @@ final class SuiteRunnerTest {
 
   @Test
   void aRunWhoseSubjectWasTestedIsLeftOutWithItsFaultsAndTheSuiteStaysValid() throws Exception {
-    var cases = List.of(about("a", 1), about("a", 2, "kill"));
+    var cases = List.of(about("a", 1), about("a", 2, "delay"));
     List<SuiteRun> runs = runner(budget(35), () -> {}).run(cases, this::slowly, told::add);
     SuiteSummary summary = new SuiteSummary(runs, Waivers.NONE, false);
     assertThat(summary.verdict()).isEqualTo(Verdict.VALID);
     assertThat(summary.reason())
-        .startsWith("2 runs: 1 valid, 1 left out; kill was left out: no time in the budget;");
+        .startsWith("2 runs: 1 valid, 1 left out; delay was left out: no time in the budget;");
     assertThat(summary.notRunLines())
         .containsExactly(
-            "left out 1 run: set kill: Not enough time within the budget of 35s; use --time-budget"
+            "left out 1 run: set delay: Not enough time within the budget of 35s; use --time-budget"
                 + " 1m.");
+  }
+
+  @Test
+  void aSuiteIsUnknownUnlessSomeRunProvesEachEssentialFault() throws Exception {
+    var run = Requests.planned("set", 2, "partition-ring");
+    var cases = List.of(about("a", 1), new SuiteCase(run, "b", "a", false, List.of("partition")));
+    List<SuiteRun> runs = runner(budget(35), () -> {}).run(cases, this::slowly, told::add);
+    SuiteSummary summary = new SuiteSummary(runs, Waivers.NONE, false);
+    assertThat(summary.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(summary.reason()).contains("never proven: partition", "use --time-budget 1m");
+    SuiteRun other = Requests.ended(about("a", 1), Requests.valid("partition-one"), Waivers.NONE);
+    assertThat(new SuiteSummary(List.of(other, runs.getLast()), Waivers.NONE, false).verdict())
+        .isEqualTo(Verdict.VALID);
   }
 
   @Test

@@ -1,8 +1,10 @@
 package dev.assay.plugin.description;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.txn.Consistency;
+import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Bounds;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +114,13 @@ public record DescribedSystem(
 
   private ServerDefinition withClaims(ServerDefinition server) {
     Description.Claims own = description.claims;
+    ActionKind[] ending =
+        Stream.of(FaultKind.values())
+            .filter(kind -> !own.restarts() && kind.mayEndProcess())
+            .flatMap(kind -> ActionKind.of(kind.action()).stream())
+            .toArray(ActionKind[]::new);
     return server
+        .without("the description claims restarts: false", ending)
         .with(
             Abilities.IsolatedLogWrites.class,
             own.isolatedLogWrites() ? new Abilities.IsolatedLogWrites() : null)

@@ -90,6 +90,7 @@ public final class Description {
       Optional<String> transactions,
       Duration failover,
       Duration recovery,
+      boolean restarts,
       boolean keepsData,
       PowerLoss powerLoss,
       Abilities.LostDisks lostDisks,
@@ -253,14 +254,17 @@ public final class Description {
         claims.withKeys(
             "registers transactions failover recovery keeps-data power-loss checked-files"
                 + " isolated-log-writes clock-drift file-system partial-partitions invariants"
-                + " disk-wipe disk-rollback lease lease-clock loss-noticed-within");
+                + " restarts disk-wipe disk-rollback lease lease-clock loss-noticed-within");
+    boolean restarts = claims.get("restarts").optional(YamlValue::bool).orElse(true);
     boolean keepsData = claims.get("keeps-data").optional(YamlValue::bool).orElse(true);
+    claims.get("restarts").require(restarts || !keepsData, "false needs keeps-data: false");
     return new Claims(
         word(claims.get("registers"), "model", List.of("linearizable", "sequential", "none"))
             .orElse("linearizable"),
         word(claims.get("transactions"), "model", Consistency.names()),
         claims.get("failover").optional(Description::failover).orElse(Duration.ofSeconds(10)),
         claims.get("recovery").optional(YamlValue::time).orElse(Duration.ofSeconds(30)),
+        restarts,
         keepsData,
         claims
             .get("power-loss")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.core.fault.ActionKind;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.MaintenanceAction;
@@ -366,6 +367,16 @@ actions:
                 .durableFiles(List.of("1.wal", "lock"))
                 .log())
         .containsExactly("1.wal");
+  }
+
+  @Test
+  void withoutRestartsNoFaultMayEndAProcess() throws IOException {
+    var system = system(PLAIN + "claims: {restarts: false, keeps-data: false}\n");
+    assertThat(system.server().unsupportedActions().keySet().stream().map(ActionKind::word))
+        .contains("kill", "stop", "power-loss", "memory", "disk-error", "membership")
+        .doesNotContain("cut", "pause", "clock-jump");
+    assertThatThrownBy(() -> system(PLAIN + "claims: {restarts: false}\n"))
+        .hasMessageContaining("claims.restarts: false needs keeps-data: false");
   }
 
   /** A client of n2 whose program logs each request and completes it with these fields. */

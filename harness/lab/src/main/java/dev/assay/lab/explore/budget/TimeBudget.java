@@ -85,6 +85,10 @@ public final class TimeBudget {
     return loop.elapsedNanos() / 1_000_000;
   }
 
+  public boolean isHalfSpent() {
+    return 2 * elapsedMillis() >= loop.budget().toMillis();
+  }
+
   /** The command's first trial may always start. Shrinking adapts to the time that it gets. */
   public boolean admits(Job job) {
     long expected = job.purpose() == Purpose.SHRINK ? 0 : durations.expectedMillis(job);

@@ -18,6 +18,7 @@ import java.util.function.ToIntFunction;
  *     reasons
  * @param sharing whether the search has trials on real time beside those on virtual time
  * @param tunable the settings that trials vary
+ * @param claimed see {@link dev.assay.nemesis.EssentialFaults#claimed}
  */
 public record Scope(
     boolean syncsFolders,
@@ -28,7 +29,8 @@ public record Scope(
     Sharing sharing,
     Abilities.Tunable tunable,
     NonVoters nonVoters,
-    Clients clients) {
+    Clients clients,
+    List<String> claimed) {
   /**
    * What the clients can do.
    *
@@ -63,11 +65,23 @@ public record Scope(
   /** For a system that claims and names nothing. */
   public static Scope usual() {
     return new Scope(
-        false, 0, false, true, Map.of(), Sharing.NONE, Map::of, new NonVoters(), Clients.PLAIN);
+        false,
+        0,
+        false,
+        true,
+        Map.of(),
+        Sharing.NONE,
+        Map::of,
+        new NonVoters(),
+        Clients.PLAIN,
+        List.of());
   }
 
   public static Scope of(
-      SystemDefinition system, Map<String, String> unavailable, Clients clients) {
+      SystemDefinition system,
+      Map<String, String> unavailable,
+      Clients clients,
+      List<String> claimed) {
     boolean partial = system.server().ability(Abilities.PartialPartitions.class).isPresent();
     NonVoters nonVoters = new NonVoters();
     nonVoters.add(system.server().nonVoters());
@@ -80,7 +94,8 @@ public record Scope(
         Sharing.NONE,
         system.server().ability(Abilities.Tunable.class).orElse(Map::of),
         nonVoters,
-        clients);
+        clients,
+        claimed);
   }
 
   Scope withMoreNodes(boolean more) {
@@ -93,7 +108,8 @@ public record Scope(
         sharing,
         tunable,
         nonVoters,
-        clients);
+        clients,
+        claimed);
   }
 
   public Scope withoutChains() {
@@ -106,12 +122,22 @@ public record Scope(
         sharing,
         tunable,
         nonVoters,
-        clients);
+        clients,
+        claimed);
   }
 
   /** The hostings of a search share what it learns about {@code others}, the non-voters. */
   Scope with(Sharing how, Map<String, String> lacking, NonVoters others) {
     return new Scope(
-        syncsFolders, partialMillis, moreNodes, chains, lacking, how, tunable, others, clients);
+        syncsFolders,
+        partialMillis,
+        moreNodes,
+        chains,
+        lacking,
+        how,
+        tunable,
+        others,
+        clients,
+        claimed);
   }
 }

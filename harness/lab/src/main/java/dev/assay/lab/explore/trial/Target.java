@@ -16,6 +16,7 @@ import dev.assay.engine.backend.Backends;
 import dev.assay.engine.define.TestSetup;
 import dev.assay.engine.system.Descriptions;
 import dev.assay.engine.workload.WorkloadCatalog;
+import dev.assay.nemesis.EssentialFaults;
 import dev.assay.nemesis.Walks;
 import dev.assay.plugin.description.Description;
 import dev.assay.workloads.BuiltInWorkload;
@@ -109,10 +110,8 @@ public record Target(
             system,
             allowed.unavailable(),
             new Scope.Clients(
-                system.clients()::largestValue,
-                unselected,
-                setup.extras(place, workloads),
-                lease)));
+                system.clients()::largestValue, unselected, setup.extras(place, workloads), lease),
+            EssentialFaults.claimed(place, setup.means(place), lease)));
   }
 
   /**
