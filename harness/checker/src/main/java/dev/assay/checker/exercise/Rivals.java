@@ -4,7 +4,6 @@ import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
-import dev.assay.checker.lease.LockStates;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +15,9 @@ import java.util.stream.Stream;
  */
 public final class Rivals {
   private static final String REMEDY = "; use --concurrency 2 or more";
+
+  /** The operations that ask for something exclusive. */
+  private static final List<String> GRANTS = List.of("acquire", "lead");
 
   private Rivals() {}
 
@@ -30,7 +32,7 @@ public final class Rivals {
   }
 
   private static boolean excludes(List<Entry> history) {
-    return invocations(history).anyMatch(it -> LockStates.GRANTS.contains(it.f()));
+    return invocations(history).anyMatch(it -> GRANTS.contains(it.f()));
   }
 
   /** Final reads have a client for each node, so they test replication in any run. */

@@ -86,14 +86,9 @@ final class TrialScheduler {
         || jobs.size() >= lanes.open(limits, budget, jobs.size())) {
       return null;
     }
-    Job check =
-        generators.nextCheck(it -> mayWait(it, budget)).filter(budget::admitsCheck).orElse(null);
-    if (check != null) {
-      return check.alone() && !jobs.isEmpty() ? null : check;
-    }
-    Job essential = essential(budget).filter(it -> lanes.hasRoom(it, jobs, limits)).orElse(null);
-    if (essential != null) {
-      return essential;
+    Job urgent = urgent(budget, jobs, limits).orElse(null);
+    if (urgent != null) {
+      return urgent.alone() && !jobs.isEmpty() ? null : urgent;
     }
     Generator.Turn turn = new Generator.Turn(avoidance.next(jobs, random), budget::admits, random);
     boolean early = needsCrashPoint(jobs);
@@ -124,7 +119,14 @@ final class TrialScheduler {
     return next;
   }
 
-  /** Until then, the generators mostly reach it all, and in an order that the seed decides. */
+  private Optional<Job> urgent(TimeBudget budget, List<Job> jobs, Parallelism limits) {
+    return generators
+        .nextCheck(it -> mayWait(it, budget))
+        .filter(budget::admitsCheck)
+        .or(() -> essential(budget).filter(it -> lanes.hasRoom(it, jobs, limits)));
+  }
+
+  /** In the first half, the generators mostly reach it all, in an order that the seed decides. */
   private Optional<Job> essential(TimeBudget budget) {
     return budget.isHalfSpent() && generators.findings.count() == 0
         ? generators.essential.next().map(generators::placed).filter(budget::admits)
