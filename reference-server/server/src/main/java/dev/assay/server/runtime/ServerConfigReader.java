@@ -279,13 +279,10 @@ final class ServerConfigReader {
             "clientPortAddress (only local clients are accepted)",
             "maxClientCnxns (no limit on connections per host)",
             "maxCnxns (at most 1000 connections in total)",
-            "ssl.quorum.clientHostnameVerification (a connecting server's address is not checked"
-                + " against its certificate)",
             "tickTime (2000 ms instead of 3000)")
         .filter(line -> settings.find(line.split(" ", 2)[0]).isEmpty())
         .filter(line -> !line.startsWith("client") || client.host().equals(Address.LOOPBACK))
         .filter(line -> !line.startsWith("maxCnxns") || !settings.has("maxClients"))
-        .filter(line -> !line.startsWith("ssl") || settings.flag("sslQuorum", false))
         .collect(Collectors.joining("; "));
   }
 

@@ -1,5 +1,7 @@
 package dev.assay.server.runtime;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -11,20 +13,25 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param dialling for outgoing connections; empty if they are plain
  * @param unified whether a port accepts both TLS and plain connections
- * @param checksAddress whether the certificate of a connecting party must name its IP address
+ * @param checksAddress whether the certificate of a connecting party must name its IP address, or a
+ *     host that {@link ReverseNames} finds
  */
 record Tls(
     SslContext accepting, Optional<SslContext> dialling, boolean unified, boolean checksAddress) {
@@ -44,23 +52,24 @@ record Tls(
       " ssl.keyStore.location ssl.keyStore.password ssl.keyStore.passwordPath ssl.keyStore.type"
           + " ssl.trustStore.location ssl.trustStore.password ssl.trustStore.passwordPath"
           + " ssl.trustStore.type ssl.protocol ssl.enabledProtocols ssl.ciphersuites ssl.clientAuth"
-          + " ssl.hostnameVerification ssl.clientHostnameVerification";
+          + " ssl.hostnameVerification ssl.clientHostnameVerification"
+          + " ssl.allowReverseDnsLookup";
+
+  private static final Pattern CERTIFICATE =
+      Pattern.compile("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----");
 
   /** Reads the files; throws {@link StartFailure}. The keys begin with {@code prefix}. */
   static Tls of(Settings settings, String prefix, boolean dials, boolean unified) {
     ClientAuth auth =
         settings.find(prefix + "clientAuth").map(Tls::clientAuth).orElse(ClientAuth.REQUIRE);
     boolean names = settings.flag(prefix + "hostnameVerification", true);
+    boolean quorum = prefix.equals("ssl.quorum.");
+    boolean addresses = settings.flag(prefix + "clientHostnameVerification", quorum) && names;
+    boolean reverse = settings.flag(prefix + "allowReverseDnsLookup", quorum) && addresses;
     try {
       Store keys = Store.of(settings, prefix + "keyStore");
-      SslContextBuilder server =
-          keys.pem()
-              ? SslContextBuilder.forServer(keys.file(), keys.file(), keys.secret())
-              : SslContextBuilder.forServer(keys.factory());
-      SslContextBuilder client =
-          keys.pem()
-              ? SslContextBuilder.forClient().keyManager(keys.file(), keys.file(), keys.secret())
-              : SslContextBuilder.forClient().keyManager(keys.factory());
+      SslContextBuilder server = keys.server();
+      SslContextBuilder client = keys.client();
       for (SslContextBuilder each : List.of(server, client)) {
         each.sslProvider(SslProvider.JDK);
         settings
@@ -71,14 +80,14 @@ record Tls(
             .text(prefix + "ciphersuites")
             .ifPresent(list -> each.ciphers(List.of(list.split(" *, *", -1))));
         if (auth != ClientAuth.NONE || settings.has(prefix + "trustStore.location")) {
-          Store.of(settings, prefix + "trustStore").trustedBy(each);
+          X509ExtendedTrustManager trust = Store.of(settings, prefix + "trustStore").trust();
+          each.trustManager(reverse ? new ReverseNames(trust) : trust);
         }
       }
       SslContext accepting = server.clientAuth(auth).build();
       // Unknown protocols and cipher suites are only detected when an engine is created.
       var _ = accepting.newEngine(ByteBufAllocator.DEFAULT);
       SslContext dialling = client.endpointIdentificationAlgorithm(names ? "HTTPS" : "").build();
-      boolean addresses = settings.flag(prefix + "clientHostnameVerification", false) && names;
       return new Tls(accepting, Optional.of(dialling).filter(_ -> dials), unified, addresses);
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw StartFailure.usage(
@@ -163,6 +172,17 @@ record Tls(
       return new Store(file, password, type.endsWith("pem"));
     }
 
+    SslContextBuilder server() throws GeneralSecurityException, IOException {
+      return pem
+          ? SslContextBuilder.forServer(file, file, secret())
+          : SslContextBuilder.forServer(factory());
+    }
+
+    SslContextBuilder client() throws GeneralSecurityException, IOException {
+      SslContextBuilder client = SslContextBuilder.forClient();
+      return pem ? client.keyManager(file, file, secret()) : client.keyManager(factory());
+    }
+
     @Nullable String secret() {
       return password.isEmpty() ? null : password;
     }
@@ -173,14 +193,26 @@ record Tls(
       return keys;
     }
 
-    void trustedBy(SslContextBuilder builder) throws GeneralSecurityException, IOException {
-      if (pem) {
-        builder.trustManager(file);
-      } else {
-        var trusted = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trusted.init(KeyStore.getInstance(file, password.toCharArray()));
-        builder.trustManager(trusted);
+    X509ExtendedTrustManager trust() throws GeneralSecurityException, IOException {
+      var trusted = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trusted.init(pem ? certificates() : KeyStore.getInstance(file, password.toCharArray()));
+      return (X509ExtendedTrustManager) trusted.getTrustManagers()[0];
+    }
+
+    /** The certificates of a PEM file, which may hold a key too. */
+    private KeyStore certificates() throws GeneralSecurityException, IOException {
+      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+      store.load(null, null);
+      Matcher found = CERTIFICATE.matcher(Files.readString(file.toPath(), ISO_8859_1));
+      while (found.find()) {
+        var text = new ByteArrayInputStream(found.group().getBytes(ISO_8859_1));
+        store.setCertificateEntry(
+            "" + store.size(), CertificateFactory.getInstance("X.509").generateCertificate(text));
       }
+      if (store.size() == 0) {
+        throw new IOException("no certificate in " + file);
+      }
+      return store;
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.assay.server.runtime;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ final class Certificates {
     for (String name : names) {
       List<String> call = new ArrayList<>();
       call.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-      call.addAll(List.of("-genkeypair", "-keyalg", "EC", "-ext", "san=ip:127.0.0.1"));
+      call.addAll(List.of("-genkeypair", "-keyalg", "EC", "-ext", "san=" + subject(name)));
       call.addAll(List.of("-alias", name, "-dname", "CN=" + name));
       call.addAll(List.of("-keystore", all.toString(), "-storepass", PASSWORD));
       Process process = new ProcessBuilder(call).redirectErrorStream(true).start();
@@ -34,6 +35,15 @@ final class Certificates {
         throw new IOException(call + ": " + new String(output, StandardCharsets.UTF_8));
       }
     }
+  }
+
+  /** All are for 127.0.0.1, except two. */
+  private static String subject(String name) {
+    return switch (name) {
+      case "named" -> "dns:" + InetAddress.ofLiteral("127.0.0.1").getHostName();
+      case "distant" -> "dns:distant.invalid";
+      default -> "ip:127.0.0.1";
+    };
   }
 
   /** A key store with the key of one. */

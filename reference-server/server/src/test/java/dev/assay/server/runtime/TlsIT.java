@@ -9,6 +9,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -21,6 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.zookeeper.CreateMode;
@@ -50,15 +53,20 @@ class TlsIT {
   private static Path server = keys;
   private static Path friend = keys;
   private static Path stranger = keys;
+  private static Path named = keys;
+  private static Path distant = keys;
   private static Path trusted = keys;
 
   @BeforeAll
   static void make() throws Exception {
-    Certificates certificates = new Certificates(keys, "server", "friend", "stranger");
+    Certificates certificates =
+        new Certificates(keys, "server", "friend", "stranger", "named", "distant");
+    named = certificates.keys("named");
+    distant = certificates.keys("distant");
     server = certificates.keys("server");
     friend = certificates.keys("friend");
     stranger = certificates.keys("stranger");
-    trusted = certificates.trusting("server", "friend");
+    trusted = certificates.trusting("server", "friend", "named", "distant");
   }
 
   @Test
@@ -195,6 +203,37 @@ class TlsIT {
       assertThat(ask(connect(friend, port), "ruok")).isEqualTo("imok");
       assertThatThrownBy(() -> ask(sockets(friend).createSocket(LOOPBACK, port, other, 0)))
           .isInstanceOf(IOException.class);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ssl.quorum.clientAuth=need, true, false",
+    "ssl.quorum.allowReverseDnsLookup=false, false, false",
+    "ssl.quorum.clientHostnameVerification=false, true, true"
+  })
+  void aConnectingServersCertificateMustNameItsAddressOrHost(
+      String setting, boolean byName, boolean ofAnotherHost) throws Exception {
+    List<String> members = members();
+    int port = Integer.parseInt(members.getFirst().replaceFirst(".*:", ""));
+    members.addAll(List.of("sslQuorum=true", setting));
+    try (ServerProcess _ = start(1, tls("ssl.quorum.", server, false), members)) {
+      assertThat(isAdmitted(friend, port)).isTrue();
+      assertThat(isAdmitted(stranger, port)).isFalse();
+      assertThat(isAdmitted(named, port)).isEqualTo(byName);
+      assertThat(isAdmitted(distant, port)).isEqualTo(ofAnotherHost);
+    }
+  }
+
+  /** With TLS 1.2, a client's handshake ends only after the server has checked it. */
+  private boolean isAdmitted(Path keys, int port) throws Exception {
+    try (SSLSocket socket = (SSLSocket) connect(keys, port)) {
+      socket.setSoTimeout((int) DEADLINE.toMillis());
+      socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+      socket.startHandshake();
+      return true;
+    } catch (SSLException | SocketException _) {
+      return false;
     }
   }
 
