@@ -42,7 +42,7 @@ final class AssayExtension implements TestTemplateInvocationContextProvider {
                   method.getDeclaringClass().getSimpleName(), method.getName(), wrong.getMessage()),
           wrong);
     } catch (EnvironmentException lacking) {
-      throw Environment.absent(lacking, test, context);
+      throw Environment.absent(lacking, context);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

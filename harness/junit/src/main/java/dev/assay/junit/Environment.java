@@ -7,18 +7,22 @@ import org.opentest4j.TestAbortedException;
 
 /** Decides a test's outcome when this machine lacks a prerequisite. */
 final class Environment {
-  /** The property that makes this a failure, as does the variable {@code ASSAY_REQUIRE=1}. */
+  /** With {@code false}, the test is skipped. It overrides the variable {@code ASSAY_REQUIRE}. */
   static final String REQUIRE = "assay.require";
 
   private Environment() {}
 
-  /** Skips the test, or fails it if the build requires all prerequisites. */
-  static RuntimeException absent(
-      EnvironmentException lacking, AssayTest test, ExtensionContext context) {
-    if (context.getConfigurationParameter(REQUIRE).map(Boolean::valueOf).orElse(false)
-        || "1".equals(System.getenv("ASSAY_REQUIRE"))
-        || (test.cluster().equals("docker") && "1".equals(System.getenv("ASSAY_REQUIRE_DOCKER")))) {
-      throw new AssertionFailedError("missing prerequisite: " + lacking.getMessage(), lacking);
+  /** Fails the test, or skips it if the build has asked for that. */
+  static RuntimeException absent(EnvironmentException lacking, ExtensionContext context) {
+    String required =
+        context
+            .getConfigurationParameter(REQUIRE)
+            .orElseGet(() -> System.getenv().getOrDefault("ASSAY_REQUIRE", ""));
+    if (!required.matches("(?i)false|0")) {
+      throw new AssertionFailedError(
+          "missing prerequisite: %s; -D%s=false skips such tests"
+              .formatted(lacking.getMessage(), REQUIRE),
+          lacking);
     }
     return new TestAbortedException(lacking.getMessage(), lacking);
   }

@@ -72,7 +72,7 @@ record SeededTest(AssayTest test, TestDefinition definition, Path out, String ag
     } catch (NotStartedException silent) {
       throw new AssertionFailedError(silent.getMessage(), silent);
     } catch (EnvironmentException lacking) {
-      throw Environment.absent(lacking, test, context);
+      throw Environment.absent(lacking, context);
     } catch (InterruptedRunException interrupted) {
       throw new TestAbortedException("the run was interrupted", interrupted);
     }

@@ -188,16 +188,18 @@ final class AssayTestIT {
   }
 
   @Test
-  void aMissingPrerequisiteFailsTheTestOnlyIfItIsRequired() {
+  void aMissingPrerequisiteFailsTheTestUnlessTheBuildAsksForASkip() {
     String before = System.getProperty(ENGINE);
     System.setProperty(ENGINE, "unix:///nobody/is/here.sock");
     try {
-      Ran ran = Ran.method(Examples.class, "isContained");
+      Ran ran = Ran.method(Examples.class, "isContained", Map.of("assay.require", "false"));
       assertThat(ran.status()).isEqualTo(Status.ABORTED);
       assertThat(ran.thrown()).isInstanceOf(TestAbortedException.class);
-      Ran required = Ran.method(Examples.class, "isContained", Map.of("assay.require", "true"));
+      Ran required = Ran.method(Examples.class, "isContained");
       assertThat(required.status()).isEqualTo(Status.FAILED);
-      assertThat(required.message()).isEqualTo("missing prerequisite: " + ran.message());
+      assertThat(required.message())
+          .startsWith("missing prerequisite: " + ran.message())
+          .endsWith("-Dassay.require=false skips such tests");
     } finally {
       if (before == null) {
         System.clearProperty(ENGINE);
