@@ -204,20 +204,23 @@ final class MemberChange {
     Optional<List<String>> members = Optional.empty();
     boolean answers;
     boolean confirmed;
+    boolean settled = false;
     do {
       if (!removed && agreed(false).isPresent()) {
         // The removal has taken effect after all.
         removed = true;
         fallback = Deadline.in(Joins.FALLBACK);
         members = Optional.empty();
+        settled = false;
         eraseUnlessKept();
       }
-      boolean due = requestAndStart(members.isPresent());
+      boolean due = requestAndStart(settled);
       // Such a fault may yet undo an addition that is not committed.
       boolean early = has(FaultAction.DURING_JOIN) && calm.get().isZero();
       boolean rests = early && (members.isPresent() || restsDuring(FaultAction.DURING_JOIN));
       members = due && !rests ? agreed(true) : members;
       answers = !early && members.isPresent() && node.runs() && NodeHealth.status(node).reachable();
+      settled = answers || (early && members.isPresent());
       confirmed = answers && (!removed || !lists.mayBeOld() || lists.memberListsItself());
     } while (!confirmed && !hasCrashed() && retries.next());
     if (answers && !confirmed && !retries.hadTheirTime()) {
@@ -229,16 +232,16 @@ final class MemberChange {
 
   /**
    * Asks for the join and starts the node, in the order that the server needs. Returns whether the
-   * lists may show the node by now.
+   * lists may show the node by now. Lists may be old, so they alone do not end the requests.
    */
-  private boolean requestAndStart(boolean listed) throws IOException, InterruptedException {
+  private boolean requestAndStart(boolean settled) throws IOException, InterruptedException {
     boolean startsFirst = removed && lists.joinsAfterStart();
     if (startsFirst && !node.runs() && !hasCrashed()) {
       lists.prepareJoin();
       started = start();
     }
     boolean mayAsk = !startsFirst || node.runs() || fallback.passed();
-    if (removed && mayAsk && !listed && isRequestDue(FaultAction.DURING_JOIN)) {
+    if (removed && mayAsk && !settled && isRequestDue(FaultAction.DURING_JOIN)) {
       lists.join().ifPresent(this::accepted);
     }
     boolean due = startsFirst || !removed || !acceptedBy.isEmpty() || fallback.passed();

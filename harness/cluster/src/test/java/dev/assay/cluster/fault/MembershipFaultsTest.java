@@ -154,6 +154,15 @@ class MembershipFaultsTest {
   }
 
   @Test
+  void listsThatShowTheMemberDoNotEndTheRequestsWhileItDoesNotServe() {
+    assertThat(take(faults::inject, Map.of()).proven()).isTrue();
+    listing = _ -> ALL;
+    node("n3").awaitQuorum();
+    assertThat(take(faults::heal, Map.of()).proven()).isFalse();
+    assertThat(calls).filteredOn("n1 join"::equals).hasSizeGreaterThan(2);
+  }
+
+  @Test
   void aRemovedNodeThatCrashesIsNotExcused() {
     Map<String, Object> linger = Map.of(FaultAction.LINGER, true);
     assertThat(take(faults::inject, linger).proven()).isTrue();

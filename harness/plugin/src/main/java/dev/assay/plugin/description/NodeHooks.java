@@ -120,9 +120,7 @@ final class NodeHooks implements Membership, Abilities.Outage {
   @Override
   public void join(NodePlan member, NodePlan asked) throws IOException, InterruptedException {
     prepareJoin(member);
-    if (!members(asked).contains(member.name())) {
-      change(hook("join"), member, asked);
-    }
+    change(hook("join"), member, asked);
   }
 
   @Override

@@ -320,6 +320,15 @@ actions:
   }
 
   @Test
+  void joinIsCalledEvenIfAnOldListStillHasTheMember() throws Exception {
+    String hooks =
+        "hooks: {members: echo n1 n2, leave: 'true', join: 'touch {{member.name}}.new'}\n";
+    var members = system(PLAIN + hooks).server().ability(SystemUnderTest.Membership.class);
+    members.orElseThrow().join(node(2), node(1));
+    assertThat(folder.resolve("n2.new")).exists();
+  }
+
+  @Test
   void anErrorOnStderrIsNoListOfMembersAndNoVersion() throws Exception {
     SystemDefinition system =
         system(
