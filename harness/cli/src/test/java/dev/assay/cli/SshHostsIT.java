@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -471,7 +472,11 @@ final class SshHostsIT {
   @Tag("slow")
   void withoutSudoTheFaultsThatNeedRootAreNamedAndTheClockOffsetIsMeasured() throws Exception {
     assumeTrue(NodeClocks.lack().isEmpty(), NodeClocks.lack());
-    assertThat(assay(0, "run --hosts h6 --time-limit 8s --rate 100 --seed 1"))
+    String line = "run --hosts h6 --time-limit 8s --rate 100 --seed 1";
+    assertThat(assay(75, line)).contains("host h6: any machine could", "ASSAY_OPEN_PORTS=1");
+    List<String> open = new ArrayList<>(hosts().prefix());
+    open.addAll(List.of("env", "ASSAY_OPEN_PORTS=1"));
+    assertThat(finish(0, AssayProcess.beginBehind(open, folder, line.split(" "))))
         .contains("warning: host h6: any machine that reaches this host can connect")
         .containsPattern("left out: .*isolate-clients.*: on host h6 it needs root");
     assertThat(HostClock.aheadMillis(latest("nodes/n1"))).isBetween(99_000L, 101_000L);

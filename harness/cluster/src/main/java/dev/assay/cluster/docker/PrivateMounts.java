@@ -24,6 +24,8 @@ final class PrivateMounts {
   private static final String LIVE =
       "/|/(proc|sys|run)(/.*)?|/dev(?!/shm/)(/.*)?|/var(/lib(/docker)?)?";
 
+  private static final String HARMLESS = "/dev/(null|zero|full|u?random)";
+
   private final ObjectNode project;
   private final Storage storage;
   private final Consumer<String> notes;
@@ -86,6 +88,7 @@ final class PrivateMounts {
       if (each instanceof ObjectNode mount && mount.path("type").asString("").equals("bind")) {
         use(
             name,
+            service,
             text(mount.path("source")),
             !mount.path("read_only").asBoolean(false),
             // The engine chooses the propagation for a source in its own folder.
@@ -148,6 +151,7 @@ final class PrivateMounts {
               : storage.volume(name, options);
       use(
           user,
+          volume,
           source,
           true,
           copy ->
@@ -174,7 +178,8 @@ final class PrivateMounts {
     return options.getOrDefault("o", "").matches("(.*,)?" + flag + "(,.*)?");
   }
 
-  private void use(String user, String source, boolean writable, Consumer<String> redirect)
+  private void use(
+      String user, JsonNode part, String source, boolean writable, Consumer<String> redirect)
       throws IOException {
     if (!source.startsWith("/")) {
       uses.add(new Use(Path.of(source), true, redirect));
@@ -185,9 +190,9 @@ final class PrivateMounts {
     if (!special && (!path.toString().matches(LIVE) || path.startsWith("/run/media"))) {
       // The engine would create a missing source among the user's files.
       uses.add(new Use(path, writable || Files.notExists(path), redirect));
-    } else if (writable || special) {
-      notes.accept(
-          "warning: %s uses this machine's %s, which cannot be copied".formatted(user, source));
+    } else if ((writable || special) && !path.toString().matches(HARMLESS)) {
+      PrivateProject.requireAllowed(
+          part, "%s uses this machine's %s, which cannot be copied".formatted(user, source), notes);
     }
   }
 

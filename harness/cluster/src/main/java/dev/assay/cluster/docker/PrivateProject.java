@@ -19,6 +19,9 @@ final class PrivateProject {
   /** The label of a service or volume that keeps its access to the user's data and processes. */
   static final String SHARED_LABEL = "assay.shared";
 
+  /** The label of a part that may reach outside the copy. Its data is still copied. */
+  private static final String UNCONFINED_LABEL = "assay.unconfined";
+
   /** Keys that reach outside the project, and without which the service would not work. */
   private static final List<String> REACHING_OUT =
       List.of("privileged", "devices", "external_links", "use_api_socket", "provider");
@@ -58,10 +61,21 @@ final class PrivateProject {
     return copy;
   }
 
+  /** Throws {@link IllegalArgumentException} unless the part has a label that allows it. */
+  static void requireAllowed(JsonNode part, String danger, Consumer<String> notes) {
+    Arguments.refuse(
+        !isShared(part) && !hasLabel(part, UNCONFINED_LABEL),
+        "%s: remove that, or add the label %s".formatted(danger, UNCONFINED_LABEL));
+    notes.accept("warning: " + danger);
+  }
+
   static boolean isShared(JsonNode part) {
+    return hasLabel(part, SHARED_LABEL);
+  }
+
+  private static boolean hasLabel(JsonNode part, String label) {
     return Set.of("", "true")
-        .contains(
-            part.path("labels").optional(SHARED_LABEL).map(JsonNode::asString).orElse("false"));
+        .contains(part.path("labels").optional(label).map(JsonNode::asString).orElse("false"));
   }
 
   private ObjectNode label(ObjectNode part) {
@@ -96,13 +110,17 @@ final class PrivateProject {
                 .formatted(name, key, mode, SHARED_LABEL));
       }
     }
-    REACHING_OUT.stream().filter(service::has).forEach(key -> warn(name, key));
+    REACHING_OUT.stream()
+        .filter(key -> !service.path(key).isEmpty() || service.path(key).asBoolean(false))
+        .forEach(key -> reachOut(name, service, key));
   }
 
-  private void warn(String name, String setting) {
-    notes.accept(
-        "warning: with `%s`, %s can affect things outside the run's copy of the project"
-            .formatted(setting, name));
+  private void reachOut(String name, JsonNode service, String setting) {
+    requireAllowed(
+        service,
+        "with `%s`, %s can affect things outside the run's copy of the project"
+            .formatted(setting, name),
+        notes);
   }
 
   private void networkMode(String name, ObjectNode service, boolean node) {
@@ -116,11 +134,11 @@ final class PrivateProject {
           name
               + " uses another container's network, which a run must not partition: remove its"
               + " network_mode");
-      warn(name, "network_mode: " + mode);
+      reachOut(name, service, "network_mode: " + mode);
     } else if (!mode.matches("|none|bridge|default|service:.*")) {
       // Any other mode is the name of one of the user's networks.
       if (isShared(service)) {
-        warn(name, "network_mode: " + mode);
+        reachOut(name, service, "network_mode: " + mode);
         return;
       }
       service.remove("network_mode");
@@ -146,9 +164,11 @@ final class PrivateProject {
         .map(service -> service.path("networks").path(name))
         .anyMatch(place -> place.has("ipv4_address") || place.has("ipv6_address"))) {
       // A bridge with the same subnet would take over this machine's route to it.
-      notes.accept(
-          "warning: other machines may reach the fixed addresses on the %s network %s"
-              .formatted(driver, name));
+      requireAllowed(
+          network,
+          "other machines may reach the fixed addresses on the %s network %s"
+              .formatted(driver, name),
+          notes);
     } else {
       network.remove(List.of("driver", "driver_opts", "ipam", "enable_ipv6"));
     }

@@ -99,8 +99,9 @@ public record HostFilter(String lack, Optional<SocketGroup> group, Capabilities 
   /** What a run cannot protect on this host, or empty. */
   public String warning() {
     if (!lack.isEmpty()) {
-      return ("any machine that reaches this host can connect to the node, because Assay cannot"
-              + " set a packet filter (%s); use a firewall or a private network")
+      return ("any machine that reaches this host can connect to the node, because Assay cannot set"
+              + " a packet filter (%s); a run needs ASSAY_OPEN_PORTS=1, and a firewall or a"
+              + " private network")
           .formatted(lack);
     }
     return group.isPresent()

@@ -116,7 +116,7 @@ final class Agent implements AgentCalls {
             .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
             .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
             .collect(Collectors.toSet());
-    return new Facts(local.without(lacking), opened.warning(), addresses);
+    return new Facts(local.without(lacking), opened.warning(), opened.lack(), addresses);
   }
 
   @Override

@@ -38,8 +38,10 @@ interface AgentCalls {
    *
    * @param warning what a run cannot protect there, or empty
    * @param addresses all from which its node may connect to others
+   * @param unfiltered why its node's ports cannot be closed to other machines, or empty
    */
-  record Facts(Capabilities capabilities, String warning, Set<String> addresses) {}
+  record Facts(
+      Capabilities capabilities, String warning, String unfiltered, Set<String> addresses) {}
 
   long pid() throws IOException;
 

@@ -117,7 +117,10 @@ public final class HostCluster extends StartedCluster<RemoteNode> {
     String missing = topology.missing();
     EnvironmentException.refuse(!missing.isEmpty(), missing);
     List<HostConnection> hosts = Hosts.connect(names);
-    hosts.forEach(host -> host.warn(host.facts.warning(), user));
+    for (HostConnection host : hosts) {
+      host.requireClosedPorts();
+      host.warn(host.facts.warning(), user);
+    }
     Path parent = runFolder.toAbsolutePath().normalize().resolve("nodes");
     List<PlannedNode> plans =
         PlannedNode.addressed(topology, parent, n -> hosts.get(n - 1).survey.address());

@@ -1,5 +1,6 @@
 package dev.assay.cluster.ssh;
 
+import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.MonotonicClock;
 import dev.assay.cluster.clock.NodeClocks;
 import dev.assay.cluster.disk.NodeDisk;
@@ -125,6 +126,17 @@ final class HostConnection {
   Duration silent() {
     boolean timedOut = survey.master().ssh.errors().contains("not responding");
     return timedOut && channel.silent().compareTo(SSH_SILENCE) < 0 ? SSH_SILENCE : channel.silent();
+  }
+
+  /** Test servers usually lack authentication, so only the user may open one to the network. */
+  void requireClosedPorts() throws EnvironmentException {
+    if (!facts.unfiltered().isEmpty() && !"1".equals(System.getenv("ASSAY_OPEN_PORTS"))) {
+      throw host()
+          .problem(
+              ("any machine could connect to the node, because Assay cannot set a packet filter"
+                      + " (%s); if a firewall protects the host, set ASSAY_OPEN_PORTS=1")
+                  .formatted(facts.unfiltered()));
+    }
   }
 
   /** Passes a warning about this host to the user, unless it is empty or an earlier run has. */

@@ -111,8 +111,9 @@ final class ComposeFileTest {
   void theCopyJoinsNoNamespaceOrNetworkOfTheUser() {
     String project =
         """
-        {"services": {"a": {"pid": "host", "ipc": "container:db", "privileged": true},
-                      "b": {"network_mode": "shop", "profiles": ["all"]}},
+        {"services": {"a": {"pid": "host", "ipc": "container:db", "privileged": true,
+                            "labels": {"assay.unconfined": "true"}},
+                      "b": {"network_mode": "shop", "profiles": ["all"], "privileged": false}},
          "networks": {"lan": {"driver": "macvlan", "driver_opts": {"parent": "eth0"}},
                       "own": {"driver_opts": {"com.docker.network.bridge.name": "br0"}}}}
         """;
@@ -121,6 +122,18 @@ final class ComposeFileTest {
         .doesNotContain("pid", "ipc", "network_mode", "profiles", "macvlan", "eth0", "br0");
     assertThat(copy.at("/networks/shop/labels/run").asString()).isEqualTo("7");
     assertThat(notes).anyMatch(note -> note.startsWith("warning: with `privileged`, a "));
+  }
+
+  @Test
+  void aServiceThatReachesOutsideTheCopyIsRefusedWithoutItsLabel() {
+    for (String key :
+        List.of(
+            "'privileged': true", "'devices': [{'source': '/dev/x'}]", "'use_api_socket': true")) {
+      String project = "{'services': {'a': {%s}}}".formatted(key).replace('\'', '"');
+      assertThatThrownBy(() -> copy(of(project)))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageEndingWith("add the label assay.unconfined");
+    }
   }
 
   @Test

@@ -1,8 +1,12 @@
 package dev.assay.cluster.docker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.cluster.docker.PrivateMounts.Mounted;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,10 +99,27 @@ final class PrivateMountsTest implements PrivateMounts.Storage {
         """
         {"services": {
           "a": {"labels": {"assay.shared": ""}, "volumes": [{"type": "bind", "source": "HERE"}]},
-          "b": {"volumes": [{"type": "bind", "source": "/dev/null"}]}}}
+          "b": {"labels": {"assay.unconfined": ""},
+                "volumes": [{"type": "bind", "source": "/sys"},
+                            {"type": "bind", "source": "HERE"}]},
+          "c": {"volumes": [{"type": "bind", "source": "/dev/null"}]}}}
         """;
     assertThat(redirected(project).findValuesAsString("source"))
-        .containsExactly(folder.toString(), "/dev/null");
+        .containsExactly(folder.toString(), "/sys", "/copy/" + folder.getFileName(), "/dev/null");
     assertThat(notes).hasSize(2).allMatch(note -> note.startsWith("warning: "));
+  }
+
+  @Test
+  void aSocketIsRefusedEvenIfItsMountIsReadOnly() throws Exception {
+    String project =
+        """
+        {"services": {"a": {"volumes": [{"type": "bind", "source": "HERE/s", "read_only": true}]}}}
+        """;
+    try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      socket.bind(UnixDomainSocketAddress.of(folder.resolve("s")));
+      assertThatThrownBy(() -> redirected(project))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContainingAll("a uses this machine's", "label assay.unconfined");
+    }
   }
 }
