@@ -62,6 +62,7 @@ public abstract class InstalledSystem
   protected final ServerDefinition server(Claims claims) {
     return new ServerDefinition(name(), this, this, claims)
         .with(Abilities.Containers.class, this)
+        .with(Abilities.Heartbeats.class, new Abilities.Heartbeats())
         .with(Abilities.KnownIssues.class, this);
   }
 

@@ -5,6 +5,7 @@ import dev.assay.cluster.Capabilities;
 import dev.assay.cluster.Parallel;
 import dev.assay.cluster.clock.ProgramClock;
 import dev.assay.cluster.fault.FaultFamily;
+import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.fault.ClientSite;
@@ -53,6 +54,7 @@ public final class ClientFaults implements FaultFamily, AutoCloseable {
   private static final long STEP_MILLIS = 100;
 
   private final Hosting hosting;
+  private final Optional<LinkProxy> shared;
   private final Map<Integer, RealSite> sites = new ConcurrentHashMap<>();
   private final ScheduledExecutorService ticker =
       Executors.newSingleThreadScheduledExecutor(
@@ -69,7 +71,9 @@ public final class ClientFaults implements FaultFamily, AutoCloseable {
   public record Hosting(
       boolean followsLeader, Optional<PrivateNetworks> networks, Optional<RunRecord> run) {}
 
-  public ClientFaults(Hosting hosting) {
+  /** {@code shared} is the proxy between all clients and the nodes. */
+  public ClientFaults(Hosting hosting, Optional<LinkProxy> shared) {
+    this.shared = shared;
     this.hosting = hosting;
   }
 
@@ -84,7 +88,7 @@ public final class ClientFaults implements FaultFamily, AutoCloseable {
   public synchronized ClientSite site(int client) {
     if (!sites.containsKey(client) && !ticker.isShutdown()) {
       try {
-        sites.put(client, new RealSite(client, hosting));
+        sites.put(client, new RealSite(client, hosting, shared));
       } catch (IOException e) {
         throw new UncheckedIOException("cannot open the proxy of client " + client, e);
       }

@@ -8,6 +8,7 @@ import dev.assay.cluster.linux.SocketTable;
 import dev.assay.cluster.proxy.ClientProxy;
 import dev.assay.cluster.proxy.ClientProxy.ClientEnd;
 import dev.assay.cluster.proxy.ClientProxy.LostReply;
+import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.cluster.proxy.Probe;
 import dev.assay.core.fault.Evidence;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,11 +37,14 @@ final class ClientLink implements AutoCloseable {
   /** A longer delay is not measured to its end, since the proof prolongs the fault. */
   private static final Duration LONGEST_MEASURED = Duration.ofMillis(250);
 
+  /** Well below the time that the runner gives a heal. */
+  private static final Duration LONGEST_DIAL = Duration.ofSeconds(16);
+
   private static final int BACKLOG = 256;
   private static final long HARNESS = ProcessHandle.current().pid();
 
   private final String name;
-  private final ClientProxy proxy = new ClientProxy();
+  private final ClientProxy proxy;
   private final Map<String, String> addresses = new HashMap<>();
   private final Set<InetSocketAddress> mirrored = new HashSet<>();
   private final Map<Integer, CompletableFuture<LostReply>> losses = new ConcurrentHashMap<>();
@@ -51,7 +56,11 @@ final class ClientLink implements AutoCloseable {
   /** A process in the client's network namespace. */
   private volatile long namespace = HARNESS;
 
-  ClientLink(String name) throws IOException {
+  /** The time from which the latest cut counts as long. */
+  private volatile Deadline longCut = Deadline.in(Duration.ZERO);
+
+  ClientLink(String name, Optional<LinkProxy> shared) throws IOException {
+    this.proxy = new ClientProxy(shared);
     this.name = name;
   }
 
@@ -107,25 +116,29 @@ final class ClientLink implements AutoCloseable {
     try (Probe out = proxy.probeRequests();
         Probe in = proxy.probeReplies()) {
       boolean wasCut;
+      boolean drops;
       long before;
       synchronized (cutting) {
         wasCut = proxy.isCut();
         before = wasCut ? -1 : out.send(LIMIT);
         cuts.incrementAndGet();
-        proxy.cut(fault);
+        longCut = wasCut ? longCut : Deadline.in(ClientProxy.LONG_CUT);
+        drops = proxy.cut(fault);
       }
       boolean silent =
           Parallel.map(List.of(out, in), probe -> probe.send(SILENCE)).equals(List.of(-1L, -1L));
+      drops &= wasCut || out.isUnacknowledged();
       String proof =
-          "%s on the link of %s for %d ms, in either direction; %s"
+          "%s on the link of %s for %d ms, in either direction, and %s; %s"
               .formatted(
                   silent ? "no test message passed" : "test messages passed",
                   name,
                   SILENCE.toMillis(),
+                  drops ? "TCP acknowledged none" : "the kernel does not drop its packets",
                   wasCut
                       ? "another fault had cut it already"
                       : "before the cut, one took " + EvidenceText.millis(before));
-      return new Evidence(silent && (wasCut || before >= 0), proof, Map.of());
+      return new Evidence(silent && drops && (wasCut || before >= 0), proof, Map.of());
     }
   }
 
@@ -164,7 +177,12 @@ final class ClientLink implements AutoCloseable {
 
   /** Heals a cut or a delay; a test message must then return within {@code most}. */
   Evidence heal(int fault, Duration most) throws IOException, InterruptedException {
+    boolean wasLongCut = proxy.isCut() && longCut.passed();
     proxy.heal(fault);
+    if (wasLongCut) {
+      // For a connection that is still being opened, the cut lasts until TCP's next attempt.
+      var _ = Deadline.in(LONGEST_DIAL).poll(() -> proxy.isCut() || !isDialling());
+    }
     Deadline deadline = Deadline.in(LIMIT);
     long nanos = -1;
     while (nanos < 0 && !deadline.passed()) {
@@ -184,6 +202,10 @@ final class ClientLink implements AutoCloseable {
             : "takes %s there and back".formatted(EvidenceText.millis(nanos));
     return new Evidence(
         nanos >= 0, "a test message on the link of %s %s".formatted(name, fate), Map.of());
+  }
+
+  private boolean isDialling() throws IOException {
+    return SocketTable.dialled(namespace).stream().anyMatch(to -> proxy.listensOn(to.getPort()));
   }
 
   Evidence reset(Duration patience) throws IOException, InterruptedException {

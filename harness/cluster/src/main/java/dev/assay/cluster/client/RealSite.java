@@ -2,6 +2,7 @@ package dev.assay.cluster.client;
 
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.cluster.proxy.LinkProxy;
 import dev.assay.core.fault.ClientSite;
 import dev.assay.core.run.HelperMark;
 import java.io.IOException;
@@ -27,11 +28,12 @@ final class RealSite implements ClientSite {
   /** Why its traffic cannot pass its link; empty if it does. */
   private volatile String bypass;
 
-  RealSite(int client, ClientFaults.Hosting hosting) throws IOException {
+  RealSite(int client, ClientFaults.Hosting hosting, Optional<LinkProxy> shared)
+      throws IOException {
     this.name = "client " + client;
     this.hosting = hosting;
     this.program = new ResidentProgram(name);
-    this.link = new ClientLink(name);
+    this.link = new ClientLink(name, shared);
     this.bypass = hosting.followsLeader() ? ClientFaults.FOLLOWS_LEADER : "";
   }
 
@@ -60,8 +62,10 @@ final class RealSite implements ClientSite {
   public Process launch(ProcessBuilder builder) throws IOException {
     // The watch over the bounds knows a node's client programs by its usual address.
     String mark = HelperMark.VARIABLE + "=" + builder.environment().get(HelperMark.VARIABLE);
-    HelperMark.in(List.of(mark))
-        .ifPresent(it -> new HelperMark(it.program(), link.usual(it.address())).on(builder));
+    Optional<HelperMark> usual =
+        HelperMark.in(List.of(mark))
+            .map(it -> new HelperMark(it.program(), link.usual(it.address())));
+    usual.ifPresent(it -> it.on(builder));
     List<String> command = builder.command();
     Process process;
     try {
@@ -69,7 +73,7 @@ final class RealSite implements ClientSite {
     } finally {
       builder.command(command);
     }
-    program.started(process);
+    program.started(new ProgramFamily(process, usual));
     record(process);
     return process;
   }

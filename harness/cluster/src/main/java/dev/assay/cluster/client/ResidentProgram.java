@@ -7,7 +7,6 @@ import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.linux.Signal;
 import dev.assay.core.fault.Evidence;
-import dev.assay.core.run.ProcessTree;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,10 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The program of one client, with its descendants, and the faults that hit them. Thread-safe. */
+/** The program of one client, with all its processes, and the faults that hit them. Thread-safe. */
 final class ResidentProgram {
   private static final Duration LIMIT = Duration.ofSeconds(3);
 
@@ -39,7 +37,7 @@ final class ResidentProgram {
   private final Set<ProcessHandle> stopped = new LinkedHashSet<>();
 
   private final Map<Integer, Duration> jumps = new HashMap<>();
-  private volatile @Nullable Process process;
+  private volatile @Nullable ProgramFamily family;
   private boolean closed;
 
   ResidentProgram(String name) {
@@ -47,23 +45,19 @@ final class ResidentProgram {
   }
 
   /** Notes the program, or its successor. */
-  void started(Process started) {
-    process = started;
+  void started(ProgramFamily started) {
+    family = started;
+    var _ = started.root().onExit().thenRun(started::killOrphans);
   }
 
   private List<ProcessHandle> tree() {
-    Process root = process;
-    return root == null || !root.isAlive()
-        ? List.of()
-        : Stream.concat(
-                Stream.of(root.toHandle()), ProcessTree.descendants(root.toHandle()).stream())
-            .filter(ResidentProgram::lives)
-            .toList();
+    ProgramFamily current = family;
+    return current == null ? List.of() : current.living();
   }
 
-  /** A handle counts a zombie as alive. */
-  private static boolean lives(ProcessHandle each) {
-    return each.isAlive() && ProcessTable.find(each.pid()).filter(it -> !it.dead()).isPresent();
+  private @Nullable Process root() {
+    ProgramFamily current = family;
+    return current == null ? null : current.root();
   }
 
   private static List<ProcessState> threads(Collection<ProcessHandle> processes) {
@@ -81,7 +75,7 @@ final class ResidentProgram {
   /** Stops all its processes, and those that they have forked meanwhile. Returns them. */
   private Set<ProcessHandle> stop() throws IOException, InterruptedException {
     Set<ProcessHandle> reached = new LinkedHashSet<>();
-    Process root = process;
+    Process root = root();
     // The first signal does not wait for a scan of /proc.
     List<ProcessHandle> found = root == null || closed ? List.of() : List.of(root.toHandle());
     for (int round = 0; round < MOST_ROUNDS && !found.isEmpty(); round++) {
@@ -140,7 +134,7 @@ final class ResidentProgram {
 
   /** Stops the processes first, so that none sees another one die, or escapes by a fork. */
   synchronized Evidence kill() throws IOException, InterruptedException {
-    Process root = process;
+    Process root = root();
     Set<ProcessHandle> victims = stop();
     if (root == null || victims.isEmpty()) {
       return absent();
@@ -149,7 +143,7 @@ final class ResidentProgram {
     stopped.removeAll(victims);
     boolean gone =
         root.waitFor(LIMIT)
-            && Deadline.in(LIMIT).poll(() -> victims.stream().noneMatch(ResidentProgram::lives));
+            && Deadline.in(LIMIT).poll(() -> victims.stream().noneMatch(ProgramFamily::lives));
     String end =
         gone
             ? "exited with status " + root.exitValue() + ", and none of its processes remains"
@@ -234,6 +228,7 @@ final class ResidentProgram {
   /** Resumes it, and refuses further faults. The client's owner ends the program. */
   synchronized void close() throws IOException, InterruptedException {
     closed = true;
+    Optional.ofNullable(family).ifPresent(ProgramFamily::killOrphans);
     var _ = resumeAll();
   }
 }

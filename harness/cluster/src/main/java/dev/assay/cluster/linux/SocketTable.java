@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /** The kernel's tables of sockets in {@code /proc}. */
 public final class SocketTable {
   private static final int ESTABLISHED = 1 << 1;
+  private static final int SYN_SENT = 1 << 2;
   private static final int UNCONNECTED = 1 << 7;
   private static final int LISTENING = 1 << 10;
   private static final int LOCAL = 1;
@@ -59,6 +60,11 @@ public final class SocketTable {
             .collect(Collectors.toSet());
     return pairs(
         "self", it -> peer.equals(it.remote().getAddress()) && inodes.contains(it.inode()));
+  }
+
+  /** The addresses to which sockets in a process's namespace are still trying to connect. */
+  public static List<InetSocketAddress> dialled(long pid) throws IOException {
+    return sockets("" + pid, true, SYN_SENT).stream().map(KernelSocket.Inet::remote).toList();
   }
 
   /** The listening TCP sockets and the unconnected UDP sockets in a process's namespace. */

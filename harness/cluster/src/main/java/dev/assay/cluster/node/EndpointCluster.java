@@ -63,7 +63,7 @@ public final class EndpointCluster extends RealCluster {
       RunRecord run,
       CommandFaults commands,
       Consumer<List<StillBroken>> left) {
-    super(proxy);
+    super(system, proxy);
     this.system = system;
     this.nodes = nodes;
     this.run = run;

@@ -17,6 +17,8 @@ import dev.assay.core.fault.Traffic;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.MaintenanceAction;
+import dev.assay.core.system.Abilities;
+import dev.assay.core.system.ServerDefinition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -44,8 +46,11 @@ public abstract class RealCluster implements Cluster {
   private volatile @Nullable ClientFaults clients;
 
   /** Without a proxy, a subclass must override {@link #address}. */
-  protected RealCluster(@Nullable LinkProxy proxy) {
+  protected RealCluster(ServerDefinition server, @Nullable LinkProxy proxy) {
     this.proxy = proxy;
+    if (proxy != null && server.ability(Abilities.Heartbeats.class).isEmpty()) {
+      proxy.dropPacketsInCuts();
+    }
   }
 
   /** Lets the cluster perform the main group's maintenance actions on these members. */
@@ -57,7 +62,7 @@ public abstract class RealCluster implements Cluster {
 
   /** Lets faults hit resident clients; {@link #close} must call {@link #releaseClients}. */
   protected final void hostClients(ClientFaults.Hosting hosting) {
-    ClientFaults faults = new ClientFaults(hosting);
+    ClientFaults faults = new ClientFaults(hosting, Optional.ofNullable(proxy));
     dispatcher.add(List.of(faults));
     clients = faults;
   }

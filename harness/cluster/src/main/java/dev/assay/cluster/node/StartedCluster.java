@@ -82,7 +82,7 @@ public abstract class StartedCluster<N extends FaultyNode> extends RealCluster {
 
   @SuppressWarnings("this-escape") // Actions look their nodes up only after the start.
   protected StartedCluster(Topology topology, @Nullable LinkProxy proxy) {
-    super(proxy);
+    super(topology.main().server(), proxy);
     this.topology = topology;
     this.mainNodes = List.copyOf(topology.nodes(topology.main()));
     this.voters = new VoterList(mainNodes, topology.main().server().nonVoters());

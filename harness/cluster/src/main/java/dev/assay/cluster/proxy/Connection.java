@@ -1,5 +1,6 @@
 package dev.assay.cluster.proxy;
 
+import dev.assay.cluster.Deadline;
 import dev.assay.cluster.linux.SocketTable;
 import dev.assay.core.fault.FaultAction.Link;
 import java.io.IOException;
@@ -23,6 +24,7 @@ final class Connection {
 
   private final Socket near;
   private final Socket far = new Socket();
+  private final Silence silence;
   private final LinkGate forward;
   private final LinkGate backward;
   private final Pump.Way there;
@@ -52,6 +54,7 @@ final class Connection {
   /** {@code near} is the initiator; its bytes pass {@code forward}, replies {@code backward}. */
   Connection(Socket near, LinkGate forward, LinkGate backward, Route target, boolean probe) {
     this.near = near;
+    this.silence = new Silence(near, far);
     this.forward = forward;
     this.backward = backward;
     this.target = target;
@@ -167,6 +170,17 @@ final class Connection {
         .toList();
   }
 
+  /** See {@link Silence#begin}. */
+  boolean silence(Object cause, Deadline patience) {
+    return silence.begin(cause, patience);
+  }
+
+  void endSilence(Object cause) {
+    if (silence.end(cause)) {
+      reset();
+    }
+  }
+
   /** Ends it at once; both sides see a reset. */
   void reset() {
     end(true);
@@ -177,6 +191,7 @@ final class Connection {
       return;
     }
     resets.forEach(reset -> reset.cancel(false));
+    silence.close();
     close(near, abort);
     close(far, abort);
     threads.stream()

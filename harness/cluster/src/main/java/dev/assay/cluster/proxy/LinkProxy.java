@@ -1,5 +1,7 @@
 package dev.assay.cluster.proxy;
 
+import dev.assay.cluster.Deadline;
+import dev.assay.cluster.linux.SocketTable;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.run.Arguments;
@@ -25,12 +27,14 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The proxy for all links of a cluster. Faults take effect at once, on live connections too.
- * Methods do not block and, unless noted, may be called from any thread.
+ * The proxy for all links of a cluster. Faults take effect at once, on live connections too. Only
+ * cuts and heals block, for a moment. Unless noted, methods may be called from any thread.
  */
 public final class LinkProxy implements AutoCloseable {
   /** The first three octets of the addresses for {@link #announce}. */
   public static final String ANNOUNCED_NETWORK = "127.0.9";
+
+  private static final String LOOPBACK = "127.0.0.1";
 
   private final Map<Link, LinkGate> gates = new HashMap<>();
   private final Map<Route, RouteListener> entrances = new LinkedHashMap<>();
@@ -54,6 +58,11 @@ public final class LinkProxy implements AutoCloseable {
   private final Set<Integer> probes = ConcurrentHashMap.newKeySet();
 
   private final Set<HoldProbe> holdProbes = ConcurrentHashMap.newKeySet();
+
+  /** The proxies of single clients, which forward to this one or past it. */
+  private final Set<ClientProxy> fronts = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean drops;
 
   private LinkProxy() throws IOException {
     timer.setRemoveOnCancelPolicy(true);
@@ -178,9 +187,53 @@ public final class LinkProxy implements AutoCloseable {
     return List.copyOf(entrances.keySet());
   }
 
+  /** From now on, links that are cut in both directions drop packets; see {@link Silence}. */
+  public void dropPacketsInCuts() {
+    drops = true;
+  }
+
   /** Cuts these links; their bytes are held back. */
   public void cut(int fault, Collection<Link> links) {
     links.forEach(link -> gate(link).cut(fault));
+    followCuts();
+  }
+
+  private synchronized void followCuts() {
+    if (drops) {
+      Deadline patience = Silence.patience();
+      fronts.forEach(front -> front.followCuts(patience));
+      entrances.forEach((route, entrance) -> entrance.silence(isSilent(route), patience));
+    }
+  }
+
+  private boolean isSilent(Route route) {
+    return drops && !gate(route.link()).open() && !gate(route.back()).open();
+  }
+
+  void addFront(ClientProxy front) {
+    fronts.add(front);
+  }
+
+  /** Whether the clients' packets to a route's target are dropped. That is a node, or its proxy. */
+  boolean isolates(Route client) {
+    return entrances.values().stream()
+        .filter(each -> each.route().link().from().equals(FaultAction.CLIENTS))
+        .filter(each ->
+            client.host().equals(LOOPBACK)
+                ? client.target() == each.port()
+                : client.host().equals(each.route().host()))
+        .anyMatch(each -> isSilent(each.route()));
+  }
+
+  /** The connections that carry on those of another proxy. */
+  List<Connection> behind(Collection<Ends> front) {
+    return entrances.values().stream()
+        .flatMap(entrance -> entrance.connections().stream())
+        .filter(each -> {
+          SocketTable.Pair ports = each.clientEnd().ports();
+          return front.contains(new Ends(ports.localPort(), ports.remotePort()));
+        })
+        .toList();
   }
 
   /** Delays the bytes on these links, keeping their order. */
@@ -214,6 +267,7 @@ public final class LinkProxy implements AutoCloseable {
   /** Removes a fault from all links. Held bytes are delivered. */
   public void heal(int fault) {
     gates.values().forEach(gate -> gate.heal(fault));
+    followCuts();
   }
 
   /** Resets the node and client connections on these links; returns the established ones. */

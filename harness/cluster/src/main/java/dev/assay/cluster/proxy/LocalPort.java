@@ -1,5 +1,6 @@
 package dev.assay.cluster.proxy;
 
+import dev.assay.cluster.linux.OwnSocket;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,6 +40,15 @@ final class LocalPort implements AutoCloseable {
     return listener.getLocalPort();
   }
 
+  /** Drops the packets of new connections, or ends that. Returns whether the kernel has agreed. */
+  synchronized boolean dropPackets(boolean on) {
+    try {
+      return listener.isClosed() || OwnSocket.of(listener).dropPackets(on);
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
   private void accept(Service service) {
     while (!listener.isClosed()) {
       try {
@@ -52,7 +62,7 @@ final class LocalPort implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     try {
       listener.close();
     } catch (IOException e) {

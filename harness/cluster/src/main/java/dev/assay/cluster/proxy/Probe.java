@@ -1,6 +1,7 @@
 package dev.assay.cluster.proxy;
 
 import dev.assay.cluster.MonotonicClock;
+import dev.assay.cluster.linux.OwnSocket;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -91,6 +92,11 @@ public final class Probe implements AutoCloseable {
       // Too late, or closed.
     }
     return -1;
+  }
+
+  /** Whether the proxy's kernel has not acknowledged the last token. */
+  public boolean isUnacknowledged() throws IOException {
+    return OwnSocket.of(socket).isUnacknowledged();
   }
 
   /** Whether this end has seen the connection close. */

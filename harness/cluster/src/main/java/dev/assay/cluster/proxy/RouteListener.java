@@ -1,8 +1,10 @@
 package dev.assay.cluster.proxy;
 
+import dev.assay.cluster.Deadline;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +19,7 @@ final class RouteListener implements AutoCloseable {
   private final Function<Socket, Connection> connections;
   private final Set<Connection> live = ConcurrentHashMap.newKeySet();
   private final LocalPort listener;
+  private boolean silent;
 
   RouteListener(Route route, Function<Socket, Connection> connections) throws IOException {
     this.route = route;
@@ -49,13 +52,43 @@ final class RouteListener implements AutoCloseable {
       return;
     }
     Connection connection = connections.apply(socket);
-    live.add(connection);
+    admit(connection);
     Thread.ofVirtual()
         .name("link-forth")
         .start(() -> {
           connection.run();
           live.remove(connection);
         });
+  }
+
+  private synchronized void admit(Connection connection) {
+    live.add(connection);
+    if (silent && !connection.isProbe()) {
+      var _ = connection.silence(this, Deadline.in(Duration.ZERO));
+    }
+  }
+
+  /**
+   * Drops the packets of its present and future connections, except those of probes, or ends that.
+   * Returns whether the kernel has agreed.
+   */
+  synchronized boolean silence(boolean on, Deadline patience) {
+    silent = on;
+    boolean agreed = true;
+    for (Connection connection : live) {
+      if (!on) {
+        connection.endSilence(this);
+      } else if (!connection.isProbe()) {
+        agreed &= connection.silence(this, patience);
+      }
+    }
+    return agreed;
+  }
+
+  /** Like {@link #silence}, but no connection can be opened either. */
+  synchronized boolean silenceWithPort(boolean on, Deadline patience) {
+    boolean port = on == silent || listener.dropPackets(on);
+    return silence(on, patience) && port;
   }
 
   @Override

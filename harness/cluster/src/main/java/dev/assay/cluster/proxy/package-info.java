@@ -5,8 +5,10 @@
  * seen by one other node or by all clients. Two <em>pumps</em>, one per direction, forward each
  * connection. Bytes from a to b pass the <em>gate</em> of the directed link (a, b), whichever side
  * opened the connection. A closed gate holds bytes back, as lost segments do: nothing is ever
- * dropped from the middle of a stream. A lossy link holds bytes for as long as retransmission would
- * take, and resets connections. A throttled link uses a token bucket.
+ * dropped from the middle of a stream. While both directions are cut, a {@link
+ * dev.assay.cluster.proxy.Silence} also keeps the kernel from acknowledging packets. A lossy link
+ * holds bytes for as long as retransmission would take, and resets connections. A throttled link
+ * uses a token bucket.
  *
  * <p>A <em>gateway</em> serves nodes that know each peer by one cluster-wide address, not by a port
  * per pair. It speaks SOCKS5 with one node and hands its connections to that node's routes.

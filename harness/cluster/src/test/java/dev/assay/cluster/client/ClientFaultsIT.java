@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a client sees of each fault, and of its heal. */
 @Tag("runs")
@@ -144,7 +145,8 @@ final class ClientFaultsIT {
             : Optional.empty();
     faults =
         new ClientFaults(
-            new ClientFaults.Hosting(dialing != Dialing.GIVEN_ADDRESS, networks, Optional.empty()));
+            new ClientFaults.Hosting(dialing != Dialing.GIVEN_ADDRESS, networks, Optional.empty()),
+            Optional.empty());
     dispatcher = new FaultDispatcher(List.of(faults));
     return new Resident(0);
   }
@@ -246,11 +248,32 @@ final class ClientFaultsIT {
     assertThat(client.next()).isEqualTo("held");
 
     cut = inject(CLIENT_CUT);
-    client.send("connect");
-    client.send("never");
-    client.assertSilent();
+    assertThat(client.ask("dial")).isEqualTo("timeout");
     assertThat(server.connections()).isEqualTo(2);
     heal(cut);
+    assertThat(client.ask("dial")).isEqualTo("connected");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"detach", "detach-bare"})
+  void aPauseAndAKillReachAProcessThatHasLeftItsParentAndSession(String how) throws Exception {
+    Resident client = start(Dialing.GIVEN_ADDRESS);
+    long orphan = Long.parseLong(client.ask(how));
+    long other = Long.parseLong(new Resident(1).ask(how));
+    FaultAction pause = inject(CLIENT_PAUSE);
+    assertThat(ProcessTable.find(orphan).orElseThrow().stopped()).isTrue();
+    assertThat(ProcessTable.find(other).orElseThrow().stopped()).isFalse();
+    heal(pause);
+    assertThat(ProcessTable.find(orphan).orElseThrow().stopped()).isFalse();
+    heal(inject(CLIENT_KILL));
+    assertThat(lives(orphan)).isFalse();
+    assertThat(lives(other)).isTrue();
+    processes.forEach(ProcessTree::kill);
+    assertThat(Deadline.in(LIMIT).poll(() -> !lives(other))).as("ends with its program").isTrue();
+  }
+
+  private static boolean lives(long pid) {
+    return ProcessTable.find(pid).filter(it -> !it.dead()).isPresent();
   }
 
   @Test

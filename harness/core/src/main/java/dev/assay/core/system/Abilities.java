@@ -72,6 +72,13 @@ public final class Abilities {
     void prepareRestart(NodePlan first) throws IOException, InterruptedException;
   }
 
+  /**
+   * Its nodes and clients notice a cut by heartbeats of their own, and do not rely on TCP's
+   * timeouts. A proxy may then hold their bytes instead of dropping packets, so that a heal takes
+   * effect at once, without waiting for a retransmission.
+   */
+  public record Heartbeats() {}
+
   /** Claims that the transactions of its logs have no write cycles (G0). */
   public record IsolatedLogWrites() {}
 
@@ -103,6 +110,19 @@ public final class Abilities {
     /** How many writes a node must miss to need a snapshot; 0 if that is not known. */
     default int writesToOutrun(Map<String, String> settings) {
       return 0;
+    }
+  }
+
+  /**
+   * Has settings for TLS or logins that a run cannot test, because Assay gives its clients and
+   * nodes plain addresses and no credentials. The server would ignore them, or refuse everyone.
+   */
+  public interface UntestedSecurity {
+    /** Whether this is such a key, in a run with these settings. */
+    boolean includes(String key, Map<String, String> settings);
+
+    static UntestedSecurity matching(String keys) {
+      return (key, _) -> key.matches(keys);
     }
   }
 

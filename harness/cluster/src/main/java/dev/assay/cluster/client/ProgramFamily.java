@@ -1,0 +1,63 @@
+package dev.assay.cluster.client;
+
+import dev.assay.cluster.linux.LimitMark;
+import dev.assay.cluster.linux.ProcessState;
+import dev.assay.cluster.linux.ProcessTable;
+import dev.assay.core.run.HelperMark;
+import dev.assay.core.run.ProcessTree;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A client program with all processes that it has started, even those that have detached themselves
+ * and so have another parent. They inherit two marks: one in the environment, which a process can
+ * clear or overwrite with its title, and one in a limit, which comes just after the start.
+ */
+final class ProgramFamily {
+  private final Process root;
+  private final Optional<HelperMark> mark;
+  private final Optional<ProcessState> first;
+
+  ProgramFamily(Process root, Optional<HelperMark> mark) {
+    this.root = root;
+    this.mark = mark;
+    this.first = ProcessTable.find(root.pid());
+    first.ifPresent(LimitMark::put);
+  }
+
+  Process root() {
+    return root;
+  }
+
+  /** Its live processes, beginning with the program itself. */
+  List<ProcessHandle> living() {
+    Set<ProcessHandle> found = new LinkedHashSet<>(List.of(root.toHandle()));
+    found.addAll(ProcessTree.descendants(root.toHandle()));
+    long since = first.map(ProcessState::startTicks).orElse(0L);
+    for (ProcessState each : ProcessTable.all()) {
+      if (each.startTicks() >= since && isMarked(each.pid())) {
+        ProcessHandle.of(each.pid()).ifPresent(found::add);
+      }
+    }
+    return found.stream().filter(ProgramFamily::lives).toList();
+  }
+
+  private boolean isMarked(long pid) {
+    return first.filter(origin -> LimitMark.isOn(pid, origin)).isPresent()
+        || (mark.isPresent() && mark.equals(HelperMark.in(ProcessTable.environment(pid))));
+  }
+
+  /** A handle counts a zombie as alive. */
+  static boolean lives(ProcessHandle each) {
+    return each.isAlive() && ProcessTable.find(each.pid()).filter(it -> !it.dead()).isPresent();
+  }
+
+  /** Kills what the program has left behind, if it has exited. */
+  void killOrphans() {
+    if (!root.isAlive()) {
+      living().forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+}
