@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.assay.cli.output.ExitCode;
 import dev.assay.cluster.docker.UsersContainers;
 import dev.assay.core.run.RunSpec;
+import dev.assay.engine.UsageException;
+import dev.assay.engine.UserSystem;
 import dev.assay.engine.define.RunRequest;
 import dev.assay.engine.define.TestSetup;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How requests load the distribution's systems. No node is started. */
@@ -80,6 +83,59 @@ class DefinedSystemsIT {
     var usual = request.tests().getFirst().faults().plan();
     request.settings = Map.of("tickTime", "5000");
     assertThat(request.tests().getFirst().faults().plan()).isNotEmpty().isEqualTo(usual);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "etcd, cert-file",
+    "etcd, client-cert-auth",
+    "etcd, peer-auto-tls",
+    "etcd, older.peer-trusted-ca-file",
+    "etcd, auth-token",
+    "redis, tls-cert-file",
+    "redis, aclfile",
+    "nats, tls",
+    "zookeeper, secureClientPort",
+    "zookeeper, ssl.quorum.keyStore.location",
+    "reference, ssl.keyStore.location"
+  })
+  void aSecuritySettingThatTheRunWouldNotUseIsRefused(String system, String key) {
+    request.system = system;
+    request.settings = Map.of(key, "1");
+    assertThatThrownBy(request::tests)
+        .isInstanceOf(UsageException.class)
+        .hasMessageStartingWith("--set " + key + " would not be tested")
+        .hasMessageNotContaining("\n");
+  }
+
+  @Test
+  void tlsBetweenZooKeepersServersCanBeTested() throws IOException {
+    request.system = "zookeeper";
+    request.settings = Map.of("sslQuorum", "true", "ssl.quorum.keyStore.location", "k");
+    assertThat(request.tests().getFirst().spec().settings()).containsAllEntriesOf(request.settings);
+  }
+
+  @Test
+  void mysqlAtRepeatableReadNeedsAModelFromTheUser(@TempDir Path folder) throws IOException {
+    String yaml =
+        """
+        name: db
+        port: 3306
+        command: sleep 60
+        client: {protocol: mysql, options: {isolation: repeatable-read}}
+        """;
+    Path file = Files.writeString(folder.resolve("assay.yaml"), yaml);
+    RunSpec spec =
+        RunRequest.DEFAULTS
+            .withOwn(RunSpec.Own.described(file.toString()))
+            .withWorkload("list-append");
+    TestSetup setup = TestSetup.of(spec);
+    assertThatThrownBy(() -> UserSystem.claimed(spec, setup.system()))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("name a model with --consistency");
+    RunSpec named = spec.withConsistency("read-committed");
+    assertThat(UserSystem.claimed(named, setup.system())).isEqualTo(named);
+    assertThat(setup.unserved()).containsKey("bank");
   }
 
   @Test

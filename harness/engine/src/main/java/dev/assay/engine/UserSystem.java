@@ -7,6 +7,7 @@ import dev.assay.cluster.node.Endpoint;
 import dev.assay.cluster.ssh.Host;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.system.Abilities;
+import dev.assay.core.system.Claims;
 import dev.assay.core.system.SystemDefinition;
 import dev.assay.workloads.LogWorkload;
 import dev.assay.workloads.Workloads;
@@ -45,7 +46,12 @@ public final class UserSystem {
     if (!Workloads.transactional().contains(spec.workload())) {
       return spec.withConsistency("");
     }
-    return spec.withConsistency(known(asked.isEmpty() ? system.claims().transactions() : asked));
+    String model = asked.isEmpty() ? system.claims().transactions() : asked;
+    refuse(
+        model.equals(Claims.UNSTATED_MODEL),
+        "servers differ in what this isolation level guarantees: name a model with --consistency or"
+            + " claims.transactions (docs/reference/systems.md)");
+    return spec.withConsistency(known(model));
   }
 
   /** Throws {@link UsageException} if there is no such consistency model. */

@@ -6,7 +6,7 @@ package dev.assay.core.system;
  * @param recoveryMillis how long it may take to serve after its start, or after faults are healed
  * @param failoverMillis how long a majority may take to serve without the others; 0 for no claim
  * @param keepsData whether data survives a restart; if not, faults restart at most a minority
- * @param transactions their consistency model; empty if there are none
+ * @param transactions their consistency model; empty if there are none, or {@link #UNSTATED_MODEL}
  * @param pacesFaults whether faults outlast the failover time by default; built-in systems keep the
  *     usual fault times whatever their settings, so that seeds keep their meaning
  * @param powerLoss whether the guarantees hold when nodes lose their unsynced data
@@ -18,6 +18,9 @@ public record Claims(
     String transactions,
     boolean pacesFaults,
     PowerLoss powerLoss) {
+  /** There are transactions, but only the user can know their model. */
+  public static final String UNSTATED_MODEL = "unstated";
+
   /** Decides which runs inject a power loss that the user did not name. */
   public enum PowerLoss {
     /** The default run does, and so do the groups of faults that include it. */

@@ -308,6 +308,7 @@ final class RequestResolver {
     if (builtIn) {
       var known = setup.system().server().ability(SystemExtension.KnownSettings.class);
       known.ifPresent(settings -> settings.require(request.settings));
+      setup.requireTestedSecurity(request.settings.keySet(), spec.settings());
     } else {
       refuse(
           !(provider instanceof DescribedSystem) && !hosting.runs(setup.system(), spec.settings()),

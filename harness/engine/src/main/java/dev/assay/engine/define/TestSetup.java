@@ -1,6 +1,7 @@
 package dev.assay.engine.define;
 
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.fault.NodeVersions;
 import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Secrets;
@@ -30,6 +31,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -189,6 +192,19 @@ public record TestSetup(
                     : "supported workloads: " + String.join(", ", served)));
     String missing = hosting.missing(system, spec.settings());
     EnvironmentException.refuse(!missing.isEmpty(), missing);
+  }
+
+  /** Throws {@link UsageException} if one of these keys asks for TLS or a login in vain. */
+  void requireTestedSecurity(Set<String> keys, Map<String, String> settings) {
+    var untested = system.server().ability(Abilities.UntestedSecurity.class);
+    for (String key : new TreeSet<>(keys)) {
+      String name = key.replaceFirst("^" + Pattern.quote(NodeVersions.OLDER), "");
+      UsageException.refuse(
+          untested.filter(it -> it.includes(name, settings)).isPresent(),
+          ("--set %s would not be tested, because this run connects to %s without TLS or a login:"
+                  + " omit it (docs/reference/systems.md)")
+              .formatted(key, system.name()));
+    }
   }
 
   /** The usual workload, unless the client has no registers and supports only one other. */

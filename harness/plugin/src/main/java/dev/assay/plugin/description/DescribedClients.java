@@ -198,12 +198,11 @@ final class DescribedClients implements Clients, Abilities.Bootstrap {
           .claims
           .transactions()
           .or(() -> Optional.ofNullable(protocol).map(own -> own.claims().transactions()))
-          .flatMap(Consistency::of)
-          .filter(model -> !model.keepsTotals())
+          .filter(model -> Consistency.of(model).filter(Consistency::keepsTotals).isEmpty())
+          .filter(model -> !model.isEmpty())
           .ifPresent(model ->
               unsupported.putIfAbsent(
-                  "bank",
-                  "claims.transactions is " + model.word() + ", which lets the total change"));
+                  "bank", "claims.transactions is " + model + ", which lets the total change"));
     }
     return unsupported;
   }

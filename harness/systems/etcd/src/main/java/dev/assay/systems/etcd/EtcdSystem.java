@@ -3,6 +3,7 @@ package dev.assay.systems.etcd;
 import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.machine.Machine;
+import dev.assay.core.run.Arguments;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.Padding;
 import dev.assay.core.spi.Cluster.NodeStatus;
@@ -73,6 +74,11 @@ public final class EtcdSystem
   /** A flag name, such as {@code snapshot-count} or {@code enable-v2}. */
   private static final Pattern FLAG = Pattern.compile("[a-z][a-z0-9-]*");
 
+  /** etcd ignores its certificates while its URLs begin with {@code http}. */
+  private static final String SECURITY =
+      "(peer-)?(client-)?(cert-.*|key-file|crl-file|(trusted-)?ca-file|auto-tls)|tls-.*"
+          + "|cipher-suites|self-signed-cert-validity|.*-san-verification|auth-token.*|bcrypt-cost";
+
   private static final Pattern VERSION = Pattern.compile("etcd Version: *(\\S+)");
 
   /** The other systems' timeouts; snapshots frequent enough to occur in a short run. */
@@ -107,6 +113,8 @@ public final class EtcdSystem
     return new SystemDefinition(
         new ServerDefinition(name(), this, this, claims)
             .with(Abilities.Containers.class, this)
+            .with(Abilities.Heartbeats.class, new Abilities.Heartbeats())
+            .with(Abilities.UntestedSecurity.class, Abilities.UntestedSecurity.matching(SECURITY))
             .with(Abilities.KnownIssues.class, this)
             .with(ClaimedInvariants.class, MemberStatus.INVARIANTS)
             .withActions(new EtcdActions(() -> secured).all())
@@ -211,10 +219,10 @@ public final class EtcdSystem
     settings.remove(InstalledServer.IMAGE);
     for (String name : settings.keySet()) {
 
-      if (flags.containsKey(name) || !FLAG.matcher(name).matches()) {
-        String why = flags.containsKey(name) ? "Assay sets it" : "it is not a valid flag name";
-        throw new IllegalArgumentException("cannot set etcd's flag --" + name + ": " + why);
-      }
+      String cannot = "cannot set etcd's flag --" + name + ": ";
+      Arguments.refuse(flags.containsKey(name), cannot + "Assay sets it");
+      Arguments.refuse(!FLAG.matcher(name).matches(), cannot + "it is not a valid flag name");
+      Arguments.refuse(name.equals("config-file"), cannot + "etcd would ignore all other flags");
     }
     USUAL.forEach(flags::put);
     flags.putAll(settings);

@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -60,10 +61,20 @@ record KafkaOptions(Map<String, String> given) {
               + key
               + ": write producer.NAME, consumer.NAME or topic.NAME with one of Kafka's names");
       Arguments.refuse(key.matches(FIXED), "Assay sets " + key + " itself: remove it");
+      Arguments.refuse(
+          isIdleSecurity(key),
+          "Kafka would ignore " + key + " with this security.protocol: remove it");
     }
     if (!given.isEmpty()) {
       buildClients();
     }
+  }
+
+  /** Whether this is an option of TLS or SASL that its client's protocol does not use. */
+  private boolean isIdleSecurity(String key) {
+    String[] parts = key.split("\\.", 3);
+    String protocol = given.getOrDefault(parts[0] + ".security.protocol", "");
+    return parts[1].matches("ssl|sasl") && !protocol.toLowerCase(Locale.ROOT).contains(parts[1]);
   }
 
   /**

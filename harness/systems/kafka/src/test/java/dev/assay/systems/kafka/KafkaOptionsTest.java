@@ -2,6 +2,7 @@ package dev.assay.systems.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class KafkaOptionsTest {
+  @ParameterizedTest
+  @CsvSource({"producer.ssl.truststore.location", "consumer.sasl.mechanism"})
+  void aSecurityOptionThatThePlainProtocolIgnoresIsRefused(String key) {
+    assertThatThrownBy(() -> new KafkaOptions(Map.of(key, "x")).validate())
+        .hasMessageStartingWith("Kafka would ignore " + key);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "acks, all, 2147483647",

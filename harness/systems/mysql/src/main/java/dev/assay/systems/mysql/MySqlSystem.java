@@ -1,6 +1,7 @@
 package dev.assay.systems.mysql;
 
 import dev.assay.core.plan.Role;
+import dev.assay.core.system.Claims;
 import dev.assay.systems.sql.SqlOptions;
 import dev.assay.systems.sql.SqlSystem;
 import java.sql.Connection;
@@ -99,6 +100,15 @@ public final class MySqlSystem extends SqlSystem {
       var _ = statement.getMoreResults();
       return statement.getMoreResults() && isFalse(statement.getResultSet());
     }
+  }
+
+  /**
+   * MariaDB has snapshot isolation with {@code innodb_snapshot_isolation}. Without it, and in
+   * MySQL, a write sees the latest row, which no model above read committed allows.
+   */
+  @Override
+  public String repeatableRead() {
+    return Claims.UNSTATED_MODEL;
   }
 
   private static boolean isFalse(ResultSet row) throws SQLException {

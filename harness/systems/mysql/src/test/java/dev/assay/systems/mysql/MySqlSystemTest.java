@@ -2,11 +2,20 @@ package dev.assay.systems.mysql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.core.system.Claims;
 import java.sql.SQLException;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MySqlSystemTest {
+  @ParameterizedTest
+  @CsvSource({"repeatable-read, " + Claims.UNSTATED_MODEL, "read-committed, read-committed"})
+  void onlyRepeatableReadLeavesTheModelToTheUser(String level, String model) {
+    assertThat(new MySqlSystem().define(Map.of("isolation", level)).claims().transactions())
+        .isEqualTo(model);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "ER_LOCK_DEADLOCK, 1213, 40001, true",

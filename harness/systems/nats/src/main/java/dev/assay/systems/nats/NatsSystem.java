@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 /** A cluster of {@code nats-server} with JetStream. */
 public final class NatsSystem extends InstalledSystem {
   private static final String ROUTE = "route";
+  private static final String SECURITY =
+      "(?i)tls(\\..*)?|allow_non_tls|authorization(\\..*)?|no_auth_user|operator|resolver";
   private static final String JETSTREAM = "jetstream.";
   private static final List<String> WORKLOADS =
       List.of("register", "counter", "append", "set", "queue");
@@ -96,6 +98,7 @@ public final class NatsSystem extends InstalledSystem {
         server(new Claims(60_000, 30_000))
             .with(Abilities.CheckedFiles.class, NatsSystem::checkedFiles)
             .withActions(new NatsActions(this::security).all())
+            .with(Abilities.UntestedSecurity.class, Abilities.UntestedSecurity.matching(SECURITY))
             .with(Abilities.FaultReports.class, new NatsAssertions())
             .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(true))
             .with(Abilities.LastingDamage.class, new Abilities.LastingDamage());

@@ -60,6 +60,12 @@ public final class PostgresSystem extends SqlSystem {
     }
   }
 
+  /** Section 13.2.2 of the manual. */
+  @Override
+  public String repeatableRead() {
+    return "snapshot-isolation";
+  }
+
   /** A standby refuses writes from every account. */
   @Override
   public void commit(Connection connection, boolean wrote) throws SQLException {

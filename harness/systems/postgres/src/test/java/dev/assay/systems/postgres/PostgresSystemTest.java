@@ -3,6 +3,7 @@ package dev.assay.systems.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.postgresql.util.PSQLException;
@@ -10,6 +11,12 @@ import org.postgresql.util.PSQLState;
 
 class PostgresSystemTest {
   private final PostgresSystem dialect = new PostgresSystem();
+
+  @Test
+  void repeatableReadIsCheckedAsSnapshotIsolation() {
+    assertThat(dialect.define(Map.of("isolation", "repeatable-read")).claims().transactions())
+        .isEqualTo("snapshot-isolation");
+  }
 
   @Test
   void ofAllStatesThatTheDriverNamesOnlyTwoAreConflicts() {

@@ -47,6 +47,7 @@ public final class RedisSystem extends InstalledSystem {
           "list-append",
           "rw-register");
   private static final String SENTINEL = "sentinel";
+  private static final String SECURITY = "(?i)tls-.*|requirepass|master(auth|user)|user|aclfile";
   private static final String WAIT = "wait";
   private static final Path SHELL = Path.of("/bin/sh");
   private static final int STATUS_MILLIS = 500;
@@ -90,6 +91,7 @@ public final class RedisSystem extends InstalledSystem {
     return new SystemDefinition(
         server(claims)
             .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(true))
+            .with(Abilities.UntestedSecurity.class, Abilities.UntestedSecurity.matching(SECURITY))
             .withoutClocks(why),
         this);
   }

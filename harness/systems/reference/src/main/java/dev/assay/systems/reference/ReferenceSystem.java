@@ -131,6 +131,8 @@ public final class ReferenceSystem
     ServerDefinition server =
         new ServerDefinition(name(), system, system, claims)
             .with(Abilities.Containers.class, system)
+            .with(Abilities.Heartbeats.class, new Abilities.Heartbeats())
+            .with(Abilities.UntestedSecurity.class, ZooCfgWriter::isUntestedSecurity)
             .with(ClaimedInvariants.class, system.ring == null ? INVARIANTS : null)
             .with(LeaseClaims.class, LeaseClaims.OF_SESSIONS)
             .with(Abilities.VirtualTime.class, new Abilities.VirtualTime(false))

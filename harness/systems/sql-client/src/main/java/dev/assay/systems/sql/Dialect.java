@@ -17,6 +17,9 @@ public interface Dialect {
   /** Starts a transaction at the options' isolation level. Returns whether the node is writable. */
   boolean begin(Connection connection, SqlOptions options) throws SQLException;
 
+  /** The consistency model that the vendor guarantees at the level REPEATABLE READ. */
+  String repeatableRead();
+
   /** Commits. If the transaction {@code wrote}, a node that has become read-only must refuse. */
   void commit(Connection connection, boolean wrote) throws SQLException;
 

@@ -50,13 +50,12 @@ public abstract class SqlSystem extends ProtocolSystem implements Dialect {
     this.options = SqlOptions.of(Map.of(), usualUser, usualDatabase);
   }
 
-  /** By default, only what every vendor means by the isolation level is checked. */
+  /** The other levels mean the same to all vendors, and name their models. */
   @Override
   public final SystemDefinition define(Map<String, String> settings) {
     options = SqlOptions.of(settings, usualUser, usualDatabase);
     Isolation level = options.isolation();
-    return definition(
-        (level == Isolation.REPEATABLE_READ ? Isolation.READ_COMMITTED : level).word());
+    return definition(level == Isolation.REPEATABLE_READ ? repeatableRead() : level.word());
   }
 
   /** Logs in to each node. Other errors are left to the set-up, as the node may be starting. */

@@ -128,6 +128,8 @@ public final class ZooKeeperSystem
     ServerDefinition server =
         new ServerDefinition(name(), this, this, new Claims(RECOVERY_MILLIS, failover))
             .with(Abilities.Containers.class, this)
+            .with(Abilities.Heartbeats.class, new Abilities.Heartbeats())
+            .with(Abilities.UntestedSecurity.class, ZooCfgWriter::isUntestedSecurity)
             .with(Abilities.KnownIssues.class, this)
             .with(ClaimedInvariants.class, INVARIANTS)
             .with(Abilities.Tunable.class, new ZooKeeperTuning())

@@ -34,6 +34,17 @@ public final class ZooCfgWriter {
     return Math.max(FAILOVER_MILLIS, SILENCES * silence);
   }
 
+  /** Only TLS between the servers can be tested, and only if it is switched on. */
+  public static boolean isUntestedSecurity(String key, Map<String, String> settings) {
+    if (key.endsWith(".password")) {
+      // The store's location is the better key to report.
+      return false;
+    }
+    return key.startsWith("ssl.quorum.")
+        ? !Boolean.parseBoolean(settings.get("sslQuorum"))
+        : key.matches("ssl\\..*|secureClientPort.*|client\\.(portUnification|secure|certReload)");
+  }
+
   /**
    * Merges the cluster's keys, the defaults and the user's settings. Settings override defaults
    * unless blank; one for a cluster's key throws {@link IllegalArgumentException}.
