@@ -16,6 +16,7 @@ client:
   program: exec ./client
 claims:
   lease: 2s
+  loss-noticed-within: 1s
   failover: none
   recovery: 10s
 defaults:

@@ -11,6 +11,7 @@ client:
   program: exec ./client
 claims:
   lease: 2s
+  loss-noticed-within: 1s
   lease-clock: wall  # the server's
   failover: none
   recovery: 5s

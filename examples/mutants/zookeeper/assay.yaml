@@ -22,6 +22,7 @@ client:
   program: exec ./client
 claims:
   lease: 2s
+  loss-noticed-within: 1s
   failover: 15s  # a leader that dies during an election can cost initLimit ticks
   recovery: 15s
   power-loss: false  # a finding must come from the mutant, and not from ZooKeeper's own bugs of disks

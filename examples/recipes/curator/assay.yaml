@@ -23,7 +23,7 @@ client:
   program: >
     exec java -Xmx96m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
     -cp "lib/$ASSAY_SET_RELEASE/*:lib/$ASSAY_SET_RELEASE" CuratorRecipes
-claims: {lease: 3s, failover: none, recovery: 10s}
+claims: {lease: 3s, loss-noticed-within: 1s, failover: none, recovery: 10s}
 defaults:
   nodes: 1
   concurrency: 4

@@ -20,7 +20,7 @@ command: >
   org.apache.zookeeper.server.ZooKeeperServerMain {{folder}}/zoo.cfg
 client:
   program: PYTHONPATH=lib/$ASSAY_SET_RELEASE exec python3 client.py
-claims: {lease: 2s, failover: none, recovery: 10s}
+claims: {lease: 2s, loss-noticed-within: 1s, failover: none, recovery: 10s}
 defaults:
   nodes: 1
   concurrency: 4

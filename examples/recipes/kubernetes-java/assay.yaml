@@ -17,6 +17,7 @@ client:
     -cp "lib/$ASSAY_SET_RELEASE/*:lib/$ASSAY_SET_RELEASE" OfficialElector
 claims:
   lease: 4s
+  loss-noticed-within: 1s
   lease-clock: wall  # a candidate measures the lease on its wall clock
   failover: none
   recovery: 30s

@@ -32,7 +32,8 @@ actions:
 client:
   program: exec python3 -B client.py
 claims:
-  lease: 2s  # a session's TTL; Consul ends a silent session after up to twice that
+  lease: 4s  # Consul ends a silent session after twice its TTL
+  loss-noticed-within: 0  # a holder gives up after one TTL
   failover: 10s  # 1 to 3 s to detect a lost leader, and 1 to 2 s for each round of the election
   recovery: 90s  # gossip tries to reach a failed node only every 30 s
 defaults:

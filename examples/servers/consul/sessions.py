@@ -8,7 +8,7 @@ from typing import Any, Callable
 from api import ERRORS, READS, exchange, read, request, value_of
 
 OPERATIONS = "acquire acquire-permit alive fence release campaign lead resign announce withdraw discover configure view".split()
-TTL = 2  # seconds, as claims.lease
+TTL = 2  # seconds; half of claims.lease
 OK = {"type": "ok"}
 
 

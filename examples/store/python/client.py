@@ -43,7 +43,11 @@ def carry_out(f, key, value):
 
 
 # Remove largestValue if your server stores only numbers. With it, values may be long strings.
-print(json.dumps({"operations": OPERATIONS, "largestValue": 16384}), flush=True)
+greeting = {"operations": OPERATIONS, "largestValue": 16384}
+# for lock
+greeting["leaseMillis"] = 0  # These locks end with their connection. If yours expire, state the lease.
+# end
+print(json.dumps(greeting), flush=True)
 for line in sys.stdin:
     operation = json.loads(line)
     try:

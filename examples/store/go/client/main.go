@@ -75,7 +75,11 @@ func carryOut(op operation) map[string]any {
 func main() {
 	in, out := json.NewDecoder(os.Stdin), json.NewEncoder(os.Stdout)
 	// Remove largestValue if your server stores only numbers. With it, values may be long strings.
-	out.Encode(map[string]any{"operations": operations, "text": true, "largestValue": 16384})
+	greeting := map[string]any{"operations": operations, "text": true, "largestValue": 16384}
+	// for lock
+	greeting["leaseMillis"] = 0 // These locks end with their connection. If yours expire, state the lease.
+	// end
+	out.Encode(greeting)
 	for {
 		var op operation
 		if in.Decode(&op) != nil {

@@ -42,6 +42,14 @@ public final class StorePlugin implements OwnServer {
     return known;
   }
 
+  // for lock
+  /** These locks end with their connection. If yours expire, return their lease. */
+  @Override
+  public java.time.Duration lease() {
+    return java.time.Duration.ZERO;
+  }
+
+  // end
   /** Remove this if your server stores only numbers. With it, values may be long strings. */
   @Override
   public int largestValue() {

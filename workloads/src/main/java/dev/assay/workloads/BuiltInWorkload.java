@@ -307,7 +307,7 @@ public abstract class BuiltInWorkload
   /** Throws {@link IllegalArgumentException} unless it {@link #holdsLeases}. */
   Pace pace() {
     Arguments.refuse(!holdsLeases(), "the workload " + name + " needs a claimed lease");
-    return new Pace(lease.nanos(), recoveryNanos);
+    return new Pace(lease, recoveryNanos);
   }
 
   /** Whether it can have clients that hold something under a lease, at which faults can aim. */

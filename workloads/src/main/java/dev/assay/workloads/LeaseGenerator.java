@@ -12,6 +12,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.core.spi.Context;
 import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.Operation;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,12 +30,15 @@ import org.jspecify.annotations.Nullable;
  *       after its heal, because only a hold that spans a fault can suffer from it.
  *   <li>The first hold after a fault mostly outlasts a lease. Its grant may rest on state that the
  *       fault has left behind, and that expires within a lease.
+ *   <li>A holder whose lock has been granted to a rival stays until it reports the loss, or has had
+ *       to. Otherwise its last claims would all have an excuse.
  *   <li>A client releases after every hold, even a lost one, and after a request with an unknown
  *       outcome. It repeats that until it has an answer, so that any lock that stays taken is the
  *       library's doing.
  *   <li>In the final phase, every client must get its lock once more, and none gives up. The
  *       holders of a semaphore stay until all its permits have been held at once. Readers alone
- *       test no exclusion, so all clients ask to write until their lock has had a writer.
+ *       test no exclusion, so all clients ask to write until their lock has had a writer. If a
+ *       user's library has not yet kept a lease for long, holders stay until one has.
  * </ul>
  *
  * @param lives by slot
@@ -80,19 +84,21 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
    * @param disturbed the locks that have not been granted since a fault began or ended
    * @param unfilled the locks of which the final phase has not yet seen all permits held
    * @param unwritten the locks that have been granted only to readers, if at all
+   * @param renewed whether the clients need no longer show that they renew their leases
    */
   record Run(
       long calmNanos,
       long progressNanos,
       Set<Integer> disturbed,
       Set<Integer> unfilled,
-      Set<Integer> unwritten) {
+      Set<Integer> unwritten,
+      boolean renewed) {
     Run progressing(long now, Set<Integer> stillUnfilled) {
-      return new Run(calmNanos, now, disturbed, stillUnfilled, unwritten);
+      return new Run(calmNanos, now, disturbed, stillUnfilled, unwritten, renewed);
     }
 
     Run calmFrom(long nanos, Set<Integer> nowDisturbed) {
-      return new Run(nanos, progressNanos, nowDisturbed, unfilled, unwritten);
+      return new Run(nanos, progressNanos, nowDisturbed, unfilled, unwritten, renewed);
     }
 
     Run granting(int lock) {
@@ -100,7 +106,12 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
     }
 
     Run written(int lock) {
-      return new Run(calmNanos, progressNanos, disturbed, unfilled, without(unwritten, lock));
+      return new Run(
+          calmNanos, progressNanos, disturbed, unfilled, without(unwritten, lock), renewed);
+    }
+
+    Run renewing() {
+      return new Run(calmNanos, progressNanos, disturbed, unfilled, unwritten, true);
     }
 
     private static Set<Integer> without(Set<Integer> locks, int lock) {
@@ -134,7 +145,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
    * @param untilNanos when it ends its candidacy or hold; in a release, when it began that
    */
   record Life(Phase phase, long dueNanos, long untilNanos, Claim claim) {
-    static final Life NEW = new Life(Phase.IDLE, 0, 0, new Claim(0, false, Nil.NIL, null, 0));
+    static final Life NEW = new Life(Phase.IDLE, 0, 0, new Claim(0, false, Nil.NIL, null, 0, 0));
 
     Life due(long nanos) {
       return new Life(phase, nanos, untilNanos, claim);
@@ -143,16 +154,34 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
     Life in(Phase next, long due, long until) {
       return new Life(next, due, until, claim);
     }
+
+    Life staying(long nanos) {
+      long stay = Math.max(nanos, claim.stayNanos);
+      return new Life(
+          phase,
+          dueNanos,
+          Math.max(untilNanos, stay),
+          new Claim(claim.owner, claim.shared, claim.token, claim.session, claim.sinceNanos, stay));
+    }
   }
 
-  /** A request or a hold, with its token or epoch if that is known. */
+  /**
+   * A request or a hold, with its token or epoch if that is known.
+   *
+   * @param stayNanos until when the hold lasts even in the final phase
+   */
   record Claim(
-      long owner, boolean shared, Object token, @Nullable String session, long sinceNanos) {}
+      long owner,
+      boolean shared,
+      Object token,
+      @Nullable String session,
+      long sinceNanos,
+      long stayNanos) {}
 
   static Generator of(Seed seed, Setting setting) {
     Set<Integer> unwritten = setting.use == Use.READ_WRITE ? setting.allLocks() : Set.of();
-    return new LeaseGenerator(
-        new Dice(seed), setting, 0, Map.of(), new Run(-1, -1, Set.of(), Set.of(), unwritten));
+    Run run = new Run(-1, -1, Set.of(), Set.of(), unwritten, setting.pace.claims().builtIn());
+    return new LeaseGenerator(new Dice(seed), setting, 0, Map.of(), run);
   }
 
   private Life life(int slot) {
@@ -195,8 +224,9 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
           setting.use == Use.READ_WRITE
               && !run.needsWriter(lock)
               && dice.next().random().nextInt(5) < 3;
-      life = new Life(Phase.IDLE, now, now, new Claim(nextItem, shared, Nil.NIL, null, now));
+      life = new Life(Phase.IDLE, now, now, new Claim(nextItem, shared, Nil.NIL, null, now, 0));
     } else if (life.phase == Phase.HOLDING
+        && now >= life.claim.stayNanos
         && (run.finishing() ? !run.unfilled.contains(lock) : now >= life.untilNanos)) {
       boolean last = run.finishing() && !run.needsWriter(lock);
       life = life.in(last ? Phase.LEAVING : Phase.RELEASING, now, now);
@@ -327,7 +357,35 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
       life = life.in(Phase.HOLDING, life.dueNanos, until);
       next = next.granting(lock);
     }
-    return with(Maps.with(lives, slot, life), next);
+    if (granted && run.finishing() && !run.renewed) {
+      life = life.staying(now + setting.pace.leaseNanos() * 7 / 4);
+      next = next.progressing(life.claim.stayNanos, next.unfilled);
+    }
+    Map<Integer, Life> all = Maps.with(granted ? overtaken(lock, life, now) : lives, slot, life);
+    return with(all, showsRenewal(life(slot), life, entry) ? next.renewing() : next);
+  }
+
+  private boolean showsRenewal(Life before, Life after, Entry entry) {
+    return before.phase == Phase.HOLDING
+        && after.phase == Phase.HOLDING
+        && entry.type() == EntryType.OK
+        && before.dueNanos > before.claim.sinceNanos + setting.pace.leaseNanos() * 3 / 2;
+  }
+
+  /** The lives, in which the oldest holders for which a new one leaves no room stay. */
+  private Map<Integer, Life> overtaken(int lock, Life granted, long now) {
+    long noticed = setting.pace.noticedNanos();
+    Map<Integer, Life> all = new TreeMap<>(lives);
+    lives.keySet().stream()
+        .filter(slot -> noticed > 0 && setting.lockOf(slot) == lock)
+        .filter(slot -> life(slot).phase == Phase.HOLDING)
+        .filter(slot -> !life(slot).claim.shared || !granted.claim.shared)
+        .sorted(
+            Comparator.comparingLong((Integer slot) -> -life(slot).claim.sinceNanos)
+                .thenComparing(slot -> slot))
+        .skip(setting.permits - 1L)
+        .forEach(slot -> all.put(slot, life(slot).staying(Math.max(now, run.calmNanos) + noticed)));
+    return all;
   }
 
   private Generator with(Map<Integer, Life> others, Run next) {
@@ -381,7 +439,7 @@ record LeaseGenerator(Dice dice, Setting setting, long nextItem, Map<Integer, Li
     RandomGenerator random = dice.next().random();
     String field = setting.election() ? ElectionWorkload.EPOCH : LockWorkload.TOKEN;
     Object token = Events.fields(entry).get(field) instanceof Long number ? number : Nil.NIL;
-    Claim claim = new Claim(life.claim.owner, life.claim.shared, token, entry.session(), now);
+    Claim claim = new Claim(life.claim.owner, life.claim.shared, token, entry.session(), now, 0);
     if (entry.f().equals(ElectionWorkload.CAMPAIGN)) {
       // Half of the candidates never give up, as an application's do not.
       long until = random.nextBoolean() ? Long.MAX_VALUE : now + wait(random);

@@ -108,6 +108,35 @@ final class LeaseGeneratorTest {
     assertThat(finalNanos()).isBetween(7 * SECOND, 20 * SECOND);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5})
+  void aRunThatIsShorterThanALeaseStillTestsTheRenewal(long seed) {
+    run.leaseMillis = 60_000;
+    run.limitMillis = 1_000;
+    var _ = run.run("lock", seed);
+    assertThat(results("lock"))
+        .filteredOn(it -> it.name().equals("lease-kept"))
+        .singleElement()
+        .matches(it -> it.verdict() == Verdict.VALID && !it.untested());
+  }
+
+  @Test
+  void aHolderWhoseLockARivalHasGotStaysUntilItHasHadToNotice() {
+    run.generous = true;
+    run.limitMillis = 20_000;
+    List<Hold> holds = LockStates.holds(run.run("lock", 8));
+    int overtaken = 0;
+    for (Hold hold : holds) {
+      for (Hold rival : holds.subList(holds.indexOf(hold) + 1, holds.size())) {
+        if (rival.key().equals(hold.key()) && rival.fromNanos() < hold.untilNanos()) {
+          overtaken++;
+          assertThat(hold.untilNanos() - rival.fromNanos()).isGreaterThanOrEqualTo(5 * SECOND);
+        }
+      }
+    }
+    assertThat(overtaken).isPositive();
+  }
+
   @Test
   void aSeedRepeatsItsRun() {
     assertThat(run.run("lock", 6))

@@ -51,6 +51,9 @@ final class LeaseRun {
   /** From this time on, a release succeeds but does not free the lock. */
   long stuckNanos = Long.MAX_VALUE;
 
+  /** Whether the service grants every request, so that holders lose their locks unnoticed. */
+  boolean generous;
+
   /** The clients of another service than the locks, by their process. */
   @Nullable IntFunction<Client> others;
 
@@ -92,7 +95,7 @@ final class LeaseRun {
           session++;
         }
         done.accept(new Outcome.Ok(null, null));
-      } else if (owners.putIfAbsent(key, this) == null) {
+      } else if (generous || owners.putIfAbsent(key, this) == null) {
         Map<Object, Object> value =
             new HashMap<>((Map<?, ?>) Objects.requireNonNull(operation.value()));
         value.put(operation.f().equals("lead") ? "epoch" : "token", ++tokens);

@@ -62,7 +62,7 @@ final class LeasesIT {
         port: 7000
         command: exec python3 -S server.py %1$s
         client: {program: exec python3 -S client.py %1$s %2$s}
-        claims: {lease: %3$dms, recovery: 3s, failover: none}
+        claims: {lease: %3$dms, loss-noticed-within: 1s, recovery: 3s, failover: none}
         defaults: {nodes: 1, concurrency: %4$d, workloads: [lock]}
         """
             .formatted(leaseMillis / 1000.0, variant, leaseMillis, CLIENTS));

@@ -94,7 +94,8 @@ final class OneLeaderIT {
         command: exec python3 app.py {{name}} {{leases.hosts}} %s
         groups: {leases: {nodes: 1, port: 7001, command: exec python3 leases.py}}
         client: {program: exec python3 client.py}
-        claims: {failover: none, recovery: 3s, lease: 1s, invariants: {one-leader: true}}
+        claims: {failover: none, recovery: 3s, lease: 1s, loss-noticed-within: 1s,
+          invariants: {one-leader: true}}
         """
             .formatted(bug));
     return assay(

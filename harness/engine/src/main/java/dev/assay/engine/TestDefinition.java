@@ -188,9 +188,15 @@ public record TestDefinition(
         && ours.extras().contains(BuiltInWorkload.LEASES);
   }
 
-  /** The system's claims if the run's clients are resident; else {@link LeaseClaims#NONE}. */
+  /**
+   * The system's claims if the run's clients are resident, or if its locks lack a claim; else
+   * {@link LeaseClaims#NONE}.
+   */
   public LeaseClaims lease() {
     LeaseClaims claims = system.server().lease();
+    if (claims.isUnstated()) {
+      return offersLeases() ? claims : LeaseClaims.NONE;
+    }
     boolean resident =
         offersLeases()
             ? ((BuiltInWorkload) workload).holdsLeases()

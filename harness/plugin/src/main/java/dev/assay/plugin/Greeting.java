@@ -1,5 +1,6 @@
 package dev.assay.plugin;
 
+import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ProcessTree;
 import java.io.IOException;
@@ -33,7 +34,15 @@ record Greeting(
   /** The defaults for a program that sends no greeting. */
   static final Greeting NONE =
       new Greeting(
-          WorkloadCalls.REGISTERS, false, "strict-serializable", "", 5_000, "", true, 0, 0);
+          WorkloadCalls.REGISTERS,
+          false,
+          "strict-serializable",
+          "",
+          5_000,
+          "",
+          true,
+          0,
+          LeaseClaims.UNSTATED);
 
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final long START_MILLIS = 10_000;
@@ -60,7 +69,7 @@ record Greeting(
               json.path("server").asString(""),
               json.path("keepsData").asBoolean(true),
               Math.clamp(json.path("largestValue").asLong(0), 0, Integer.MAX_VALUE),
-              json.path("leaseMillis").asLong(0)));
+              json.path("leaseMillis").asLong(NONE.leaseMillis)));
     } catch (JacksonException _) {
       return Optional.empty();
     }

@@ -16,6 +16,9 @@ import java.util.TreeSet;
  * names the class. Methods are called concurrently.
  */
 public interface OwnServer {
+  /** For {@link #lossNoticedWithin}: a holder learns of a loss when it reaches the server again. */
+  Duration AT_RECONNECT = Duration.ofMillis(LeaseClaims.RECONNECT);
+
   /** The name in reports: lower-case letters, digits, dashes. */
   String name();
 
@@ -91,18 +94,19 @@ public interface OwnServer {
   /**
    * How long a lease or a session lasts without a renewal, from 100 ms to 5 minutes; zero if there
    * is none. With a lease, a client lives through the whole run, and must recover from errors by
-   * itself (docs/reference/leases.md).
+   * itself (docs/reference/leases.md). Unless you override this, locks and elections are unknown.
    */
   default Duration lease() {
-    return Duration.ZERO;
+    return Duration.ofMillis(LeaseClaims.UNSTATED);
   }
 
   /**
    * How long after the end of its {@link #lease} a holder that is cut off may still claim it. Empty
-   * if the library never reports a loss, and relies on fencing.
+   * if the library never reports a loss, and relies on fencing, or {@link #AT_RECONNECT}. Unless
+   * you override this, a holder that needs over a second makes the run unknown.
    */
   default Optional<Duration> lossNoticedWithin() {
-    return Optional.of(Duration.ofMillis(LeaseClaims.USUAL_NOTICE_MILLIS));
+    return Optional.of(Duration.ofMillis(LeaseClaims.UNSTATED));
   }
 
   /** Whether a {@link #lease} rests on wall clocks by design, so that their jumps may break it. */

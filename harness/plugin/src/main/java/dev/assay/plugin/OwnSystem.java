@@ -99,10 +99,7 @@ public final class OwnSystem implements SystemUnderTest {
 
   @Override
   public long lossNoticedWithinMillis() {
-    return server
-        .lossNoticedWithin()
-        .map(it -> Math.max(0, it.toMillis()))
-        .orElse(LeaseClaims.NEVER);
+    return server.lossNoticedWithin().map(Duration::toMillis).orElse(LeaseClaims.NEVER);
   }
 
   @Override

@@ -439,6 +439,11 @@ public enum FaultKind {
     return track() == Track.CLIENTS;
   }
 
+  /** Whether it changes a clock of a node or a client. */
+  public boolean hitsClock() {
+    return track() == CLOCK || this == CLIENT_CLOCK_JUMP;
+  }
+
   /** Whether links are degraded until it is healed. */
   public boolean worsensLinks() {
     return track() == NETWORK && !has(MOMENTARY);

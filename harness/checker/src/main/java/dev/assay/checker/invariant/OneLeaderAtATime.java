@@ -4,7 +4,9 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.invariant.RoleAnswer.Role;
+import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,32 +32,36 @@ final class OneLeaderAtATime extends Rule {
   /** Even the slowest hook whose answers count runs more often. */
   private static final long MOST_GAP_NANOS = 6_000_000_000L;
 
-  /** Each answer's query began after the reply before it. */
-  private record Streak(List<RoleAnswer> answers) {
-    String node() {
-      return answers.getFirst().node();
-    }
+  /** An answer that proves the node to have led at {@code provenNanos} or later. */
+  private record Claim(RoleAnswer answer, long provenNanos) {}
 
-    long fromNanos() {
-      return answers.getFirst().repliedNanos();
+  /** Each answer's query began after the reply before it, and proves no less. */
+  private record Streak(List<Claim> claims) {
+    RoleAnswer first() {
+      return claims.getFirst().answer;
     }
 
     long untilNanos() {
-      return answers.getLast().askedNanos();
+      return claims.getLast().provenNanos;
     }
 
-    Optional<RoleAnswer> firstAskedAfter(long nanos) {
+    void add(RoleAnswer answer, long provenNanos) {
+      long before = claims.isEmpty() ? provenNanos : untilNanos();
+      claims.add(new Claim(answer, Math.max(before, provenNanos)));
+    }
+
+    Optional<RoleAnswer> firstProofAfter(long nanos) {
       int low = 0;
-      int high = answers.size();
+      int high = claims.size();
       while (low < high) {
         int middle = (low + high) >>> 1;
-        if (answers.get(middle).askedNanos() > nanos) {
+        if (claims.get(middle).provenNanos > nanos) {
           high = middle;
         } else {
           low = middle + 1;
         }
       }
-      return low < answers.size() ? Optional.of(answers.get(low)) : Optional.empty();
+      return low < claims.size() ? Optional.of(claims.get(low).answer) : Optional.empty();
     }
   }
 
@@ -71,13 +77,6 @@ final class OneLeaderAtATime extends Rule {
       this.sinceNanos = sinceNanos;
     }
   }
-
-  private final Map<String, Candidate> candidates = new HashMap<>();
-
-  /** In the order of their beginnings. */
-  private final List<Streak> streaks = new ArrayList<>();
-
-  private String leader = "";
 
   @Override
   String claim() {
@@ -106,50 +105,72 @@ final class OneLeaderAtATime extends Rule {
 
   @Override
   Optional<Guarantee> finish(List<Entry> history) {
-    OverlapExcuses excuses = new OverlapExcuses(history);
+    String leader = "";
+    for (RoleAnswer answer : Events.of(history, Events.ROLE).map(RoleAnswer::of).toList()) {
+      readable += answer.role() == Role.UNKNOWN ? 0 : 1;
+      if (answer.role() == Role.LEADER) {
+        compared += leader.isEmpty() || leader.equals(answer.node()) ? 0 : 1;
+        leader = answer.node();
+      }
+    }
+    Guarantee result =
+        LeaseClaims.in(history).check(it -> firstOverlap(history, new OverlapExcuses(history, it)));
+    return Optional.of(result).filter(it -> it.verdict() != Verdict.VALID);
+  }
+
+  private Guarantee firstOverlap(List<Entry> history, OverlapExcuses excuses) {
+    Map<String, Streak> latest = new TreeMap<>();
+    for (Streak streak : streaks(history, excuses)) {
+      latest.remove(streak.first().node());
+      for (Streak earlier : latest.values()) {
+        Optional<Guarantee> found = overlap(earlier, streak, excuses);
+        if (found.isPresent()) {
+          return found.get();
+        }
+      }
+      latest.put(streak.first().node(), streak);
+    }
+    return Guarantee.valid(ClaimedInvariants.NAME, "", Map.of());
+  }
+
+  /** In the order of their beginnings. */
+  private static List<Streak> streaks(List<Entry> history, OverlapExcuses excuses) {
+    List<Streak> streaks = new ArrayList<>();
+    Map<String, Candidate> candidates = new HashMap<>();
     for (Entry entry : Events.besideOperations(history).toList()) {
+      String node = entry.actor().toString();
       switch (entry.type() == EntryType.EVENT ? entry.f() : "") {
-        case Events.ROLE -> add(RoleAnswer.of(entry), excuses);
-        case Events.STARTED, Events.DIED ->
-            candidates.put(entry.actor().toString(), new Candidate(entry.time()));
+        case Events.ROLE ->
+            add(
+                RoleAnswer.of(entry),
+                candidates.computeIfAbsent(node, _ -> new Candidate(0)),
+                streaks,
+                excuses);
+        case Events.STARTED, Events.DIED -> candidates.put(node, new Candidate(entry.time()));
         case Events.CRASH -> candidates.clear();
         default -> {}
       }
     }
-    Map<String, Streak> latest = new TreeMap<>();
-    for (Streak streak : streaks) {
-      latest.remove(streak.node());
-      for (Streak earlier : latest.values()) {
-        Optional<Guarantee> found = overlap(earlier, streak, excuses);
-        if (found.isPresent()) {
-          return found;
-        }
-      }
-      latest.put(streak.node(), streak);
-    }
-    return Optional.empty();
+    return streaks;
   }
 
-  private void add(RoleAnswer answer, OverlapExcuses excuses) {
-    Candidate node = candidates.computeIfAbsent(answer.node(), _ -> new Candidate(0));
-    readable += answer.role() == Role.UNKNOWN ? 0 : 1;
+  private static void add(
+      RoleAnswer answer, Candidate node, List<Streak> streaks, OverlapExcuses excuses) {
     if (answer.role() == Role.LEADER) {
-      compared += leader.isEmpty() || leader.equals(answer.node()) ? 0 : 1;
-      leader = answer.node();
       node.led = true;
     } else if (answer.role() == Role.FOLLOWER && node.led) {
       node.led = false;
       node.sinceNanos = answer.askedNanos();
     }
-    if (answer.role() != Role.LEADER || excuses.excuses(answer, node.sinceNanos)) {
+    if (answer.role() != Role.LEADER || excuses.excuses(answer)) {
       node.streak = null;
       return;
     }
-    if (node.streak == null || !continues(node.streak.answers.getLast(), answer, excuses)) {
+    if (node.streak == null || !continues(node.streak.claims.getLast().answer, answer, excuses)) {
       node.streak = new Streak(new ArrayList<>());
       streaks.add(node.streak);
     }
-    node.streak.answers.add(answer);
+    node.streak.add(answer, excuses.provenUntil(answer, node.sinceNanos));
   }
 
   private static boolean continues(RoleAnswer last, RoleAnswer next, OverlapExcuses excuses) {
@@ -158,9 +179,9 @@ final class OneLeaderAtATime extends Rule {
   }
 
   private Optional<Guarantee> overlap(Streak earlier, Streak later, OverlapExcuses excuses) {
-    long from = later.fromNanos();
+    long from = later.first().repliedNanos();
     long until = Math.min(earlier.untilNanos(), later.untilNanos());
-    if (until - from <= excuses.allowedNanos(from)) {
+    if (until - from <= excuses.allowedNanos()) {
       return Optional.empty();
     }
     return turns(later, earlier)
@@ -168,12 +189,12 @@ final class OneLeaderAtATime extends Rule {
         .map(turns -> twoLeaders(turns, from, until, excuses));
   }
 
-  /** The earliest answers that alternate between the streaks, each asked after the last reply. */
+  /** The earliest answers that alternate between the streaks, each proving a later instant. */
   private static Optional<List<RoleAnswer>> turns(Streak first, Streak second) {
-    List<RoleAnswer> turns = new ArrayList<>(List.of(first.answers.getFirst()));
+    List<RoleAnswer> turns = new ArrayList<>(List.of(first.first()));
     while (turns.size() < TURNS) {
       Streak streak = turns.size() % 2 == 0 ? first : second;
-      Optional<RoleAnswer> next = streak.firstAskedAfter(turns.getLast().repliedNanos());
+      Optional<RoleAnswer> next = streak.firstProofAfter(turns.getLast().repliedNanos());
       if (next.isEmpty()) {
         return Optional.empty();
       }

@@ -2,7 +2,6 @@ package dev.assay.checker.invariant;
 
 import dev.assay.checker.exercise.RecordedFault;
 import dev.assay.checker.fault.FaultKind;
-import dev.assay.checker.fault.Parameters;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.lease.LeaseClaims;
@@ -11,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +25,8 @@ final class OverlapExcuses {
   private static final long MILLI = 1_000_000;
 
   private final @Nullable UnnoticedLosses losses;
-  private final long noticeNanos;
-
-  /** With a lease: when it may be lost at any instant. Without one: when a fault is active. */
+  private final long failoverNanos;
   private final Periods faults = new Periods();
-
   private final Map<String, Periods> pauses = new HashMap<>();
 
   /** A union of closed intervals, which must be added in the order of their beginnings. */
@@ -48,36 +43,23 @@ final class OverlapExcuses {
     }
   }
 
-  OverlapExcuses(List<Entry> history) {
-    LeaseClaims lease = LeaseClaims.in(history);
+  OverlapExcuses(List<Entry> history, LeaseClaims lease) {
     // The sessions of a built-in client have nothing to do with the server's leadership.
-    boolean leased = lease.isClaimed() && !lease.builtIn();
-    losses = leased ? UnnoticedLosses.ofNodes(history) : null;
-    noticeNanos = leased ? lease.noticeMillis() * MILLI : failoverNanos(history);
+    losses = lease.isOfUser() ? UnnoticedLosses.ofNodes(history, lease) : null;
+    failoverNanos = failoverNanos(history);
     for (RecordedFault fault : RecordedFault.all(history)) {
       if (fault.isNothing()) {
         continue;
       }
       long from = fault.asked().time();
       long until = fault.endedNanos();
-      Optional<FaultKind> kind = FaultKind.of(fault.asked().f());
-      if (!leased) {
-        faults.add(from, until);
-      } else if (kind.filter(it -> isSteady(it, fault)).isEmpty()) {
-        faults.add(from, Math.min(until, Long.MAX_VALUE - lease.nanos()) + lease.nanos());
-      }
-      if (kind.filter(it -> it.action().equals("pause")).isPresent()) {
+      faults.add(from, until);
+      if (FaultKind.of(fault.asked().f()).filter(it -> it.action().equals("pause")).isPresent()) {
         fault
             .nodes()
             .forEach(it -> pauses.computeIfAbsent(it, _ -> new Periods()).add(from, until));
       }
     }
-  }
-
-  /** Whether the fault costs a lease at its beginning, if at all. */
-  private static boolean isSteady(FaultKind kind, RecordedFault fault) {
-    return (kind.effect() == FaultKind.Effect.STOPS || kind.effect() == FaultKind.Effect.CUTS)
-        && !Events.fields(fault.asked()).containsKey(Parameters.FLAP_MILLIS);
   }
 
   /** The recovery time stands in for it. A history that was cut short may have neither. */
@@ -92,14 +74,15 @@ final class OverlapExcuses {
         .orElse(Long.MAX_VALUE);
   }
 
-  /**
-   * Whether this answer of a leader proves nothing. It became a candidate at {@code sinceNanos}.
-   */
-  boolean excuses(RoleAnswer answer, long sinceNanos) {
-    return losses == null
-        ? faults.touches(answer.askedNanos(), answer.repliedNanos())
-        : losses.excuses(-1, answer.node(), sinceNanos, answer.askedNanos())
-            || losses.excuses(-1, answer.node(), sinceNanos, answer.repliedNanos());
+  /** Whether this answer of a leader proves nothing. */
+  boolean excuses(RoleAnswer answer) {
+    return losses == null && faults.touches(answer.askedNanos(), answer.repliedNanos());
+  }
+
+  /** Until when an answer proves that its node led, which became a candidate at this time. */
+  long provenUntil(RoleAnswer answer, long sinceNanos) {
+    var holder = new UnnoticedLosses.Holder(-1, answer.node(), sinceNanos);
+    return losses == null ? answer.askedNanos() : losses.provenUntil(holder, answer.askedNanos());
   }
 
   /** Whether a fault between two answers of a node keeps them from counting together. */
@@ -108,16 +91,16 @@ final class OverlapExcuses {
     return periods != null && periods.touches(earlier.askedNanos(), later.repliedNanos());
   }
 
-  /** How long an overlap that begins at this time may last. */
-  long allowedNanos(long fromNanos) {
-    boolean needsNotice = losses == null || faults.touches(fromNanos, fromNanos);
-    return Math.max(LEAST_NANOS, needsNotice ? noticeNanos : 0);
+  /** How long an overlap may last. */
+  long allowedNanos() {
+    return Math.max(LEAST_NANOS, losses == null ? failoverNanos : 0);
   }
 
   /** A sentence on why the overlap counts. */
   String sentence() {
     return losses == null
-        ? "No fault was active, and a failover may take only %d ms.".formatted(noticeNanos / MILLI)
+        ? "No fault was active, and a failover may take only %d ms."
+            .formatted(failoverNanos / MILLI)
         : "Both had enough time to notice a lost lease.";
   }
 }

@@ -49,7 +49,8 @@ public final class DiscoveryChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Checks.of(NAME, () -> new Audit(history).result());
+    return Checks.of(
+        NAME, () -> LeaseClaims.in(history).check(it -> new Audit(history, it).result()));
   }
 
   private static final class Audit {
@@ -59,6 +60,7 @@ public final class DiscoveryChecker implements Checker {
     private final Registrations registrations;
     private final LeaseClaims claims;
     private final Calm calm;
+    private final String untested;
 
     /** By client, its latest list, and the latest one from which each member had disappeared. */
     private final Map<Integer, OperationRecord> latest = new TreeMap<>();
@@ -66,9 +68,10 @@ public final class DiscoveryChecker implements Checker {
     private final Map<List<Object>, OperationRecord> dropped = new HashMap<>();
     private final Set<Integer> lagging = new HashSet<>();
 
-    Audit(List<Entry> history) {
+    Audit(List<Entry> history, LeaseClaims claims) {
       this.calm = new Calm(history);
-      this.claims = LeaseClaims.in(history);
+      this.claims = claims;
+      this.untested = GrantChecker.untestedExpiry(history, LockStates.holds(history));
       this.operations = Operations.ofClients(history);
       this.registrations = new Registrations(history, operations, calm);
     }
@@ -92,7 +95,7 @@ public final class DiscoveryChecker implements Checker {
               lists.size(),
               registrations.count());
       return calm.unlessExcused(
-          tally.conclude(Map.of("lists", (long) lists.size()), valid),
+          tally.conclude(Map.of("lists", (long) lists.size()), valid + untested),
           Set.of(NOT_REMOVED, UNLISTED, Calm.STUCK));
     }
 
@@ -135,7 +138,7 @@ public final class DiscoveryChecker implements Checker {
     }
 
     private void auditMissing(OperationRecord list, Registration member) {
-      long deadline = Math.max(calm.deadline(), claims.nanos() + claims.noticeMillis() * 1_000_000);
+      long deadline = Math.max(calm.deadline(), claims.nanos() + claims.noticeNanos());
       long from = list.invoke().time() - deadline;
       boolean silent = claims.noticeMillis() == LeaseClaims.NEVER;
       if (silent && !calm.since(member.announce.invoke().time() - deadline, list)) {

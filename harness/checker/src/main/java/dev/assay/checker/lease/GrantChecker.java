@@ -35,7 +35,8 @@ import java.util.TreeSet;
  * <p>A lock is <em>wanted</em> during each request for it, and between two requests that are at
  * most a lease apart, or a second if that is longer. A request that is granted within a second is
  * no wait, and a stall ends with its last open request, so a client that polls slowly causes no
- * alarm. Time is O(n log n). A run without leases gets no result.
+ * alarm. Time is O(n log n). A run without leases gets no result, unless its user has not stated
+ * whether there are any; that is unknown.
  */
 public final class GrantChecker implements Checker {
   public static final String NAME = "lock-granted";
@@ -54,6 +55,13 @@ public final class GrantChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
+    if (Events.run(history).containsKey(LeaseClaims.EXPIRY_UNSTATED)) {
+      return List.of(
+          Guarantee.suspected(
+              NAME,
+              "A lock that never expires would have passed: claim how long its lease lasts, or that"
+                  + " it has none (docs/reference/leases.md)."));
+    }
     return LeaseClaims.in(history).isClaimed()
         ? Checks.of(NAME, () -> evaluate(history))
         : List.of();
@@ -85,7 +93,16 @@ public final class GrantChecker implements Checker {
                     + " limit is %,d ms).",
                 Math.max(longest, PROMPT_NANOS / MILLI),
                 limit / MILLI);
+    reason += holds.isEmpty() ? "" : untestedExpiry(history, holds);
     return Guarantee.valid(NAME, reason, Map.of("grants", (long) holds.size(), "millis", longest));
+  }
+
+  /** Only a holder that never releases shows whether a user's lease expires. */
+  static String untestedExpiry(List<Entry> history, List<Hold> holds) {
+    boolean died = holds.stream().anyMatch(it -> it.end() == LockStates.End.CLIENT_ENDED);
+    return died || !LeaseClaims.in(history).isOfUser()
+        ? ""
+        : " " + Guarantee.NOT_TESTED + "whether a lease expires, since no holder was killed.";
   }
 
   private static List<Stall> stalls(List<Entry> history, List<Hold> holds) {

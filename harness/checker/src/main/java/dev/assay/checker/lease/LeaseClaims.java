@@ -2,16 +2,19 @@ package dev.assay.checker.lease;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
+import dev.assay.checker.verdict.Guarantee;
+import dev.assay.checker.verdict.Verdict;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * What a system claims about its leases or sessions.
  *
- * @param millis how long a lease lasts without a renewal; 0 if that is not claimed
+ * @param millis how long a lease lasts without a renewal; 0 if there is none, or {@link #UNSTATED}
  * @param noticeMillis how long after the end of its lease a holder that is cut off may still claim
- *     it; {@link #NEVER} if the library reports no loss
+ *     it; or {@link #NEVER}, {@link #RECONNECT} or {@link #UNSTATED}
  * @param wallClock whether leases rest on wall clocks by design
  * @param ofClient whether the clients' library is under test, and the server is trusted
  * @param builtIn whether the clients are Assay's own. They claim a lock only with a request that
@@ -19,10 +22,20 @@ import java.util.Map;
  */
 public record LeaseClaims(
     long millis, long noticeMillis, boolean wallClock, boolean ofClient, boolean builtIn) {
+  /** The library reports no loss. */
   public static final long NEVER = -1;
 
-  /** etcd's Go client looks for expired leases once a second. */
-  public static final long USUAL_NOTICE_MILLIS = 1_000;
+  /** The library learns of a loss when it reaches the server again. */
+  public static final long RECONNECT = -2;
+
+  /** The user has made no such claim. What only the claim could decide is unknown. */
+  public static final long UNSTATED = -3;
+
+  /** A field of the run event: its locks are a user's, who has not stated whether they expire. */
+  public static final String EXPIRY_UNSTATED = "expiryUnstated";
+
+  /** The notice that casts no doubt. etcd's Go client looks for expired leases once a second. */
+  private static final long USUAL_NOTICE_MILLIS = 1_000;
 
   public static final long MIN_MILLIS = 100;
   public static final long MAX_MILLIS = 300_000;
@@ -35,22 +48,56 @@ public record LeaseClaims(
 
   /** Throws {@link IllegalArgumentException} if the lease is out of range. */
   public LeaseClaims {
-    if (millis != 0 && (millis < MIN_MILLIS || millis > MAX_MILLIS)) {
+    if (millis != 0 && millis != UNSTATED && (millis < MIN_MILLIS || millis > MAX_MILLIS)) {
       throw new IllegalArgumentException("a lease must last from 100 ms to 5 minutes");
     }
   }
 
-  /** A user's lease of this length, or none with 0, and the defaults of the other claims. */
+  /** A user's lease, without the other claims. */
   public static LeaseClaims of(long millis) {
-    return new LeaseClaims(millis, USUAL_NOTICE_MILLIS, false, false, false);
+    return new LeaseClaims(millis, UNSTATED, false, false, false);
   }
 
   public boolean isClaimed() {
     return millis > 0;
   }
 
+  /** Whether the user has stated neither a lease, nor that there is none. */
+  public boolean isUnstated() {
+    return millis == UNSTATED;
+  }
+
+  /** Whether there is a lease that a user's code holds, and answers for from what it knows. */
+  public boolean isOfUser() {
+    return isClaimed() && !builtIn;
+  }
+
   public long nanos() {
-    return millis * MILLI;
+    return Math.max(0, millis) * MILLI;
+  }
+
+  /** The time of notice that the library's own timer keeps; 0 if it has none. */
+  public long noticeNanos() {
+    return (noticeMillis == UNSTATED ? USUAL_NOTICE_MILLIS : Math.max(0, noticeMillis)) * MILLI;
+  }
+
+  /**
+   * Runs a check that depends on the time of notice. If the user has not stated it, a violation
+   * that a library which never notices would not have is unknown.
+   */
+  public Guarantee check(Function<LeaseClaims, Guarantee> check) {
+    Guarantee usual = check.apply(this);
+    if (noticeMillis != UNSTATED || usual.verdict() != Verdict.INVALID) {
+      return usual;
+    }
+    Guarantee certain = check.apply(new LeaseClaims(millis, NEVER, wallClock, ofClient, builtIn));
+    return certain.verdict() == Verdict.INVALID
+        ? certain
+        : Guarantee.suspected(
+                usual.name(),
+                "A holder did not notice within 1 s that it had lost its lease, which may be by"
+                    + " design: claim loss-noticed-within (docs/reference/leases.md).")
+            .followedBy(List.of(usual.reason()));
   }
 
   /** The claims that a run has recorded. */

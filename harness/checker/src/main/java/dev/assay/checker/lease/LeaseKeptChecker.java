@@ -24,11 +24,15 @@ import java.util.Objects;
  * anomaly is {@code lease-lost}.
  *
  * <p>A hold is <em>calm</em> if nothing has impaired the system, and no leader was elected, from
- * the lease plus the recovery time before its request until its end. Only calm holds count, and a
- * loss only after some hold has shown that the clients renew, by a claim one and a half leases
- * after its grant. (A server may expire a lease late, so a shorter hold proves no renewal.) A slow
- * claim shortly before the loss suggests that the machine has starved the client, and excuses it.
- * Time is O(n log n). A run without leases gets no result.
+ * the lease plus the recovery time before its request until its end. Only the loss of a calm hold
+ * is a violation. A slow claim shortly before it suggests that the machine has starved the client,
+ * and excuses it. If the client exits or hangs in a calm hold, the result is unknown, since the
+ * program around the library may be at fault.
+ *
+ * <p>A hold <em>survives</em> if it has a claim one and a half leases after its grant. (A server
+ * may expire a lease late, so a shorter hold proves no renewal.) If none has survived, although one
+ * that met no fault was meant to, the result is unknown. Time is O(n log n). A run without leases
+ * gets no result.
  */
 public final class LeaseKeptChecker implements Checker {
   public static final String NAME = "lease-kept";
@@ -46,6 +50,10 @@ public final class LeaseKeptChecker implements Checker {
   }
 
   private static Guarantee evaluate(List<Entry> history) {
+    if (!Events.crashes(history).isEmpty()) {
+      return Guarantee.valid(
+          NAME, Guarantee.NOT_TESTED + "no lease is held for long after a crash.", Map.of());
+    }
     long lease = LeaseClaims.in(history).nanos();
     long margin = lease + LeaseClaims.recoveryNanos(history);
     Spans trouble = trouble(history, lease);
@@ -53,35 +61,38 @@ public final class LeaseKeptChecker implements Checker {
     List<Hold> holds = LockStates.holds(history);
     List<Hold> renewed = new ArrayList<>();
     List<Hold> lost = new ArrayList<>();
+    List<Hold> tried = new ArrayList<>();
     for (Hold hold : holds) {
-      long since = hold.grant().invoke().time() - margin;
+      long asked = hold.grant().invoke().time();
       long shown = shownNanos(hold, lease);
-      if (shown < Long.MAX_VALUE && !trouble.overlaps(since, shown)) {
+      if (shown < Long.MAX_VALUE && !trouble.overlaps(asked - margin, shown)) {
         renewed.add(hold);
       }
-      long end = hold.untilNanos();
-      if (hold.end() == LockStates.End.LOST
-          && !Events.fields(hold.grant().lastEntry()).containsKey(REVOKED)
-          && !trouble.overlaps(since, end)
-          && !slow.getOrDefault(hold.client(), new Spans()).overlaps(end - 2 * lease, end)) {
+      long end = Math.min(hold.untilNanos(), history.getLast().time());
+      if (trouble.overlaps(asked, end)
+          || slow.getOrDefault(hold.client(), new Spans()).overlaps(end - 2 * lease, end)) {
+        continue;
+      }
+      if (isLost(hold) && !trouble.overlaps(asked - margin, end)) {
         lost.add(hold);
+      } else if (isLost(hold) || end - hold.fromNanos() > 2 * lease) {
+        tried.add(hold);
       }
     }
-    Hold shown =
-        renewed.stream().min(Comparator.comparingLong(it -> shownNanos(it, lease))).orElse(null);
-    if (shown == null) {
-      return Guarantee.valid(NAME, untested(holds, lease), Map.of());
-    }
-    lost.removeIf(hold -> hold.untilNanos() <= shownNanos(shown, lease));
     return lost.stream()
-        .min(Comparator.comparingLong(Hold::untilNanos))
-        .map(first -> violation(first, shown, lease))
-        .orElseGet(() -> valid(renewed));
+        .min(Comparator.comparing(Hold::end).thenComparingLong(Hold::untilNanos))
+        .map(first -> first.end() == LockStates.End.LOST ? violation(first, lease) : ended(first))
+        .orElseGet(() -> renewed.isEmpty() ? untested(holds, tried, lease) : valid(renewed));
+  }
+
+  private static boolean isLost(Hold hold) {
+    return (hold.end() == LockStates.End.LOST || hold.end() == LockStates.End.CLIENT_ENDED)
+        && !Events.fields(hold.grant().lastEntry()).containsKey(REVOKED);
   }
 
   /** A new leader is seen a while after its election has cost the leases. */
   private static Spans trouble(List<Entry> history, long lease) {
-    Spans trouble = Spans.ofTrouble(history);
+    Spans trouble = Spans.ofFaults(history);
     Events.of(history, Events.LEADER)
         .skip(1)
         .forEach(event -> trouble.add(event.time() - lease, event.time()));
@@ -114,12 +125,23 @@ public final class LeaseKeptChecker implements Checker {
     return claim == null ? hold.fromNanos() : claim.invoke().time();
   }
 
-  private static String untested(List<Hold> holds, long lease) {
-    boolean outlasted = holds.stream().anyMatch(it -> shownNanos(it, lease) < Long.MAX_VALUE);
-    return Guarantee.NOT_TESTED
-        + (outlasted
-            ? "no hold outlasted the lease long after the last fault."
-            : "no hold lasted one and a half leases, so no client has shown that it renews.");
+  private static Guarantee untested(List<Hold> holds, List<Hold> tried, long lease) {
+    boolean survived = holds.stream().anyMatch(it -> shownNanos(it, lease) < Long.MAX_VALUE);
+    if (survived || tried.isEmpty()) {
+      String why =
+          survived
+              ? "no hold outlasted the lease long after the last fault."
+              : "no hold lasted one and a half leases, so no client has shown that it renews.";
+      return Guarantee.valid(NAME, Guarantee.NOT_TESTED + why, Map.of());
+    }
+    Hold last = tried.getLast();
+    return Guarantee.suspected(
+        NAME,
+        "No client kept a lease for long, even between faults: %s became the holder at %s, and %s."
+            .formatted(
+                Words.who(last.grant()),
+                Words.end(last.grant()),
+                isLost(last) ? "then " + how(last) : "then stopped confirming that it held it"));
   }
 
   private static Guarantee valid(List<Hold> renewed) {
@@ -132,25 +154,36 @@ public final class LeaseKeptChecker implements Checker {
         Map.of("renewed", (long) renewed.size(), "millis", longest / 1_000_000));
   }
 
-  private static Guarantee violation(Hold lost, Hold shown, long lease) {
+  private static Guarantee violation(Hold lost, long lease) {
     Entry end = Objects.requireNonNull(lost.ended());
     String who = Words.who(lost.grant());
-    String how = end.error() == null ? "its session ended" : "it got " + Words.quoted(end.error());
     return Explanation.of(
             "%s lost its lease%s after %s, without any fault",
             who, Words.on(lost.key()), GrantChecker.seconds(end.time() - lost.fromNanos()))
         .then(
-            "The clients renew their leases of %s: %s still held one %s after its grant at %s.",
-            GrantChecker.seconds(lease),
-            Words.who(shown.grant()),
-            GrantChecker.seconds(claimedNanos(shown) - shown.fromNanos()),
-            Words.end(shown.grant()))
+            "A client must renew its lease of %s for as long as it is the holder.",
+            GrantChecker.seconds(lease))
         .then("%s became the holder at %s, and no fault was near.", who, Words.end(lost.grant()))
-        .then("However, at %s %s.", end.moment(), how)
+        .then("However, at %s %s.", end.moment(), how(lost))
         .known(lost.grant(), "holder: %s", who)
         .known(lost.lastClaim(), "still the holder")
         .broken(end, "the lease is lost")
         .invalid(NAME, ANOMALY)
         .withDetails(Map.of("key", lost.key()));
+  }
+
+  private static Guarantee ended(Hold hold) {
+    return Guarantee.suspected(
+        NAME,
+        "A client exited or hung without any fault: %s became the holder at %s, and then %s."
+            .formatted(Words.who(hold.grant()), Words.end(hold.grant()), how(hold)));
+  }
+
+  private static String how(Hold lost) {
+    Entry end = Objects.requireNonNull(lost.ended());
+    if (lost.end() == LockStates.End.CLIENT_ENDED) {
+      return "it ended with " + Words.quoted(String.valueOf(Events.fields(end).get("detail")));
+    }
+    return end.error() == null ? "its session ended" : "it got " + Words.quoted(end.error());
   }
 }

@@ -158,6 +158,10 @@ public final class LockStates {
 
   public void accept(Entry entry) {
     if (!(entry.actor() instanceof Actor.Client(int process))) {
+      if (entry.f().equals(Events.CRASH)) {
+        holders().forEach(client -> end(client, entry, End.CLIENT_ENDED));
+        waiters.clear();
+      }
       end(endedClient(entry), entry, End.CLIENT_ENDED);
       return;
     }

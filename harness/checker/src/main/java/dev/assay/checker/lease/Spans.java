@@ -1,6 +1,7 @@
 package dev.assay.checker.lease;
 
 import dev.assay.checker.exercise.RecordedFault;
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
@@ -13,6 +14,8 @@ import java.util.function.BiConsumer;
 
 /** A set of times, as disjoint closed intervals. */
 final class Spans {
+  private static final long MILLI = 1_000_000;
+
   /** The end of each interval, by its start. */
   private final NavigableMap<Long, Long> ends = new TreeMap<>();
 
@@ -75,16 +78,28 @@ final class Spans {
     ends.forEach(interval);
   }
 
+  /** The {@linkplain #ofFaults faults} of a run, and the ends of clients, whose leases linger. */
+  static Spans ofTrouble(List<Entry> history) {
+    Spans trouble = ofFaults(history);
+    Events.of(history, LockStates.CLIENT_ENDED).forEach(end -> trouble.add(end.time(), end.time()));
+    return trouble;
+  }
+
   /**
    * The times at which a run's system may have been impaired: a fault or an action was under way, a
-   * node was down, the harness was starved, or it ended a client.
+   * node was down, or the harness was starved. The history of a crash state lacks the earlier
+   * faults, so all of it counts until the system has served again.
    */
-  static Spans ofTrouble(List<Entry> history) {
+  static Spans ofFaults(List<Entry> history) {
     Spans trouble = new Spans();
-    RecordedFault.all(history).stream()
-        .filter(each -> !each.isNothing())
-        .forEach(each -> trouble.add(each.asked().time(), each.endedNanos()));
+    boolean wallClock = LeaseClaims.in(history).wallClock();
+    for (RecordedFault fault : RecordedFault.all(history)) {
+      if (!fault.isNothing()) {
+        trouble.add(fault.asked().time(), wallClock ? outlasted(fault) : fault.endedNanos());
+      }
+    }
     Map<Actor, Long> down = new HashMap<>();
+    boolean crashed = false;
     for (Entry event : Events.besideOperations(history).toList()) {
       long now = event.time();
       if (event.f().equals(Events.DIED)) {
@@ -92,13 +107,36 @@ final class Spans {
       } else if (event.f().equals(Events.STARTED) && down.containsKey(event.actor())) {
         trouble.add(down.remove(event.actor()), now);
       } else if (event.f().equals(Events.LATE)) {
-        long millis = Events.fields(event).get("millis") instanceof Long late ? late : 0;
-        trouble.add(now - millis * 1_000_000, now);
-      } else if (event.f().equals(LockStates.CLIENT_ENDED)) {
-        trouble.add(now, now);
+        trouble.add(lateSince(event), now);
+      } else if (event.f().equals(Events.CRASH)) {
+        crashed = true;
+      } else if (event.f().equals(Events.SERVING) && crashed) {
+        crashed = false;
+        trouble.add(0, now);
       }
     }
     down.values().forEach(since -> trouble.add(since, Long.MAX_VALUE));
+    if (crashed) {
+      trouble.add(0, Long.MAX_VALUE);
+    }
     return trouble;
+  }
+
+  /** A lease that was dated by a wrong wall clock lasts too long by that clock's error. */
+  private static long outlasted(RecordedFault fault) {
+    long ended = fault.endedNanos();
+    if (ended == Long.MAX_VALUE
+        || FaultKind.of(fault.asked().f()).filter(FaultKind::hitsClock).isEmpty()) {
+      return ended;
+    }
+    Map<?, ?> fields = Events.fields(fault.asked());
+    long jump = fields.get("offsetMillis") instanceof Long millis ? Math.abs(millis) * MILLI : 0;
+    long rate = fields.get("ratePermille") instanceof Long permille ? permille : 1_000;
+    return ended + jump + (ended - fault.asked().time()) / 1_000 * Math.abs(rate - 1_000);
+  }
+
+  /** When the starvation began that an event {@link Events#LATE} reports. */
+  static long lateSince(Entry late) {
+    return late.time() - (Events.fields(late).get("millis") instanceof Long ms ? ms * MILLI : 0);
   }
 }

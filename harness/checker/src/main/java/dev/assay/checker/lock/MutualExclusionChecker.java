@@ -3,32 +3,21 @@ package dev.assay.checker.lock;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.HistoryException;
-import dev.assay.checker.history.Nil;
+import dev.assay.checker.history.Events;
 import dev.assay.checker.history.Numbered;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.history.Values;
+import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.lease.LockStates;
-import dev.assay.checker.lease.UnnoticedLosses;
+import dev.assay.checker.lock.Holds.Hold;
 import dev.assay.checker.verdict.Checks;
 import dev.assay.checker.verdict.Explanation;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Tally;
 import dev.assay.checker.verdict.Words;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the {@code mutual-exclusion} guarantee on locks that end with their holder's session. The
@@ -65,6 +54,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Acquisitions that are {@link LockStates#SHARED} do not conflict with each other. One with N
  * {@link LockStates#PERMITS} conflicts only with N others at once.
  *
+ * <p>With a claimed lease, a client answers from what it knows, so after a fault an operation may
+ * prove its session alive only at {@linkplain dev.assay.checker.lease.UnnoticedLosses an earlier
+ * time}.
+ *
  * <p>With one permit and no readers, the check is exact: a lock with one holder at a time can
  * explain any history that passes. Time and memory are O(n log n); the limits are ignored.
  */
@@ -87,13 +80,13 @@ public final class MutualExclusionChecker implements Checker {
 
   @Override
   public List<Guarantee> check(List<Entry> history, Limits limits) {
-    return Checks.of(terms.guarantee(), () -> evaluate(history));
+    return Checks.of(
+        terms.guarantee(), () -> LeaseClaims.in(history).check(it -> evaluate(history, it)));
   }
 
-  private Guarantee evaluate(List<Entry> history) {
-    List<OperationRecord> operations =
-        UnnoticedLosses.withoutExcused(history, terms.operations(history));
-    Holds holds = new Holds(operations, terms);
+  private Guarantee evaluate(List<Entry> history, LeaseClaims claims) {
+    List<OperationRecord> operations = terms.operations(history);
+    Holds holds = new Holds(history, operations, terms, claims);
     Tally tally = new Tally(terms.guarantee(), terms.twoHolders(), terms.numberOrder());
     long acquired = 0;
     long certain = 0;
@@ -117,7 +110,7 @@ public final class MutualExclusionChecker implements Checker {
             ? "Only readers acquired a lock, so mutual exclusion was not tested."
             : terms.once());
     tally.doubtIf(
-        certain == 0,
+        certain == 0 && Events.crashes(history).isEmpty(),
         ("Two simultaneous %1$ss could not have been detected: no %1$s proved that its session was"
                 + " still alive by completing another operation.")
             .formatted(terms.holder()));
@@ -145,7 +138,7 @@ public final class MutualExclusionChecker implements Checker {
     for (Hold hold : holds) {
       active.removeIf(it -> it.until() <= hold.from());
       List<Hold> excluding = active.stream().filter(it -> !it.shared() || !hold.shared()).toList();
-      List<Hold> rivals = excluding.stream().filter(it -> it.from() < hold.earliestEnd()).toList();
+      List<Hold> rivals = excluding.stream().filter(it -> it.from() < hold.until()).toList();
       long permits = LockStates.permits(hold.acquire().invoke());
       if (rivals.size() >= permits) {
         tally.violation(
@@ -187,8 +180,11 @@ public final class MutualExclusionChecker implements Checker {
 
   private void auditTokens(String key, List<Hold> holds, Tally tally) {
     List<Numbered> tokens = new ArrayList<>();
-    holds.forEach(
-        hold -> hold.token().ifPresent(token -> tokens.add(new Numbered(hold.acquire(), token))));
+    for (Hold hold : holds) {
+      if (!hold.mayBeStale()) {
+        hold.token().ifPresent(token -> tokens.add(new Numbered(hold.acquire(), token)));
+      }
+    }
     tally.requireUnique(tokens, terms.numberOrder(), (one, next) -> numberOrder(key, one, next));
     tally.requireOrder(tokens, terms.numberOrder(), (one, next) -> numberOrder(key, one, next));
   }
@@ -196,7 +192,7 @@ public final class MutualExclusionChecker implements Checker {
   private Explanation twoHolders(String key, Hold first, Hold second) {
     OperationRecord sign = first.signAfter(second.from());
     OperationRecord late = second.acquire();
-    boolean within = first.from() < late.invokeIndex();
+    boolean within = first.from() < late.invokeIndex() && !second.mayBeStale();
     OperationRecord other =
         within ? null : second.signAfter(second.certain() ? second.from() : first.from());
     return Explanation.of(
@@ -211,6 +207,9 @@ public final class MutualExclusionChecker implements Checker {
         .then(
             "Session %s was still alive at %s: its %s operation began then and succeeded.",
             first.acquire().session(), Words.begin(sign), sign.f())
+        .thenIf(
+            first.wasExcusedAfter(second.from()),
+            "A fault excuses its earlier claims, but by then it had to know of a lost lease.")
         .then(
             "That session had not yet invoked %s when the other client's request succeeded.",
             terms.release())
@@ -285,157 +284,5 @@ public final class MutualExclusionChecker implements Checker {
             Words.who(late), terms.became(), Words.when(late), number, later.number())
         .known(early, "every later %s is above %d", number, before.number())
         .broken(late, "%s %d is not above %d", number, later.number(), before.number());
-  }
-
-  /** Derives from sessions and releases how long each lock was definitely held. */
-  static final class Holds {
-    private static final NavigableMap<Long, OperationRecord> NONE =
-        Collections.unmodifiableNavigableMap(new TreeMap<>());
-
-    /** By session: its acknowledged operations, by the index of their invocation. */
-    private final Map<String, NavigableMap<Long, OperationRecord>> signsOfLife = new HashMap<>();
-
-    private final Terms terms;
-
-    /** The session of each candidate, where it is certain. */
-    private final Map<Object, String> candidates = new HashMap<>();
-
-    /** Takes the operations of all locks, since one session may hold several. */
-    Holds(List<OperationRecord> operations, Terms terms) {
-      this.terms = terms;
-      for (OperationRecord operation : operations) {
-        String session = operation.session();
-        if (operation.ok() && session != null && !session.isEmpty()) {
-          file(signsOfLife, session, operation);
-        }
-        @Nullable String own = operation.ok() ? ownSession(operation) : null;
-        if (operation.f().equals(terms.candidacy()) && own != null) {
-          candidates.put(candidate(operation), own);
-        }
-      }
-    }
-
-    private static <K> void file(
-        Map<K, NavigableMap<Long, OperationRecord>> files, K key, OperationRecord operation) {
-      files.computeIfAbsent(key, _ -> new TreeMap<>()).put(operation.invokeIndex(), operation);
-    }
-
-    /** The holds of one lock, in the order of their acknowledgements. */
-    List<Hold> of(List<OperationRecord> operations) {
-      Map<Object, NavigableMap<Long, OperationRecord>> releases = releases(operations);
-      List<Hold> holds = new ArrayList<>();
-      Set<Object> seen = new HashSet<>();
-      for (OperationRecord operation : operations) {
-        if (operation.f().equals(terms.acquire())
-            && operation.ok()
-            && (terms.candidacy() == null || seen.add(candidate(operation)))) {
-          holds.add(hold(operation, releases));
-        }
-      }
-      holds.sort(Comparator.comparingLong(Hold::from));
-      return holds;
-    }
-
-    /** Releases by process and by session. Any release, even a failed one, may free the lock. */
-    private Map<Object, NavigableMap<Long, OperationRecord>> releases(
-        List<OperationRecord> operations) {
-      Map<Object, NavigableMap<Long, OperationRecord>> releases = new HashMap<>();
-      for (OperationRecord operation : operations) {
-        if (operation.f().equals(terms.release())) {
-          file(releases, operation.invoke().actor(), operation);
-          String session = operation.session();
-          if (session != null) {
-            file(releases, session, operation);
-          }
-        }
-      }
-      return releases;
-    }
-
-    private Hold hold(
-        OperationRecord acquire, Map<Object, NavigableMap<Long, OperationRecord>> releases) {
-      Entry completion = Values.completion(acquire);
-      OptionalLong token =
-          Values.map(completion).get(terms.number()) == Nil.NIL
-              ? OptionalLong.empty()
-              : OptionalLong.of(Values.number(completion, terms.number()));
-      String session = ownSession(acquire);
-      boolean candidate =
-          terms.candidacy() == null
-              || (session != null && session.equals(candidates.get(candidate(acquire))));
-      if (session == null || !candidate) {
-        return new Hold(acquire, token, acquire.invokeIndex(), NONE);
-      }
-      NavigableMap<Long, OperationRecord> signs = signsOfLife.getOrDefault(session, NONE);
-      long lastSign = signs.isEmpty() ? -1 : signs.lastKey();
-      long release =
-          Math.min(
-              firstAfter(acquire, releases.getOrDefault(acquire.invoke().actor(), NONE)),
-              firstAfter(acquire, releases.getOrDefault(session, NONE)));
-      return new Hold(acquire, token, Math.min(lastSign, release), signs);
-    }
-
-    /** The candidate's id, where becoming the holder takes several operations. */
-    private static Object candidate(OperationRecord operation) {
-      Object candidate = Values.map(operation.invoke()).get("candidate");
-      if (candidate == null) {
-        throw HistoryException.at(operation.invoke(), "the field candidate is missing");
-      }
-      return candidate;
-    }
-
-    /** The session that owns the lock; null if it changed during the call or is not recorded. */
-    private static @Nullable String ownSession(OperationRecord acquire) {
-      String before = acquire.invoke().session();
-      String session = acquire.session();
-      boolean known = session != null && !session.isEmpty();
-      boolean same = before == null || before.isEmpty() || before.equals(session);
-      return known && same ? session : null;
-    }
-
-    private static long firstAfter(
-        OperationRecord acquire, NavigableMap<Long, OperationRecord> releases) {
-      Long first = releases.higherKey(acquire.invokeIndex());
-      return first == null ? Long.MAX_VALUE : first;
-    }
-  }
-
-  /**
-   * An acknowledged acquisition and the interval in which it definitely held the lock.
-   *
-   * @param until the end index; at most {@code from()} if nothing proves the session still alive
-   * @param signsOfLife the session's acknowledged operations, by invocation index
-   */
-  record Hold(
-      OperationRecord acquire,
-      OptionalLong token,
-      long until,
-      NavigableMap<Long, OperationRecord> signsOfLife) {
-    /** The index of the acknowledgement, from which the lock was definitely held. */
-    long from() {
-      return acquire.returnIndex();
-    }
-
-    /**
-     * The earliest index at which the hold can have ended. It may have begun before its
-     * acknowledgement, with the session alive then but not later.
-     */
-    long earliestEnd() {
-      return Math.max(until, acquire.invokeIndex());
-    }
-
-    boolean shared() {
-      return LockStates.isShared(acquire.invoke());
-    }
-
-    /** Whether the lock was definitely held at some moment. */
-    boolean certain() {
-      return from() < until;
-    }
-
-    /** The first proof that the session was alive after an index; one must exist. */
-    OperationRecord signAfter(long index) {
-      return Objects.requireNonNull(signsOfLife.higherEntry(index), "no sign of life").getValue();
-    }
   }
 }

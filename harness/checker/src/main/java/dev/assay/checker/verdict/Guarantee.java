@@ -34,6 +34,8 @@ public record Guarantee(
   /** Begins the reason of a valid result that the history gave no chance to fail. */
   public static final String NOT_TESTED = "Not tested: ";
 
+  private static final String SUSPECTED = "suspected";
+
   public Guarantee {
     story = List.copyOf(story);
     evidence = List.copyOf(evidence);
@@ -76,6 +78,14 @@ public record Guarantee(
     return new Guarantee(name, Verdict.UNKNOWN, "", reason, List.of(), List.of(), Map.of());
   }
 
+  /**
+   * An unknown result that other runs cannot make up for: the system may well be at fault, but the
+   * history or the claims do not prove it.
+   */
+  public static Guarantee suspected(String name, String reason) {
+    return unknown(name, reason).withDetails(Map.of(SUSPECTED, true));
+  }
+
   public static Guarantee invalid(
       String name, String anomaly, String reason, List<String> story, List<Entry> evidence) {
     return new Guarantee(name, Verdict.INVALID, anomaly, reason, story, evidence, Map.of());
@@ -84,6 +94,10 @@ public record Guarantee(
   /** Whether it is valid only because nothing in the history has tested it. */
   public boolean untested() {
     return verdict == Verdict.VALID && reason.startsWith(NOT_TESTED);
+  }
+
+  public boolean isSuspected() {
+    return details.containsKey(SUSPECTED);
   }
 
   /** The verdict's word for readers. Files and exit codes count an untested one as valid. */

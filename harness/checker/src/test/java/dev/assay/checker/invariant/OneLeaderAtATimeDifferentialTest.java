@@ -49,7 +49,10 @@ final class OneLeaderAtATimeDifferentialTest {
 
     Run(Random random) {
       leased = random.nextBoolean();
-      history = new RoleHistory(leased ? LeaseClaims.of(LEASE) : LeaseClaims.NONE, FAILOVER);
+      history =
+          new RoleHistory(
+              leased ? new LeaseClaims(LEASE, 400, false, false, false) : LeaseClaims.NONE,
+              FAILOVER);
       NODES.forEach(node -> ask(node, random));
       for (int left = random.nextInt(4); left > 0; left--) {
         String kind = List.of("pause", "partition-one", "loss").get(random.nextInt(3));
@@ -60,7 +63,7 @@ final class OneLeaderAtATimeDifferentialTest {
       answers.forEach(it -> history.answer(it.node, it.role, it.asked, it.replied));
       faults.forEach(it -> history.fault(it.kind, it.node, it.from, it.until));
       exits.forEach(it -> history.event(it.at, new Actor.Node(it.node), Events.DIED, Map.of()));
-      losses = UnnoticedLosses.ofNodes(history.entries());
+      losses = UnnoticedLosses.ofNodes(history.entries(), LeaseClaims.in(history.entries()));
     }
 
     private void ask(String node, Random random) {
@@ -93,11 +96,13 @@ final class OneLeaderAtATimeDifferentialTest {
       return since;
     }
 
-    private boolean counts(Answer answer) {
-      long since = candidateSince(answer) * MILLI;
-      return answer.role == Role.LEADER
-          && !losses.excuses(-1, answer.node, since, answer.asked * MILLI)
-          && !losses.excuses(-1, answer.node, since, answer.replied * MILLI);
+    /** The latest time that the answers of a series up to this one prove. */
+    private long proven(List<Answer> series, Answer last) {
+      var holder = new UnnoticedLosses.Holder(-1, last.node, candidateSince(last) * MILLI);
+      return series.subList(0, series.indexOf(last) + 1).stream()
+          .mapToLong(it -> losses.provenUntil(holder, it.asked * MILLI) / MILLI)
+          .max()
+          .orElseThrow();
     }
 
     /** Whether the node led from the first of these successive answers to the last. */
@@ -105,7 +110,7 @@ final class OneLeaderAtATimeDifferentialTest {
       String node = series.getFirst().node;
       long from = series.getFirst().asked;
       long until = series.getLast().replied;
-      return series.stream().allMatch(this::counts)
+      return series.stream().allMatch(it -> it.role == Role.LEADER)
           && IntStream.range(1, series.size())
               .allMatch(at -> series.get(at).asked - series.get(at - 1).replied <= 6_000)
           && exits.stream().noneMatch(it -> it.node.equals(node) && from < it.at && it.at < until)
@@ -130,18 +135,11 @@ final class OneLeaderAtATimeDifferentialTest {
       return reigns;
     }
 
-    private static boolean alternate(List<Answer> next, List<Answer> other, long after, int turns) {
+    private boolean alternate(List<Answer> next, List<Answer> other, long after, int turns) {
       return turns == 0
           || next.stream()
-              .anyMatch(it -> it.asked > after && alternate(other, next, it.replied, turns - 1));
-    }
-
-    private long allowed(long from) {
-      boolean lossy =
-          faults.stream()
               .anyMatch(
-                  it -> it.kind.equals("loss") && it.from <= from && from <= it.until + LEASE);
-      return !leased ? FAILOVER : lossy ? LeaseClaims.USUAL_NOTICE_MILLIS : 500;
+                  it -> proven(next, it) > after && alternate(other, next, it.replied, turns - 1));
     }
 
     /** The reasons of the violations that begin first. */
@@ -151,9 +149,9 @@ final class OneLeaderAtATimeDifferentialTest {
       for (List<Answer> one : reigns) {
         for (List<Answer> two : reigns) {
           long from = Math.max(one.getFirst().replied, two.getFirst().replied);
-          long until = Math.min(one.getLast().asked, two.getLast().asked);
+          long until = Math.min(proven(one, one.getLast()), proven(two, two.getLast()));
           if (one.getFirst().node.compareTo(two.getFirst().node) < 0
-              && until - from > allowed(from)
+              && until - from > (leased ? 500 : FAILOVER)
               && (alternate(one, two, -1, 4) || alternate(two, one, -1, 4))) {
             reasons
                 .computeIfAbsent(from, _ -> new TreeSet<>())

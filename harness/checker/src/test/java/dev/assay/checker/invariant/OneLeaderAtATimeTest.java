@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class OneLeaderAtATimeTest {
   private static RoleHistory leased() {
-    return new RoleHistory(LeaseClaims.of(3_000), 10_000);
+    return new RoleHistory(new LeaseClaims(3_000, 1_000, false, false, false), 10_000);
   }
 
   private static RoleHistory unleased(long failoverMillis) {
@@ -85,21 +85,31 @@ final class OneLeaderAtATimeTest {
   void aPausedLeaderHasOneLeaseToNotice(String kind) {
     RoleHistory history = leased().leads("n1", 0, 0).fault(kind, "n1", 1_000, 10_000);
     assertValid(history.leads("n2", 4_000, 30_000).leads("n1", 10_000, 13_000));
-    assertOverlap(history.leads("n1", 13_300, 15_300), "13.3 s to 15.3 s");
+    assertThat(history.leads("n1", 13_300, 15_300).check().reason())
+        .matches("n1 and n2 both lead from 10.[03] s to 15.3 s.");
   }
 
   @Test
   void aLeaderThatIsCutOffMustStepDownWithoutAHeal() {
     RoleHistory history = leased().fault("partition-one", "n1", 1_000, 20_000);
     assertValid(history.leads("n2", 3_100, 30_000).leads("n1", 0, 5_000));
-    assertOverlap(history.leads("n1", 5_250, 9_000), "5.3 s to 9.0 s");
+    assertOverlap(history.leads("n1", 5_250, 9_000), "3.1 s to 9.0 s");
   }
 
   @Test
   void aLeaseMayEndAtAnyTimeWhilePacketsAreLost() {
     RoleHistory history = leased().fault("loss", "n1", 1_000, 20_000);
     assertValid(history.leads("n2", 10_000, 30_000).leads("n1", 0, 11_000));
-    assertOverlap(history.leads("n1", 11_250, 12_000), "10.0 s to 12.0 s");
+    assertOverlap(history.leads("n1", 11_250, 13_000), "10.0 s to 12.0 s");
+  }
+
+  @Test
+  void aLeaderIsNotAccusedOfATimeOfNoticeThatWasNotClaimed() {
+    RoleHistory history =
+        new RoleHistory(LeaseClaims.of(3_000), 10_000).fault("partition-one", "n1", 1_000, 20_000);
+    Guarantee result = history.leads("n2", 3_100, 30_000).leads("n1", 0, 9_000).check();
+    assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(result.reason()).contains("loss-noticed-within");
   }
 
   @Test

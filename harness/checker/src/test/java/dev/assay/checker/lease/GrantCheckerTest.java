@@ -168,6 +168,40 @@ final class GrantCheckerTest {
   }
 
   @Test
+  void aLockWhoseUserHasNotStatedALeaseIsUnknown() {
+    LeaseHistory history = new LeaseHistory(LeaseClaims.of(LeaseClaims.UNSTATED), 5_000);
+    Guarantee result = history.holds(0, 0, 10).check(new GrantChecker());
+    assertThat(result.verdict()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(result.reason()).contains("never expires");
+  }
+
+  @Test
+  void aRunSaysThatItHasNotTestedTheExpiryUnlessAHolderWasKilled() {
+    LeaseHistory history = new LeaseHistory().holds(0, 0, 10).releases(0, 20).holds(1, 30, 40);
+    assertThat(history.check(new GrantChecker()).reason()).contains("Not tested: whether a lease");
+    history.ended(1, 50).holds(2, 2_050, 2_060);
+    assertThat(history.check(new GrantChecker()).reason()).doesNotContain("Not tested");
+  }
+
+  @Test
+  void inACrashStateOnlyTheTimeAfterTheRecoveryCounts() {
+    LeaseHistory history = new LeaseHistory().holds(0, 0, 10).polls(1, 100, 22_000);
+    history.crash(10_000).event(15_000, Events.SERVING);
+    assertThat(history.check(new GrantChecker()).verdict()).isEqualTo(Verdict.VALID);
+    assertThat(history.polls(1, 22_200, 22_400).check(new GrantChecker()).anomaly())
+        .isEqualTo("no-grant");
+  }
+
+  @Test
+  void aLeaseOnAWallClockMayLastLongerByAJumpOfThatClock() {
+    LeaseHistory history = new LeaseHistory(new LeaseClaims(2_000, 0, true, false, false), 5_000);
+    history.fault("clock-jump", 0, 0, 3_000, Map.of("offsetMillis", 20_000L)).polls(1, 100, 30_000);
+    assertThat(history.check(new GrantChecker()).verdict()).isEqualTo(Verdict.VALID);
+    assertThat(history.polls(1, 30_200, 30_400).check(new GrantChecker()).anomaly())
+        .isEqualTo("no-grant");
+  }
+
+  @Test
   void aRunWithoutALeaseGetsNoResult() {
     LeaseHistory history = new LeaseHistory(LeaseClaims.NONE, 5_000).polls(0, 0, 60_000);
     assertThat(new GrantChecker().check(history.entries(), Limits.DEFAULT)).isEmpty();

@@ -1,20 +1,17 @@
 package dev.assay.checker.lease;
 
-import static dev.assay.checker.lease.LeaseHistory.MILLI;
 import static dev.assay.checker.lease.RandomLeases.END;
 import static dev.assay.checker.lease.RandomLeases.TICK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.Checker;
 import dev.assay.checker.lease.RandomLeases.Call;
-import dev.assay.checker.lease.RandomLeases.Fault;
 import dev.assay.checker.lease.RandomLeases.Held;
 import dev.assay.checker.lease.RandomLeases.Period;
 import dev.assay.checker.play.Histories;
 import dev.assay.checker.verdict.Verdict;
 import java.util.List;
-import java.util.Random;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -23,22 +20,22 @@ final class LeaseDifferentialTest {
   private static final long FIRST_SEED = Long.getLong("assay.seed", 0);
   private static final int HISTORIES = Histories.count(400);
 
-  private static void compare(Checker checker, Predicate<RandomLeases> violates) {
+  private static void compare(Checker checker, Function<RandomLeases, Verdict> slow) {
     int invalid = 0;
     for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES; seed++) {
       RandomLeases run = new RandomLeases(seed);
-      boolean expected = violates.test(run);
-      assertThat(run.history.check(checker).verdict())
-          .as("seed %d", seed)
-          .isEqualTo(expected ? Verdict.INVALID : Verdict.VALID);
-      invalid += expected ? 1 : 0;
+      Verdict expected = slow.apply(run);
+      assertThat(run.history.check(checker).verdict()).as("seed %d", seed).isEqualTo(expected);
+      invalid += expected == Verdict.INVALID ? 1 : 0;
     }
     assertThat(invalid).isBetween(HISTORIES / 8, HISTORIES * 7 / 8);
   }
 
   @Test
   void lockGrantedAgreesWithTheSlowChecker() {
-    compare(new GrantChecker(), run -> stalls(run, "l0") || stalls(run, "l1"));
+    compare(
+        new GrantChecker(),
+        run -> stalls(run, "l0") || stalls(run, "l1") ? Verdict.INVALID : Verdict.VALID);
   }
 
   /** Half ticks visit each moment at which something happens, and each time between two. */
@@ -72,6 +69,7 @@ final class LeaseDifferentialTest {
 
   private static boolean isFree(RandomLeases run, String key, long now) {
     return run.troubles.stream().noneMatch(it -> it.has(now))
+        && !run.exits.contains(now)
         && run.holds.stream()
             .filter(it -> it.grant().key().equals(key))
             .noneMatch(it -> it.grant().until() <= now && now <= it.until());
@@ -79,34 +77,42 @@ final class LeaseDifferentialTest {
 
   @Test
   void leaseKeptAgreesWithTheSlowChecker() {
-    compare(
-        new LeaseKeptChecker(),
-        run ->
-            run.holds.stream()
-                .filter(it -> it.lost() && isCalm(run, it, it.until()) && !isStarved(run, it))
-                .anyMatch(
-                    lost -> run.holds.stream().anyMatch(it -> renews(run, it, lost.until()))));
+    compare(new LeaseKeptChecker(), LeaseDifferentialTest::kept);
+  }
+
+  private static Verdict kept(RandomLeases run) {
+    long lease = run.claims.millis();
+    List<Held> fair =
+        run.holds.stream().filter(it -> isCalm(run, it, 0) && !isStarved(run, it)).toList();
+    List<LockStates.End> calmEnds =
+        fair.stream().filter(it -> isCalm(run, it, lease + run.recovery)).map(Held::end).toList();
+    if (calmEnds.contains(LockStates.End.LOST)) {
+      return Verdict.INVALID;
+    }
+    boolean tried =
+        fair.stream()
+            .anyMatch(it ->
+                it.end() != LockStates.End.RELEASED || it.until() - it.grant().until() > 2 * lease);
+    boolean survived =
+        run.holds.stream()
+            .anyMatch(it ->
+                it.claims().stream()
+                    .anyMatch(at -> at.from() - it.grant().until() > lease * 3 / 2));
+    return calmEnds.contains(LockStates.End.CLIENT_ENDED) || (tried && !survived)
+        ? Verdict.UNKNOWN
+        : Verdict.VALID;
   }
 
   private static LongStream ticks(long from, long until) {
     return LongStream.iterate(from, at -> at <= until, at -> at + TICK);
   }
 
-  private static boolean isCalm(RandomLeases run, Held hold, long until) {
+  private static boolean isCalm(RandomLeases run, Held hold, long before) {
     long lease = run.claims.millis();
-    return ticks(hold.grant().from() - lease - run.recovery, until)
+    return ticks(hold.grant().from() - before, hold.until())
         .allMatch(now ->
             run.troubles.stream().noneMatch(it -> it.has(now))
                 && run.elections.stream().noneMatch(seen -> seen - lease <= now && now <= seen));
-  }
-
-  private static boolean renews(RandomLeases run, Held hold, long before) {
-    return hold.claims().stream()
-        .map(Call::from)
-        .anyMatch(at ->
-            at < before
-                && at - hold.grant().until() > run.claims.millis() * 3 / 2
-                && isCalm(run, hold, at));
   }
 
   private static boolean isStarved(RandomLeases run, Held hold) {
@@ -117,62 +123,5 @@ final class LeaseDifferentialTest {
         .anyMatch(it ->
             ticks(hold.until() - 2 * lease, hold.until())
                 .anyMatch(new Period(it.from(), it.until())::has));
-  }
-
-  @Test
-  void theExcusesAgreeWithTheSlowOnes() {
-    int excused = 0;
-    for (long seed = FIRST_SEED; seed < FIRST_SEED + HISTORIES; seed++) {
-      RandomLeases run = new RandomLeases(seed);
-      UnnoticedLosses losses = new UnnoticedLosses(run.history.entries());
-      Random random = new Random(seed);
-      for (Fault near : run.faults) {
-        for (int left = 100; left > 0; left--) {
-          int client = random.nextInt(LeaseHistory.CLIENTS);
-          long asked = Math.max(0, near.asked() + TICK * random.nextInt(-20, 20));
-          long now = asked + TICK * random.nextInt(60);
-          boolean expected =
-              run.faults.stream().anyMatch(it -> excuses(run, it, client, asked, now));
-          assertThat(losses.excuses(client, "n" + (client + 1), asked * MILLI, now * MILLI))
-              .as("seed %d, client %d, request at %d, claim at %d", seed, client, asked, now)
-              .isEqualTo(expected);
-          excused += expected ? 1 : 0;
-        }
-      }
-    }
-    assertThat(excused).isBetween(10 * HISTORIES, 100 * HISTORIES);
-  }
-
-  private static boolean excuses(RandomLeases run, Fault fault, int client, long asked, long now) {
-    long lease = run.claims.millis();
-    boolean never = run.claims.noticeMillis() == LeaseClaims.NEVER;
-    long notice = never ? RandomLeases.NEVER : run.claims.noticeMillis();
-    if (now < fault.asked() || (fault.client() >= 0 && fault.client() != client)) {
-      return false;
-    }
-    if (fault.kind().endsWith("clock-jump")) {
-      return run.claims.wallClock() && asked < fault.healed() + lease;
-    }
-    long mayExpire = fault.asked() + lease / 3;
-    boolean paused =
-        fault.kind().equals("client-pause")
-            || (fault.kind().equals("pause") && run.claims.ofClient() && client == 0);
-    boolean cutOff = fault.client() < 0 || fault.kind().equals("client-cut");
-    long mustNotice = fault.proven() + lease + notice + delay(run, fault.asked());
-    return fault.healed() >= mayExpire
-        && ((paused && asked < fault.proven() && now <= fault.healed() + Math.max(lease, notice))
-            || (never && asked < fault.healed() && now >= mayExpire)
-            || (cutOff && asked < mayExpire && now >= mayExpire && now <= mustNotice));
-  }
-
-  /** The longest delay of replies within a lease from this time. */
-  private static long delay(RandomLeases run, long from) {
-    return run.faults.stream()
-        .filter(it ->
-            ticks(from, from + run.claims.millis())
-                .anyMatch(new Period(it.asked(), it.healed())::has))
-        .mapToLong(Fault::delay)
-        .max()
-        .orElse(0);
   }
 }

@@ -41,6 +41,8 @@ final class LeaseHistory {
     Map<String, Object> run = new HashMap<>(Map.of("concurrency", (long) CLIENTS));
     if (lease.isClaimed()) {
       run.put(Events.LEASE, lease.toValue(recoveryMillis));
+    } else if (lease.isUnstated()) {
+      run.put(LeaseClaims.EXPIRY_UNSTATED, true);
     }
     event(0, new Actor.Nemesis(), Events.RUN, run);
   }
@@ -70,10 +72,19 @@ final class LeaseHistory {
     return event(until, new Actor.Nemesis(), Events.LATE, Map.of("millis", until - from));
   }
 
+  /** The computed crash of a crash state. */
+  LeaseHistory crash(long at) {
+    return event(at, new Actor.Nemesis(), Events.CRASH, Map.of("first", List.of("n1")));
+  }
+
   LeaseHistory ended(int client, long at) {
     processes[client] += CLIENTS;
     sessions[client]++;
-    return event(at, new Actor.Nemesis(), LockStates.CLIENT_ENDED, Map.of("client", (long) client));
+    return event(
+        at,
+        new Actor.Nemesis(),
+        LockStates.CLIENT_ENDED,
+        Map.of("client", (long) client, "detail", "exit 134"));
   }
 
   LeaseHistory notice(int client, long at, String state) {

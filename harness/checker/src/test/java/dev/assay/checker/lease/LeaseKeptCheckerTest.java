@@ -7,6 +7,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** The lease is 2 s and the recovery time 5 s, so a hold is calm 7 s after a fault. */
@@ -40,7 +41,8 @@ final class LeaseKeptCheckerTest {
   void aLossWithoutAFaultIsExplained() {
     Guarantee result = assertLost(lost());
     assertThat(result.reason()).contains("lost its lease", "after 6.0 s, without any fault");
-    assertThat(String.join(" ", result.story())).contains("still held one 5.0 s after", "expired");
+    assertThat(String.join(" ", result.story()))
+        .contains("must renew its lease of 2.0 s", "expired");
   }
 
   @Test
@@ -51,10 +53,41 @@ final class LeaseKeptCheckerTest {
   }
 
   @Test
-  void otherErrorsAndTheEndOfAClientAreNoLoss() {
+  void otherErrorsAreNoLoss() {
     assertThat(assertValid(holding().info(1, "work", 21_000, 26_000))).contains("lasted 5.0 s");
     assertValid(holding().fail(1, "work", 26_000, 26_000, "unreachable"));
-    assertValid(holding().ended(1, 26_000));
+  }
+
+  private static String assertSuspected(LeaseHistory history) {
+    Guarantee result = history.check(new LeaseKeptChecker());
+    assertThat(result.verdict()).as(result.reason()).isEqualTo(Verdict.UNKNOWN);
+    assertThat(result.isSuspected()).isTrue();
+    return result.reason();
+  }
+
+  @Test
+  void aHolderThatExitsOrHangsWithoutAFaultIsUnknown() {
+    assertThat(assertSuspected(holding().ended(1, 26_000)))
+        .contains("without any fault", "exit 134");
+    assertValid(holding().ended(1, 26_000).fault("client-kill", 1, 26_000, 27_000));
+  }
+
+  @Test
+  void aRunInWhichNoHoldSurvivesBetweenTheFaultsIsUnknown() {
+    Supplier<LeaseHistory> afterFault =
+        () -> new LeaseHistory().fault("kill", 18_000, 19_000).holds(1, 20_000, 20_100);
+    assertThat(assertSuspected(expires(afterFault.get())))
+        .contains("No client kept a lease", "expired");
+    assertThat(assertSuspected(afterFault.get().ended(1, 21_000))).contains("exit 134");
+    assertThat(assertSuspected(afterFault.get().info(1, "work", 21_000, 30_000)))
+        .contains("stopped confirming");
+    assertValid(expires(afterFault.get().holds(0, 27_000, 31_000)));
+    assertValid(expires(afterFault.get().fault("pause", 21_000, 25_000)));
+  }
+
+  @Test
+  void aCrashStateIsNotTested() {
+    assertThat(assertValid(lost().crash(25_000))).startsWith(Guarantee.NOT_TESTED);
   }
 
   @Test
@@ -70,32 +103,32 @@ final class LeaseKeptCheckerTest {
   }
 
   @Test
-  void theHoldThatHasShownTheRenewalMayItselfBeLost() {
+  void aHoldThatWasRenewedMayStillBeLost() {
     assertLost(expires(new LeaseHistory().holds(1, 20_000, 25_000)));
   }
 
   @Test
-  void aClientThatNeverRenewsIsNotTested() {
-    assertThat(assertValid(expires(new LeaseHistory().holds(1, 20_000, 22_000))))
+  void aClientThatNeverRenewsLosesItsLease() {
+    assertLost(expires(new LeaseHistory().holds(1, 20_000, 22_000)));
+  }
+
+  @Test
+  void briefHoldsTestNoRenewal() {
+    assertThat(assertValid(new LeaseHistory().holds(1, 20_000, 22_000).releases(1, 22_000)))
         .startsWith(Guarantee.NOT_TESTED)
         .contains("no client has shown that it renews");
   }
 
   @Test
   void aLongHoldNearAFaultShowsNoRenewal() {
-    assertThat(assertValid(lost().fault("pause", 1_000, 4_000)))
+    assertThat(assertValid(holding().fault("pause", 1_000, 4_000)))
         .isEqualTo(Guarantee.NOT_TESTED + "no hold outlasted the lease long after the last fault.");
   }
 
   @Test
   void aFaultLateInAHoldDoesNotUndoItsProofOfRenewal() {
     LeaseHistory history = new LeaseHistory().holds(0, 0, 5_000).fault("pause", 6_000, 7_000);
-    assertLost(expires(history.ok(0, "work", 8_000, 8_000).holds(1, 20_000, 20_100)));
-  }
-
-  @Test
-  void aLossBeforeTheFirstRenewalDoesNotCount() {
-    assertValid(expires(new LeaseHistory().holds(1, 24_000, 24_100)).holds(0, 30_000, 35_000));
+    assertThat(assertValid(history.ok(0, "work", 8_000, 8_000))).contains("lasted 8.0 s");
   }
 
   @Test

@@ -15,11 +15,18 @@ final class RandomLeases {
   static final long END = 30_000;
   static final long NEVER = 10 * END;
 
+  /** The kind of a fault that stands for a starved harness. */
+  static final String STARVED = "starved";
+
   private static final List<String> KINDS =
       List.of(
           "kill",
           "pause",
+          "partition-one",
+          "loss",
           "clock-jump",
+          "client-kill",
+          "client-reset",
           "client-pause",
           "client-cut",
           "client-delay",
@@ -32,8 +39,11 @@ final class RandomLeases {
   final List<Held> holds = new ArrayList<>();
   final List<Fault> faults = new ArrayList<>();
 
-  /** The faults, and all else that impairs the system. */
+  /** The faults, and all else that impairs the nodes. */
   final List<Period> troubles = new ArrayList<>();
+
+  /** The times at which a client was ended. */
+  final List<Long> exits = new ArrayList<>();
 
   /** The times at which a leader other than the first was seen. */
   final List<Long> elections = new ArrayList<>();
@@ -50,20 +60,26 @@ final class RandomLeases {
   record Call(int client, String key, long from, long until, boolean ok) {}
 
   /** A hold, with its successful claims. */
-  record Held(Call grant, List<Call> claims, long until, boolean lost) {}
+  record Held(Call grant, List<Call> claims, long until, LockStates.End end) {}
 
   /** Its client is -1 if it hits node n1. */
-  record Fault(String kind, int client, long asked, long proven, long healed, long delay) {}
+  record Fault(
+      String kind, int client, long asked, long proven, long healed, long delay, boolean flaps) {}
 
   RandomLeases(long seed) {
     random = new Random(seed * 0x9E3779B97F4A7C15L);
-    long notice = random.nextInt(4) == 0 ? LeaseClaims.NEVER : upTo(2_000);
+    long notice =
+        switch (random.nextInt(5)) {
+          case 0 -> LeaseClaims.NEVER;
+          case 1 -> LeaseClaims.RECONNECT;
+          default -> upTo(2_000);
+        };
     long lease = 300L * random.nextInt(1, 7);
     claims = new LeaseClaims(lease, notice, random.nextBoolean(), random.nextBoolean(), false);
     recovery = TICK + upTo(4_000);
     history = new LeaseHistory(claims, recovery);
     int grants = random.nextInt(10, 100);
-    int losses = random.nextInt(30);
+    int losses = random.nextInt(12);
     for (int client = random.nextInt(3); client < LeaseHistory.CLIENTS; client++) {
       live(client, grants, losses);
     }
@@ -115,14 +131,18 @@ final class RandomLeases {
       }
     }
     now += briefly();
-    holds.add(new Held(grant, work, now, lost));
+    LockStates.End end =
+        lost
+            ? LockStates.End.LOST
+            : random.nextInt(40) == 0 ? LockStates.End.CLIENT_ENDED : LockStates.End.RELEASED;
+    holds.add(new Held(grant, work, now, end));
     if (lost && random.nextBoolean()) {
       history.fail(client, "work", now, now, "expired");
     } else if (lost) {
       history.notice(client, now, "expired");
-    } else if (random.nextInt(40) == 0) {
+    } else if (end == LockStates.End.CLIENT_ENDED) {
       history.ended(client, now);
-      troubles.add(new Period(now, now));
+      exits.add(now);
     } else {
       history.releases(client, now);
     }
@@ -139,10 +159,16 @@ final class RandomLeases {
     boolean applied = random.nextInt(8) > 0;
     Map<String, Object> fields = new HashMap<>(Map.of("applied", applied, "delayMillis", delay));
     fields.put(client < 0 ? "nodes" : "clients", List.of(client < 0 ? "n1" : (long) client));
+    boolean flaps = kind.equals("partition-one") && random.nextBoolean();
+    if (flaps) {
+      fields.put("flapMillis", 300L);
+    }
+    long offset = kind.endsWith("clock-jump") ? upTo(4_000) - 2_000 : 0;
+    fields.put("offsetMillis", offset);
     history.fault(kind, asked, proven, healed == NEVER ? -1 : healed, fields);
     if (applied) {
-      faults.add(new Fault(kind, client, asked, proven, healed, delay));
-      troubles.add(new Period(asked, healed));
+      faults.add(new Fault(kind, client, asked, proven, healed, delay, flaps));
+      troubles.add(new Period(asked, healed + (claims.wallClock() ? Math.abs(offset) : 0)));
     }
   }
 
@@ -156,6 +182,7 @@ final class RandomLeases {
       }
       case 1 -> {
         history.starved(from, until);
+        faults.add(new Fault(STARVED, -1, from, until, until, 0, false));
         troubles.add(new Period(from, until));
       }
       case 2 -> {

@@ -102,6 +102,8 @@ public record RunnerSettings(
     }
     if (lease.isClaimed()) {
       value.put(Events.LEASE, lease.toValue(recoveryNanos / 1_000_000));
+    } else if (lease.isUnstated()) {
+      value.put(LeaseClaims.EXPIRY_UNSTATED, true);
     }
     if (!snapshotLog.isEmpty()) {
       value.put(Events.SNAPSHOT_LOG, snapshotLog);

@@ -127,14 +127,17 @@ public interface SystemUnderTest {
     return 0;
   }
 
-  /** How long a lease of its clients lasts, if the user has stated it; else 0. */
+  /** How long a lease of its clients lasts, as {@link LeaseClaims#millis}. */
   default long leaseMillis() {
     return 0;
   }
 
-  /** How long after its lease a holder that is cut off may still claim it; -1 for no limit. */
+  /**
+   * How long after its lease a holder that is cut off may still claim it, as {@link
+   * LeaseClaims#noticeMillis}.
+   */
   default long lossNoticedWithinMillis() {
-    return LeaseClaims.USUAL_NOTICE_MILLIS;
+    return LeaseClaims.UNSTATED;
   }
 
   /** Whether its leases rest on wall clocks by design. */

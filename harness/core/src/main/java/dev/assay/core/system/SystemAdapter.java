@@ -52,10 +52,9 @@ public record SystemAdapter(SystemUnderTest system, Map<String, String> configur
     boolean wall = system.leaseUsesWallClock();
     boolean ofClient = system.subjectIsClient();
     Arguments.refuse(
-        millis == 0 && (wall || ofClient),
+        millis <= 0 && (wall || ofClient),
         name() + " has claims on leases, but does not state how long a lease lasts");
-    long notice = Math.max(LeaseClaims.NEVER, system.lossNoticedWithinMillis());
-    return new LeaseClaims(millis, notice, wall, ofClient, false);
+    return new LeaseClaims(millis, system.lossNoticedWithinMillis(), wall, ofClient, false);
   }
 
   private SystemDefinition definition() {

@@ -41,6 +41,9 @@ final class SearchRecord {
   private final WorkloadReach reach = new WorkloadReach();
   private Activity activity = Activity.NONE;
 
+  /** The reason of the first trial with a suspected violation; else empty. */
+  private String suspicion = "";
+
   /** Reads the journal in {@code files}, if there is one. */
   SearchRecord(
       Hostings hostings,
@@ -126,6 +129,7 @@ final class SearchRecord {
       files.keepRecording(outcome.folder(), target.place().nodeNames());
     }
     reach.add(news);
+    suspicion = suspicion.isEmpty() && outcome.hasSuspicion() ? outcome.reason() : suspicion;
     activity = activity.plus(outcome.feedback().activity());
     String source = outcome.job().purpose().source();
     sources.merge(
@@ -201,6 +205,7 @@ final class SearchRecord {
     List<SearchSummary.Point> points = generators.crashes.table();
     SearchVerdict verdict =
         SearchVerdict.of(leads, points, trials, reached, generators.essential.missing())
+            .despite(suspicion)
             .after(ending);
     var table =
         new SearchSummary(

@@ -87,6 +87,13 @@ record SearchVerdict(Verdict verdict, String reason) {
         : new SearchVerdict(Verdict.UNKNOWN, gap + done);
   }
 
+  /** Trials that pass do not make up for one with a suspected violation, if there is one. */
+  SearchVerdict despite(String suspicion) {
+    return suspicion.isEmpty() || verdict == Verdict.INVALID
+        ? this
+        : new SearchVerdict(Verdict.UNKNOWN, suspicion + " " + reason);
+  }
+
   /** A search that could not go on is not valid. More time helps only one that ran undisturbed. */
   SearchVerdict after(Ending ending) {
     long internal =

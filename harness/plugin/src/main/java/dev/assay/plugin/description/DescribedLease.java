@@ -16,18 +16,18 @@ final class DescribedLease {
     boolean ofClient = is(subject, "subject", "server", "client");
     boolean wall = is(clock, "clock", "monotonic", "wall");
     String missing = "needs claims.lease, the time that a lease or session lasts";
-    subject.require(!ofClient || lease.present(), missing);
-    clock.require(!clock.present() || lease.present(), missing);
-    notice.require(!notice.present() || lease.present(), missing);
-    if (!lease.present()) {
-      return LeaseClaims.NONE;
+    boolean lasts = lease.present() && !lease.scalar().equals("none");
+    subject.require(!ofClient || lasts, missing);
+    clock.require(!clock.present() || lasts, missing);
+    notice.require(!notice.present() || lasts, missing);
+    if (!lasts) {
+      return lease.present() ? LeaseClaims.NONE : LeaseClaims.of(LeaseClaims.UNSTATED);
     }
     long millis = lease.time().toMillis();
     lease.require(
         millis >= LeaseClaims.MIN_MILLIS && millis <= LeaseClaims.MAX_MILLIS,
         "must be from 100ms to 5m");
-    long noticeMillis =
-        notice.optional(DescribedLease::notice).orElse(LeaseClaims.USUAL_NOTICE_MILLIS);
+    long noticeMillis = notice.optional(DescribedLease::notice).orElse(LeaseClaims.UNSTATED);
     return new LeaseClaims(millis, noticeMillis, wall, ofClient, false);
   }
 
@@ -38,6 +38,7 @@ final class DescribedLease {
   private static long notice(YamlValue value) {
     return switch (value.scalar()) {
       case "never" -> LeaseClaims.NEVER;
+      case "reconnect" -> LeaseClaims.RECONNECT;
       case "0", "0s", "0ms" -> 0;
       default -> value.time().toMillis();
     };

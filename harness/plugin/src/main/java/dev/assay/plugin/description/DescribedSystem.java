@@ -103,7 +103,7 @@ public record DescribedSystem(
   private @Nullable LeaseClaims lease(@Nullable SystemDefinition builtIn, ClientProgram program) {
     LeaseClaims own = description.lease;
     if (builtIn == null) {
-      return own.isClaimed() ? own : LeaseClaims.of(program.lease().toMillis());
+      return own.isUnstated() ? LeaseClaims.of(program.lease().toMillis()) : own;
     }
     return Optional.of(builtIn.server().lease())
         .filter(LeaseClaims::isClaimed)

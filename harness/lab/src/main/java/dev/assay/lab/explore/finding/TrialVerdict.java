@@ -56,7 +56,11 @@ public final class TrialVerdict {
             .toList();
     if (broken.isEmpty()) {
       Status status = judgement.verdict() == Verdict.UNKNOWN ? Status.UNKNOWN : Status.VALID;
-      return Outcome.of(job, status, proven, judgement.reason(), run.millis());
+      return judgement.guarantees().stream()
+          .filter(Guarantee::isSuspected)
+          .findFirst()
+          .map(it -> Outcome.suspicion(job, proven, it.reason(), run.millis()))
+          .orElseGet(() -> Outcome.of(job, status, proven, judgement.reason(), run.millis()));
     }
     return invalid(job, proven, broken, nodes);
   }

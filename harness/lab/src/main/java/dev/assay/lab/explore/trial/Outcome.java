@@ -3,6 +3,7 @@ package dev.assay.lab.explore.trial;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.assay.checker.judge.Judge;
+import dev.assay.checker.verdict.Guarantee;
 import dev.assay.lab.ViolationClass;
 import dev.assay.report.suite.SuiteTable.Status;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param proven whether all its faults were proven, so that it reached its crash point; for
  *     stretches, whether they caused an election
  * @param anomaly the violation of an invalid trial, as {@code guarantee: anomaly}
- * @param cause the title of a node's exit; else empty
+ * @param cause the title of a node's exit, or the mark of a {@link #suspicion}; else empty
  * @param folder the run's folder, relative to the search's; it is kept only for a finding
  * @param endMillis the search's elapsed time when the trial ended
  * @param ownMillis see {@link OwnCost}; null on virtual time, or if it did not run
@@ -36,6 +37,8 @@ public record Outcome(
     @Nullable Long ownMillis,
     @Nullable Violations violations,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Shrunk shrunk) {
+  private static final String SUSPECTED = "suspected";
+
   /**
    * The smallest trial that shows the violation without omitting operations.
    *
@@ -71,6 +74,28 @@ public record Outcome(
   public static Outcome of(Job job, Status status, boolean proven, String reason, long millis) {
     return new Outcome(
         job, status, proven, "", "", reason, Feedback.NONE, "", millis, 0, null, null, null);
+  }
+
+  /** A trial with a {@linkplain Guarantee#suspected suspected} violation. */
+  public static Outcome suspicion(Job job, boolean proven, String reason, long millis) {
+    return new Outcome(
+        job,
+        Status.UNKNOWN,
+        proven,
+        "",
+        SUSPECTED,
+        reason,
+        Feedback.NONE,
+        "",
+        millis,
+        0,
+        null,
+        null,
+        null);
+  }
+
+  public boolean hasSuspicion() {
+    return status == Status.UNKNOWN && cause.equals(SUSPECTED);
   }
 
   public Outcome violating(String newAnomaly, String newCause, @Nullable Violations all) {

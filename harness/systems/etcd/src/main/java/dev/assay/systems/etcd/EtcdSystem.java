@@ -109,7 +109,9 @@ public final class EtcdSystem
   @Override
   public SystemDefinition define(Map<String, String> settings) {
     long election = SettingNumber.highest(settings, "election-timeout", 500);
-    Claims claims = new Claims(RECOVERY_MILLIS, Math.max(FAILOVER_MILLIS, ELECTIONS * election));
+    long failover = Math.max(FAILOVER_MILLIS, ELECTIONS * election);
+    // etcd also raises a lease to 1.5 election timeouts, and a new leader adds another.
+    Claims claims = new Claims(Math.max(RECOVERY_MILLIS, failover), failover);
     return new SystemDefinition(
         new ServerDefinition(name(), this, this, claims)
             .with(Abilities.Containers.class, this)
