@@ -23,6 +23,7 @@ import dev.assay.cli.shrink.ShrinkCommand;
 import dev.assay.commands.ServerCommand;
 import dev.assay.commands.backup.BackupCommands;
 import dev.assay.commands.ring.RingCommand;
+import dev.assay.core.run.SecretMask;
 import dev.assay.core.run.Secrets;
 import dev.assay.core.run.StartDate;
 import dev.assay.core.run.TimeRange;
@@ -123,7 +124,8 @@ public final class Commands implements Runnable {
             .map(pair -> pair[1])
             .toList();
     Main.complain(
-        command, Secrets.masked(WrongUsage.text(wrong), secrets) + " (see " + command + " --help)");
+        command,
+        SecretMask.of(secrets).masked(WrongUsage.text(wrong)) + " (see " + command + " --help)");
     return ExitCode.USAGE;
   }
 

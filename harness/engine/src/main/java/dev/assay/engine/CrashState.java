@@ -6,6 +6,7 @@ import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.cluster.disk.DiskImage;
 import dev.assay.cluster.disk.DiskJournal;
+import dev.assay.core.run.PrivateFiles;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
@@ -58,6 +59,16 @@ public record CrashState(Path folder) {
   /** The end of a node's log before the crash. */
   public Path log(String node) {
     return folder.resolve(node + ".log");
+  }
+
+  /** Lists the disks of these nodes as private, also as they are {@linkplain #export exported}. */
+  public void withholdDisks(List<String> nodes) throws IOException {
+    PrivateFiles.list(
+        folder,
+        nodes.stream()
+            .flatMap(node -> Stream.of(node + ".disk", "data/" + node))
+            .map(folder::resolve)
+            .toList());
   }
 
   public void writeNode(String node, DiskImage disk, List<String> lastCalls) throws IOException {

@@ -63,7 +63,7 @@ public final class Run {
     RunDescription run = describe(test, version, clock);
     boolean drawn = isSeeded(test);
     RunFiles files = folder(out, run, clock, reports);
-    try (var _ = new DescriptionFiles(test, files, listener)) {
+    try (RunSecrets secrets = new RunSecrets(test, files, listener)) {
       create(files, run, listener);
       if (records || test.state() != null) {
         CrashState.prepareDisks(test.state(), files, run.spec().nodeNames(), clock);
@@ -72,6 +72,7 @@ public final class Run {
       files.requireWritable();
       List<Entry> history = History.read(files.history()).entries();
       Judgement judgement = explained(test, run, files, history);
+      secrets.maskLogs();
       sequel.explain(RunResult.evidence(judgement));
       var pace = StretchPace.of(history);
       boolean seeded = drawn && !omitsNamedKind(test, judgement);

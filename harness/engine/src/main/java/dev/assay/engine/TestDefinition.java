@@ -19,7 +19,6 @@ import dev.assay.nemesis.FaultKinds;
 import dev.assay.plugin.description.DescribedSecrets;
 import dev.assay.workloads.BuiltInWorkload;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,26 +89,14 @@ public record TestDefinition(
     return settings;
   }
 
-  /** The secrets of the description and the settings, also as traced bytes hold them. */
+  /** The secrets of the description and the settings. */
   public List<String> secrets() {
-    Map<String, String> real = nodeSettings();
     List<String> secrets = new ArrayList<>(Secrets.environment(spec.settings()).values());
     system
         .server()
         .ability(DescribedSecrets.class)
-        .ifPresent(own -> secrets.addAll(own.values(real)));
-    // Traced bytes are text with one character for each.
-    List.copyOf(secrets)
-        .forEach(each ->
-            secrets.add(
-                new String(each.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)));
+        .ifPresent(own -> secrets.addAll(own.values(nodeSettings())));
     return secrets;
-  }
-
-  /** Masks the {@link #secrets} in a text. */
-  public UnaryOperator<String> secretsMask() {
-    List<String> secrets = secrets();
-    return text -> Secrets.masked(text, secrets);
   }
 
   public Topology topology() {

@@ -3,6 +3,7 @@ package dev.assay.plugin;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.PlainValue;
 import dev.assay.checker.judge.RefusedAnswers;
+import dev.assay.core.run.Secrets;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Collection;
@@ -49,6 +50,7 @@ final class Answers {
 
   static IOException wrong(String expected, @Nullable Object answer) {
     return new IOException(
-        RefusedAnswers.WRONG_VALUE + "%s, not %.200s".formatted(expected, answer));
+        RefusedAnswers.WRONG_VALUE
+            + "%s, not %.200s".formatted(expected, Secrets.masked("" + answer)));
   }
 }

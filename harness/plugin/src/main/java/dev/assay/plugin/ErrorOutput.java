@@ -63,7 +63,7 @@ final class ErrorOutput {
   }
 
   private void endLine() {
-    String text = line.toString(StandardCharsets.UTF_8) + (cut ? Secrets.CUT : "");
+    String text = Secrets.masked(line.toString(StandardCharsets.UTF_8) + (cut ? Secrets.CUT : ""));
     line.reset();
     cut = false;
     if (!text.isBlank()) {

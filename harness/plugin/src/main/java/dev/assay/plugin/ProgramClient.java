@@ -6,6 +6,7 @@ import dev.assay.core.fault.ClientSite;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ClientLog;
 import dev.assay.core.run.HelperMark;
+import dev.assay.core.run.Secrets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -384,7 +385,8 @@ public final class ProgramClient implements OwnClient, OperationClient {
     Object answer = callForAnyValue(f, key, value);
     boolean integer = answer instanceof Long || answer instanceof Integer;
     if (answer instanceof Map<?, ?> || (answer instanceof Number && !integer)) {
-      throw distrusted("a line that is not a completion: its value is %.200s".formatted(answer));
+      throw distrusted(
+          "a line that is not a completion: its value is " + Completion.shown("" + answer));
     }
     return answer;
   }
@@ -524,9 +526,9 @@ public final class ProgramClient implements OwnClient, OperationClient {
           type(json.path("type").asString(""), line),
           !value.isMissingNode(),
           value.isMissingNode() ? null : MAPPER.treeToValue(value, Object.class),
-          shown(json.path("error").asString("")),
+          error(json.path("error").asString("")),
           json.path("answered").isBoolean() ? json.path("answered").booleanValue() : null,
-          json.path("answeredBy").isString() ? shown(json.path("answeredBy").asString()) : "",
+          json.path("answeredBy").isString() ? cut(json.path("answeredBy").asString()) : "",
           named(json.path("state"), line));
     }
 
@@ -582,7 +584,16 @@ public final class ProgramClient implements OwnClient, OperationClient {
       throw new IllegalArgumentException("a line that is not a completion: " + shown(line));
     }
 
+    /** The protocol's own words stay, even if a password equals one. */
+    private static String error(String text) {
+      return NotDoneException.REFUSALS.contains(text) ? text : shown(text);
+    }
+
     private static String shown(String text) {
+      return cut(Secrets.masked(text));
+    }
+
+    private static String cut(String text) {
       return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "...";
     }
   }

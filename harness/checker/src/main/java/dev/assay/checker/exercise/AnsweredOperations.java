@@ -28,7 +28,7 @@ record AnsweredOperations(
   private static final Set<String> REFUSALS = Set.of(FailedOps.MISMATCH, "contended");
 
   /** The prefixes with which older clients reported that they got no answer. Do not extend. */
-  private static final List<String> NOT_CONNECTED =
+  static final List<String> NOT_CONNECTED =
       List.of(
           Events.NOT_DONE,
           "not connected",

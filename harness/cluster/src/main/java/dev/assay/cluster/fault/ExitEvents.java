@@ -3,6 +3,9 @@ package dev.assay.cluster.fault;
 import dev.assay.checker.history.Events;
 import dev.assay.cluster.exit.CoreStack;
 import dev.assay.cluster.exit.ExitReader;
+import dev.assay.core.run.SecretMask;
+import dev.assay.core.run.SecretMask.Strength;
+import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +56,10 @@ public final class ExitEvents {
     if (provoked && status.orElse(KILLED) == KILLED) {
       return new NodeEvent(node.name(), Events.DIED, true, detail);
     }
-    var reader = new ExitReader(status, NodeHealth.logTail(node, logStart), this::read, core);
+    // A short secret may be any number in a stack, so it is masked only in the finished report.
+    SecretMask secrets = Secrets.known().atLeast(Strength.LONG);
+    String log = secrets.masked(NodeHealth.logTail(node, logStart));
+    var reader = new ExitReader(status, log, file -> secrets.masked(read(file)), core);
     String signal = reader.signal();
     return new NodeEvent(
         node.name(),

@@ -6,6 +6,7 @@ import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.ErrorText;
+import dev.assay.core.run.Secrets;
 import dev.assay.core.run.TimeRange;
 import dev.assay.core.spi.MaintenanceAction;
 import dev.assay.core.spi.MaintenanceAction.Member;
@@ -112,7 +113,8 @@ public final class MaintenanceActions implements FaultFamily {
   }
 
   private static String line(String outcome, @Nullable String detail) {
-    String text = Objects.requireNonNullElse(detail, "").strip().replaceAll("\\s+", " ");
+    String text =
+        Secrets.masked(Objects.requireNonNullElse(detail, "")).strip().replaceAll("\\s+", " ");
     return text.isEmpty()
         ? outcome
         : outcome + ": " + text.substring(0, Math.min(text.length(), LONGEST_PROOF));

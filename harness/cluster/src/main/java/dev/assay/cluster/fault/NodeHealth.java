@@ -3,6 +3,7 @@ package dev.assay.cluster.fault;
 import dev.assay.cluster.Deadline;
 import dev.assay.cluster.exit.Signals;
 import dev.assay.core.run.LogMessages;
+import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.ServerDefinition;
@@ -188,7 +189,8 @@ public final class NodeHealth {
       return "(there is no log)";
     }
     List<String> lines =
-        LogMessages.last(logTail(node).lines().map(NodeHealth::cut).toList(), LOG_LINES);
+        LogMessages.last(
+            Secrets.masked(logTail(node)).lines().map(NodeHealth::cut).toList(), LOG_LINES);
     return lines.isEmpty() ? "(the log is empty)" : String.join(" | ", lines);
   }
 

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -26,17 +24,14 @@ public final class ClientLog implements AutoCloseable {
 
   private final Path file;
   private final LongSupplier clock;
-  private final List<String> secrets;
   private final long[] written;
   private @Nullable OutputStream out;
   private boolean over;
 
   /** The file is created at the first line. {@code clock} is read on any thread. */
-  public ClientLog(Path file, LongSupplier clock, int clients, Collection<String> secrets) {
+  public ClientLog(Path file, LongSupplier clock, int clients) {
     this.file = file;
     this.clock = clock;
-    // Output arrives in lines, so no line would contain the whole of a key in PEM format.
-    this.secrets = secrets.stream().flatMap(String::lines).toList();
     this.written = new long[Math.max(1, clients)];
   }
 
@@ -56,7 +51,7 @@ public final class ClientLog implements AutoCloseable {
     if (over || written[client] > share) {
       return;
     }
-    byte[] row = row(process, Secrets.masked(line, secrets));
+    byte[] row = row(process, Secrets.masked(line));
     written[client] += row.length;
     try {
       // Unlike a channel, this stream survives an interrupt.

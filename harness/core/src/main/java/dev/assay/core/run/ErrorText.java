@@ -1,5 +1,6 @@
 package dev.assay.core.run;
 
+import dev.assay.core.run.SecretMask.Strength;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -19,7 +20,7 @@ public final class ErrorText {
 
   /** For an exception whose message is meant for users: that message, or else {@link #of}. */
   public static String message(Throwable thrown) {
-    return hasOwnMessage(thrown) ? String.valueOf(thrown.getMessage()) : of(thrown);
+    return hasOwnMessage(thrown) ? masked(thrown) : of(thrown);
   }
 
   /**
@@ -41,8 +42,13 @@ public final class ErrorText {
     if (!hasOwnMessage(shown)) {
       return withoutMessage(shown);
     }
-    String message = String.valueOf(shown.getMessage()).strip().replaceAll("\\s*\\R\\s*", " ");
+    String message = masked(shown).strip().replaceAll("\\s*\\R\\s*", " ");
     return shown.getClass() == IOException.class ? message : name(shown) + ": " + message;
+  }
+
+  /** Callers may interpret the message, so it keeps a secret that could be an ordinary word. */
+  private static String masked(Throwable thrown) {
+    return Secrets.known().atLeast(Strength.DISTINCTIVE).masked("" + thrown.getMessage());
   }
 
   /** An exception that only wraps another takes that one's {@code toString} as its message. */

@@ -12,11 +12,13 @@ import java.nio.file.StandardOpenOption;
 /**
  * Writes a history as one JSON object per line. Each line goes to the operating system in one
  * unbuffered write before {@link #append} returns, so killing the harness can only truncate the
- * last line.
+ * last line. It masks the known secrets.
  */
 public final class HistoryWriter implements HistorySink, AutoCloseable {
   private final Path file;
   private final OutputStream out;
+  private SecretMask known = Secrets.known();
+  private HistoryMask mask = new HistoryMask(known);
 
   private HistoryWriter(Path file, OutputStream out) {
     this.file = file;
@@ -36,7 +38,11 @@ public final class HistoryWriter implements HistorySink, AutoCloseable {
 
   @Override
   public void append(Entry entry) {
-    byte[] line = (EntryJson.toLine(entry) + "\n").getBytes(StandardCharsets.UTF_8);
+    if (!known.equals(Secrets.known())) {
+      known = Secrets.known();
+      mask = new HistoryMask(known);
+    }
+    byte[] line = (EntryJson.toLine(mask.masked(entry)) + "\n").getBytes(StandardCharsets.UTF_8);
     OutputException.unlessWritten(file, () -> out.write(line));
   }
 

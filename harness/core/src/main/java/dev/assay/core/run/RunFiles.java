@@ -259,7 +259,7 @@ public record RunFiles(Path folder) {
     return folder.resolve("assay.log");
   }
 
-  /** A node's output, byte for byte. */
+  /** A node's output, with its secrets masked once the run has ended. */
   public Path nodeLog(String node) {
     return nodes().resolve(node).resolve("server.log");
   }

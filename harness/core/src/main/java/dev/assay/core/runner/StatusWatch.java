@@ -2,6 +2,7 @@ package dev.assay.core.runner;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Events;
+import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.Driver;
@@ -165,7 +166,9 @@ final class StatusWatch implements ClusterView.Listener {
         .forEach((node, error) -> {
           String log = cluster.logEnd(node);
           troubles.put(
-              node, "%.400s%s".formatted(error, log.isEmpty() ? "" : "; its log ends: " + log));
+              node,
+              "%.400s%s"
+                  .formatted(Secrets.masked(error), log.isEmpty() ? "" : "; its log ends: " + log));
         });
     return troubles;
   }

@@ -7,6 +7,9 @@ import dev.assay.core.fault.Evidence;
 import dev.assay.core.fault.FaultAction;
 import dev.assay.core.fault.LossLimit;
 import dev.assay.core.fault.Traffic;
+import dev.assay.core.run.SecretMask;
+import dev.assay.core.run.SecretMask.Strength;
+import dev.assay.core.run.Secrets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -153,10 +156,11 @@ public interface Cluster extends AutoCloseable {
 
     /** Keeps the first few of the named values in {@code state}, each as a short word. */
     public NodeStatus {
+      SecretMask secrets = Secrets.known().atLeast(Strength.LONG);
       Map<String, String> kept = new LinkedHashMap<>();
       state.entrySet().stream()
           .limit(MOST_VALUES)
-          .forEach(each -> kept.put(word(each.getKey()), word(each.getValue())));
+          .forEach(each -> kept.put(word(each.getKey()), word(secrets.standIn(each.getValue()))));
       for (String name : List.of(NodeState.VOTER, NodeState.SNAPSHOTS_INSTALLED)) {
         if (state.containsKey(name)) {
           kept.put(name, word(state.get(name)));

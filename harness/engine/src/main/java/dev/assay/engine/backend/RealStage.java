@@ -184,9 +184,8 @@ final class RealStage implements Stage {
   }
 
   static ClientLog clientLog(Recording recording, LongSupplier clock) {
-    TestDefinition test = recording.test();
     return new ClientLog(
-        recording.files().clientLog(), clock, test.spec().concurrency(), test.secrets());
+        recording.files().clientLog(), clock, recording.test().spec().concurrency());
   }
 
   /** Each injection or heal may take {@code faultTime} longer than usual. */

@@ -11,6 +11,7 @@ import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.run.Secrets;
 import dev.assay.engine.Backend;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.InterruptedRunException;
@@ -86,6 +87,7 @@ public final class RecorderProcess {
         StandardError.redirect(new RunFiles(Path.of(order.folder())).log());
       }
       recordInside(order, definer);
+      Secrets.forget(new RunFiles(Path.of(order.folder())));
       // No process may write to the run's folder while the harness reads it.
       boolean reusable = !order.last() && sandbox.killProcesses();
       report("recorded", "");

@@ -16,6 +16,7 @@ import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.run.Secrets;
 import dev.assay.core.run.Seed;
 import dev.assay.core.run.StartDate;
 import dev.assay.core.run.TracedEvent;
@@ -54,7 +55,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Unmodified servers on virtual time, in this process. A seed repeats a run exactly. */
@@ -250,7 +250,7 @@ final class VirtualBackend extends RealBackend {
       @Override
       public void explain(List<Entry> evidence) {
         if (!evidence.isEmpty() || variation.branch() != null || stops()) {
-          writeTrace(stage.trace(), test, files);
+          writeTrace(stage.trace(), files);
         }
       }
     };
@@ -347,11 +347,10 @@ final class VirtualBackend extends RealBackend {
     return variation.stopNanos() != ReplayOverrides.NEVER;
   }
 
-  private static void writeTrace(EventTrace trace, TestDefinition test, RunFiles files) {
-    UnaryOperator<String> mask = test.secretsMask();
+  private static void writeTrace(EventTrace trace, RunFiles files) {
     TracedEvent.write(
         trace.events().stream()
-            .map(each -> each.withBytes(Payload.masked(each.bytes(), mask)))
+            .map(each -> each.withBytes(Payload.masked(each.bytes(), Secrets::masked)))
             .toList(),
         files.events());
     OutputException.unlessWritten(

@@ -50,7 +50,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -280,19 +279,18 @@ final class VirtualStage implements Stage {
       cluster.stopAt(
           variation.stopNanos(), recording.files().stopped(), recording.listener()::notice);
     }
-    UnaryOperator<String> mask = recording.test().secretsMask();
-    cluster.gaps().onMet(gap -> note(gap, mask, runner));
+    cluster.gaps().onMet(gap -> note(gap, runner));
     RunCompletion end = complete(runner);
     if (end instanceof RunCompletion.NotStarted(String reason)) {
-      notStarted = mask.apply(reason);
+      notStarted = reason;
     }
     if (end instanceof RunCompletion.Interrupted) {
       throw new InterruptedRunException();
     }
   }
 
-  private void note(Gaps.Met gap, UnaryOperator<String> mask, Execution runner) {
-    Map<String, Object> value = new TreeMap<>(Map.of("detail", mask.apply(gap.what())));
+  private void note(Gaps.Met gap, Execution runner) {
+    Map<String, Object> value = new TreeMap<>(Map.of("detail", gap.what()));
     value.put(Events.ALSO_ON_LINUX, gap.alsoOnLinux());
     if (!gap.actsOn().isEmpty()) {
       value.put(Events.ACTS_ON, gap.actsOn());

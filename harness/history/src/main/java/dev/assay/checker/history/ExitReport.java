@@ -16,9 +16,6 @@ import java.util.regex.Pattern;
  * @param note a sentence on the core file, or on how to get a stack; may be empty
  */
 public record ExitReport(String cause, String message, List<String> stack, String note) {
-  /** The fields of the event that quote the node's output. */
-  public static final List<String> QUOTING = List.of("cause", "message");
-
   /** Rises with each release that gives some crashes other titles. Release 1.1 recorded none. */
   public static final int TITLES = 2;
 

@@ -7,6 +7,7 @@ import dev.assay.checker.history.EntryJson;
 import dev.assay.checker.history.HistoryException;
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.reaper.Reaper;
+import dev.assay.core.run.PrivateFiles;
 import dev.assay.engine.JsonText;
 import dev.assay.engine.Stopwatch;
 import dev.assay.report.history.RunProgress;
@@ -200,6 +201,9 @@ public final class ResultsServer implements AutoCloseable {
     Path file = find(path).orElse(null);
     if (file == null) {
       return Answer.refusal(404, "No such file in the results folder.");
+    }
+    if (PrivateFiles.isPrivate(root, file)) {
+      return Answer.refusal(403, "This may hold a secret, so it is not served; open it on disk.");
     }
     if (!Files.isDirectory(file)) {
       return Answer.file(file);

@@ -1,9 +1,13 @@
 package dev.assay.lab.shrink;
 
+import dev.assay.checker.history.EntryJson;
+import dev.assay.checker.history.History;
+import dev.assay.core.run.HistoryMask;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
+import dev.assay.core.run.SecretMask;
 import dev.assay.core.run.Secrets;
 import dev.assay.engine.define.RecordedRun;
 import dev.assay.lab.ResultFiles;
@@ -45,7 +49,7 @@ final class FindingArchive {
   static final String VALUES = "values.txt";
 
   private final RunFiles files;
-  private final List<String> secrets;
+  private final SecretMask secrets;
   private final PackedValues values;
   private final RunDescription run;
   private final Path description;
@@ -66,7 +70,10 @@ final class FindingArchive {
             .map(it -> it.startsWith("/") ? it.substring(it.lastIndexOf('/') + 1) : it)
             .collect(Collectors.joining("\n", run.spec().system() + "\n" + fileName() + "\n", ""));
     this.secrets =
-        secrets.stream().filter(it -> Secrets.masked(names, List.of(it)).equals(names)).toList();
+        SecretMask.of(
+            Stream.concat(secrets.stream(), Secrets.outputs(files).stream())
+                .filter(it -> SecretMask.of(List.of(it)).masked(names).equals(names))
+                .toList());
     Stream<String> properties =
         Stream.of("user.home", "user.dir", "assay.home", "java.home").map(System::getProperty);
     Stream<String> used =
@@ -90,7 +97,7 @@ final class FindingArchive {
   }
 
   private String hidden(String text) {
-    return withoutFolders(Secrets.masked(text, secrets));
+    return withoutFolders(secrets.masked(text));
   }
 
   /** A folder becomes dashes of its length, so that traced bytes keep their offsets. */
@@ -169,12 +176,19 @@ final class FindingArchive {
 
   /** The report is written anew, since it holds some of the files in compressed form. */
   private void copyRun(RunFiles from, RunFiles to, String replayed) throws IOException {
-    for (Path file : List.of(from.history(), from.events(), from.states())) {
+    HistoryMask mask = new HistoryMask(secrets);
+    Files.write(
+        to.history(),
+        History.read(from.history()).entries().stream()
+            .map(entry -> EntryJson.toLine(mask.masked(entry)))
+            .map(line -> JsonTexts.changed(line, this::withoutFolders))
+            .toList());
+    for (Path file : List.of(from.events(), from.states())) {
       if (Files.exists(file)) {
         Files.write(
             to.folder().resolve(file.getFileName()),
             Files.readAllLines(file).stream()
-                .map(line -> JsonTexts.changed(line, this::hidden))
+                .map(line -> JsonTexts.changed(line, this::withoutFolders))
                 .toList());
       }
     }

@@ -11,6 +11,7 @@ import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import dev.assay.core.run.Secrets;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -134,8 +135,8 @@ public final class RunLog extends ContextAwareBase implements Configurator {
                   event.getLevel(),
                   event.getThreadName(),
                   event.getLoggerName(),
-                  event.getFormattedMessage(),
-                  thrown == null ? "" : ThrowableProxyUtil.asString(thrown));
+                  Secrets.masked("" + event.getFormattedMessage()),
+                  thrown == null ? "" : Secrets.masked(ThrowableProxyUtil.asString(thrown)));
       targets(Thread.currentThread().getThreadGroup()).forEach(log -> log.print(line));
     }
 

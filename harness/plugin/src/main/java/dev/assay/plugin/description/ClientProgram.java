@@ -83,10 +83,7 @@ record ClientProgram(
     Hook trial = new Hook(name(), description.client.program.orElseThrow(), Duration.ofSeconds(10));
     try {
       Hook.Result end =
-          trial.run(
-              description.placeholders.withoutCluster(settings),
-              trial.timeout(),
-              description.secrets());
+          trial.run(description.placeholders.withoutCluster(settings), trial.timeout());
       if (end.status() > 0 && !end.output().contains("\"operations\"")) {
         throw new IOException(
             "run without a server, the client program wrote no greeting (operation list) and "

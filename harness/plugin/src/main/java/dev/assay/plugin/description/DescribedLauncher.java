@@ -59,8 +59,7 @@ final class DescribedLauncher implements Launcher, Abilities.Containers {
   private String askVersion(Map<String, String> given) {
     Hook hook = hooks.hook("version");
     try {
-      Hook.Result result =
-          hook.run(description.placeholders.global(given), hook.timeout(), description.secrets());
+      Hook.Result result = hook.run(description.placeholders.global(given), hook.timeout());
       Arguments.refuse(result.status() != 0, description.name + ": " + result.text());
       // Some programs, such as java, print their version on stderr.
       boolean silent = result.output().isBlank();

@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.run.SecretMask;
 import dev.assay.core.run.Secrets;
 import dev.assay.plugin.ProtocolSystem;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -99,26 +99,20 @@ public final class DescribedSecrets {
     return keys.contains(key);
   }
 
-  /** Masks the secrets in a text that was made from these values of the placeholders. */
-  String maskedOutput(String text, Map<String, String> placeholders) {
-    Map<String, String> settings = new TreeMap<>();
-    placeholders.forEach((name, value) -> {
-      if (name.startsWith(SET)) {
-        settings.put(name.substring(SET.length()), value);
-      }
-    });
-    return Secrets.masked(text, values(settings));
+  /** Whether the hook {@code init} of any group prints a secret. */
+  public boolean arePrinted() {
+    return all().anyMatch(each -> each.description.hasSecret());
   }
 
   /** The description's text without its secrets, or those of a run's real settings. */
   public String maskedText(Map<String, String> settings) {
     List<YamlValue> own = allWritten().filter(value -> value.file().equals(file)).toList();
-    return Secrets.masked(file.replacing(own, Secrets.MASK), values(settings));
+    return SecretMask.of(values(settings)).masked(file.replacing(own, Secrets.MASK));
   }
 
   /** Masks the secrets in the {@code files} of each node's folder, once the nodes have stopped. */
   public void maskNodeFiles(Path nodes, Map<String, String> settings) throws IOException {
-    List<String> secrets = values(settings);
+    SecretMask secrets = SecretMask.of(values(settings));
     if (secrets.isEmpty() || !Files.isDirectory(nodes)) {
       return;
     }
@@ -130,7 +124,7 @@ public final class DescribedSecrets {
             && path.toRealPath().equals(path)
             && Files.size(path) <= MOST_BYTES) {
           String text = new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
-          String masked = Secrets.masked(text, secrets);
+          String masked = secrets.masked(text);
           if (!masked.equals(text)) {
             Files.delete(path);
             Files.writeString(path, masked, StandardOpenOption.CREATE_NEW);

@@ -5,6 +5,7 @@ import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.fault.ActionKind;
+import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Bounds;
@@ -51,6 +52,7 @@ public record DescribedSystem(
   @Override
   public SystemDefinition define(Map<String, String> settings) {
     settings.forEach(this::check);
+    Secrets.remember("the description " + name(), description.secrets().values(settings));
     Map<String, String> global = description.placeholders.global(settings);
     SystemDefinition builtIn =
         protocol == null ? null : description.client.define(protocol, global);

@@ -2,6 +2,8 @@ package dev.assay.plugin.description;
 
 import dev.assay.core.machine.Machine;
 import dev.assay.core.run.HelperMark;
+import dev.assay.core.run.SecretMask;
+import dev.assay.core.run.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -49,17 +51,15 @@ record Hook(String name, String script, Duration timeout) {
   }
 
   /** The program {@code timeout} kills the whole process group, even if the harness has died. */
-  Result run(Map<String, String> values, Duration limit, DescribedSecrets secrets)
-      throws IOException, InterruptedException {
-    return run(values, limit, secrets, null);
+  Result run(Map<String, String> values, Duration limit) throws IOException, InterruptedException {
+    return run(values, limit, null);
   }
 
   /**
    * The same with the {@link InitSecret}, unless that is null. It is no argument of any program,
    * since every user can read those.
    */
-  Result run(
-      Map<String, String> values, Duration limit, DescribedSecrets secrets, @Nullable String secret)
+  Result run(Map<String, String> values, Duration limit, @Nullable String secret)
       throws IOException, InterruptedException {
     String seconds = String.format(Locale.ROOT, "%.3f", (limit.toMillis() + 1) / 1e3);
     Machine machine = Machine.current();
@@ -80,13 +80,12 @@ record Hook(String name, String script, Duration timeout) {
           Stream.of("name", "member.name").filter(values::containsKey).map(values::get).toList());
     }
     Result raw = awaited(process, limit);
-    String output = secrets.maskedOutput(raw.output, values);
-    String errors = secrets.maskedOutput(raw.shownErrors, values);
-    if (secret != null) {
+    String output = Secrets.masked(raw.output);
+    String errors = Secrets.masked(raw.shownErrors);
+    if (secret != null && name.equals("init")) {
       // The output of init is the secret, even if the call fails.
-      boolean makes = name.equals("init");
-      output = makes ? "" : InitSecret.masked(output, secret);
-      errors = InitSecret.masked(makes ? InitSecret.masked(errors, raw.output) : errors, secret);
+      output = "";
+      errors = Secrets.masked(SecretMask.of(Secrets.withWords(raw.output)).masked(raw.shownErrors));
     }
     return new Result(this, raw.status, raw.output, output, errors);
   }

@@ -7,10 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * What the hook {@code init} has printed for the later hooks of a run. A file keeps it for the
@@ -18,9 +14,6 @@ import java.util.stream.Stream;
  */
 final class InitSecret {
   static final String PLACEHOLDER = "secret";
-
-  /** A hook may take a key out of a larger output, such as JSON. */
-  private static final Pattern WORD = Pattern.compile("[\\w+/.~-]{8,}=*");
 
   private volatile String text = "";
 
@@ -48,6 +41,7 @@ final class InitSecret {
       Files.createFile(
           file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
       Files.writeString(file, text);
+      Secrets.rememberOutputs(run(first));
     }
   }
 
@@ -65,13 +59,5 @@ final class InitSecret {
 
   private static RunFiles run(NodePlan node) {
     return new RunFiles(node.folder().resolveSibling("").resolveSibling(""));
-  }
-
-  /** The text without the secret, its lines and its longer words. */
-  static String masked(String text, String secret) {
-    Stream<String> lines = secret.lines().filter(line -> line.strip().length() > 1);
-    Stream<String> words = WORD.matcher(secret).results().map(MatchResult::group);
-    List<String> parts = Stream.of(Stream.of(secret), lines, words).flatMap(it -> it).toList();
-    return Secrets.masked(text, parts);
   }
 }

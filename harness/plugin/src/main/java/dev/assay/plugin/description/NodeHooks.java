@@ -60,7 +60,7 @@ final class NodeHooks implements Membership, Abilities.Outage {
   private Hook.Result call(Hook hook, NodePlan node, Map<String, String> values, Duration limit)
       throws IOException, InterruptedException {
     String given = description.hasSecret() ? secret.text() : null;
-    return logged(node, hook.run(values, limit, description.secrets(), given));
+    return logged(node, hook.run(values, limit, given));
   }
 
   private synchronized Hook.Result logged(NodePlan node, Hook.Result result) throws IOException {

@@ -59,7 +59,7 @@ final class StateHook {
       return status.refusing("the " + result.text());
     }
     boolean cut = result.output().length() >= Hook.KEPT_CHARACTERS;
-    Map<String, String> values = cut ? output.unclear() : output.values(result.shownOutput());
+    Map<String, String> values = cut ? output.unclear() : output.values(result.output());
     NodeStatus read = status.with(DescribedInvariants.first(claims, values));
     if (!DescribedInvariants.lacksValue(claims, read)) {
       return read;

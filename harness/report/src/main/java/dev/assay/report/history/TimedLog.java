@@ -2,6 +2,7 @@ package dev.assay.report.history;
 
 import dev.assay.core.run.HostClock;
 import dev.assay.core.run.LogTimes;
+import dev.assay.core.run.PrivateFiles;
 import dev.assay.core.run.RunFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,12 +42,16 @@ public record TimedLog(Path file, Optional<LogTimes> arrivals, Instant started) 
     return new TimedLog(run.nodeLog(node), LogTimes.read(run, node), started);
   }
 
-  /** The logs of a run's nodes, in the order of the nodes' names. */
+  /**
+   * The logs of a run's nodes, in the order of their names, except those of a killed run that were
+   * never masked.
+   */
   public static List<TimedLog> all(RunFiles run, Instant started) {
     try (Stream<Path> nodes = Files.list(run.nodes())) {
       return nodes
           .map(node -> node.getFileName().toString())
           .filter(node -> Files.isRegularFile(run.nodeLog(node)))
+          .filter(node -> !PrivateFiles.isPrivate(run.folder(), run.nodeLog(node)))
           .sorted(Comparator.comparingInt(String::length).thenComparing(name -> name))
           .limit(MOST_NODES)
           .map(node -> of(run, node, started))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.core.run.ClientLog;
 import dev.assay.core.run.HostClock;
 import dev.assay.core.run.RunFiles;
+import dev.assay.core.run.Secrets;
 import dev.assay.report.history.LineCursor;
 import dev.assay.report.history.TimedLog;
 import dev.assay.report.text.Names;
@@ -60,12 +61,9 @@ final class MergedLogTest {
         "n1\t%d\t%d\t%d\n".formatted(size, 2 * SECOND - 1, 2 * SECOND)
             + "n2\t8\t%d\t%d\n".formatted(3 * SECOND - 1, 3 * SECOND)
             + "n1\t%d\t%d\t%d\n".formatted(size + 6, 2 * SECOND, 4 * SECOND));
+    Secrets.remember("a key of two lines", List.of("first line\nhunter22"));
     try (ClientLog clients =
-        new ClientLog(
-            new RunFiles(folder).clientLog(),
-            () -> 5 * SECOND / 2,
-            4,
-            List.of("first line\nhunter22"))) {
+        new ClientLog(new RunFiles(folder).clientLog(), () -> 5 * SECOND / 2, 4)) {
       clients.of(5).accept("password hunter22");
     }
 
@@ -113,7 +111,7 @@ final class MergedLogTest {
   @Test
   void aClientThatFloodsItsLogLeavesRoomForTheOthers() throws IOException {
     Path file = new RunFiles(folder).clientLog();
-    try (ClientLog clients = new ClientLog(file, () -> 0, 64, List.of())) {
+    try (ClientLog clients = new ClientLog(file, () -> 0, 64)) {
       for (int line = 0; line < 2_000; line++) {
         clients.of(0).accept("x".repeat(1_000));
       }

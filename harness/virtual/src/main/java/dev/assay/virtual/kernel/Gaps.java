@@ -1,5 +1,7 @@
 package dev.assay.virtual.kernel;
 
+import dev.assay.core.run.SecretMask.Strength;
+import dev.assay.core.run.Secrets;
 import dev.assay.virtual.time.Timeline;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +44,8 @@ public final class Gaps {
 
   void note(Job job, String what, boolean alsoOnLinux) {
     Guest guest = job.guest;
-    String text = what.substring(0, Math.min(what.length(), LONGEST_TEXT));
+    String whole = Secrets.known().atLeast(Strength.LONG).masked(what);
+    String text = whole.substring(0, Math.min(whole.length(), LONGEST_TEXT));
     List<Object> key = List.of(guest.name, guest.starts(), job.actsOn, text);
     if (!met.containsKey(key) && met.size() >= MOST * guest.starts()) {
       text = "met further gaps, which are not listed";

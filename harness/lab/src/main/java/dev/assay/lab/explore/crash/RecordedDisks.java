@@ -9,6 +9,7 @@ import dev.assay.cluster.disk.DiskImage;
 import dev.assay.cluster.disk.DiskJournal;
 import dev.assay.cluster.disk.DiskLoss;
 import dev.assay.cluster.disk.DiskPlayback;
+import dev.assay.core.run.PrivateFiles;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpecJson;
@@ -101,6 +102,7 @@ public final class RecordedDisks implements AutoCloseable {
   public CrashState write(StateCut cut, Path folder) throws IOException {
     advanceTo(cut.nanos());
     CrashState state = new CrashState(folder);
+    state.withholdDisks(disks.keySet().stream().filter(this::isPrivate).toList());
     for (Map.Entry<String, DiskImage> each : after(cut.loss()).entrySet()) {
       String node = each.getKey();
       state.writeNode(node, each.getValue(), disk(node).lastCalls());
@@ -120,6 +122,11 @@ public final class RecordedDisks implements AutoCloseable {
     }
     state.writeRun(description, CrashHistory.cut(history, nanos, event(cut)));
     return state;
+  }
+
+  private boolean isPrivate(String node) {
+    return PrivateFiles.isPrivate(
+        run.folder(), run.nodes().resolve(node).resolve(DiskJournal.FILE));
   }
 
   private DiskPlayback disk(String node) {
