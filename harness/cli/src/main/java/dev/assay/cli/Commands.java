@@ -23,6 +23,7 @@ import dev.assay.cli.shrink.ShrinkCommand;
 import dev.assay.commands.ServerCommand;
 import dev.assay.commands.backup.BackupCommands;
 import dev.assay.commands.ring.RingCommand;
+import dev.assay.core.run.FolderLock;
 import dev.assay.core.run.SecretMask;
 import dev.assay.core.run.Secrets;
 import dev.assay.core.run.StartDate;
@@ -107,12 +108,16 @@ public final class Commands implements Runnable {
   static int execute(boolean check, String... arguments) {
     // Its warnings quote whole arguments, which may be secrets.
     CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
-    return WrongUsage.withConverters(new CommandLine(check ? new CheckOnly() : new Commands()))
-        .setParameterExceptionHandler(Commands::wrongUsage)
-        .setExecutionExceptionHandler(
-            (failure, command, _) -> Main.failed(failure, command.getCommandSpec().qualifiedName()))
-        .setExitCodeExceptionMapper(_ -> ExitCode.INTERNAL)
-        .execute(arguments);
+    try {
+      return WrongUsage.withConverters(new CommandLine(check ? new CheckOnly() : new Commands()))
+          .setParameterExceptionHandler(Commands::wrongUsage)
+          .setExecutionExceptionHandler((failure, command, _) ->
+              Main.failed(failure, command.getCommandSpec().qualifiedName()))
+          .setExitCodeExceptionMapper(_ -> ExitCode.INTERNAL)
+          .execute(arguments);
+    } finally {
+      FolderLock.releaseRuns();
+    }
   }
 
   private static int wrongUsage(ParameterException wrong, String[] arguments) {

@@ -84,6 +84,7 @@ final class ActionTest {
     assertThat(test(Map.of("name", "../a"))).isEqualTo(64);
     assertThat(test(Map.of("file", "none.yaml"))).isEqualTo(66);
     assertThat(test(Map.of("schedules", "none/*"))).isEqualTo(66);
+    assertThat(test(Map.of("file", "", "schedules", "0.*"))).isEqualTo(64);
     assertThat(calls()).isEmpty();
   }
 
@@ -107,10 +108,41 @@ final class ActionTest {
   }
 
   @Test
+  void aScheduleGetsTheOptionsOfASuiteExceptThoseThatItSetsOrThatRunLacks() throws Exception {
+    Files.writeString(folder.resolve("0.schedule"), "workload=set\n");
+    String options =
+        "--system a,b --set 'k=--seeds' --seeds 3 --faults=kill --workload lock --nodes 5"
+            + " --verbose --waivers w";
+    assertThat(test(Map.of("file", "", "schedules", "0.*", "options", options))).isZero();
+    String run = "run|--out|results/assay-results|--schedule|0.schedule|--system|";
+    String rest = "|--set|k=--seeds|--nodes|5|--waivers|w";
+    assertThat(calls()).hasSize(3).startsWith(run + "a" + rest, run + "b" + rest);
+  }
+
+  @Test
+  void theUploadHasNoFileThatMayHoldASecret() throws Exception {
+    String files =
+        """
+        mkdir -p results/assay-results/run/nodes/n1/data && cd results/assay-results/run
+        touch n1.secret nodes/n1/crash.core nodes/n1/data/.db nodes/n1/a:b
+        touch nodes/n1/data.log ../.lock && printf 'nodes/n1/data\\nnodes/n1/a:b\\n' > private.txt
+        """;
+    assertThat(Checkout.type(folder, files, Map.of()).exitCode()).isZero();
+    ActionJob job = job("github-hosted", "a");
+    assertThat(job.step("collect", Map.of()).exitCode()).isZero();
+    Path copy = Path.of(job.outputs().getOrDefault("path", ""));
+    try (Stream<Path> all = Files.walk(copy)) {
+      assertThat(all.filter(Files::isRegularFile).map(it -> copy.relativize(it).toString()))
+          .containsExactlyInAnyOrder("run/private.txt", "run/nodes/n1/data.log");
+    }
+  }
+
+  @Test
   void filesWhoseNamesWouldStopTheUploadGoIntoAnArchive() throws Exception {
     Path run = Files.createDirectories(folder.resolve("results/assay-results/run"));
     Files.createDirectory(run.resolve("a?b"));
-    for (String name : List.of("report.html", "10.0.0.1:7000.log", "a?b/inner", "two\nlines")) {
+    for (String name :
+        List.of("report.html", "10.0.0.1:7000.log", "a?b/inner", ".hidden", "two\nlines")) {
       Files.writeString(run.resolve(name), name);
     }
     Files.createSymbolicLink(run.resolveSibling("latest"), run);
@@ -134,9 +166,11 @@ final class ActionTest {
       Files.createDirectories(results.resolve("suite-20270101T000" + build + "Z-1"));
     }
     Path other = Files.createDirectory(results.resolve("suite-of-mine"));
+    Path cached = Files.createFile(results.resolve("suite-20270101T000300Z-1/junit.xml"));
 
     assertThat(test(Map.of())).isZero();
 
+    assertThat(cached).doesNotExist();
     assertThat(results.resolve("suite-20270101T000110Z-1")).doesNotExist();
     assertThat(List.of(results.resolve("suite-20270101T000111Z-1"), other)).allMatch(Files::exists);
     ActionJob first = job("github-hosted", "a");

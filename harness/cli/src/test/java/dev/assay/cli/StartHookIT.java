@@ -55,6 +55,9 @@ final class StartHookIT {
         .filteredOn(line -> line.contains("\"prepared\""))
         .hasSize(2);
     assertThat(run.resolve("hooks.log")).content().contains("asked with REDACTED");
+    assertThat(run.resolve("junit.xml"))
+        .content()
+        .containsPattern("\"progress\"[^>]*>\\s*<skipped");
     assertThat(folder.resolve("hacked")).doesNotExist();
     assertThat(run.resolve("n1.secret")).content().startsWith("k3y-");
     Files.delete(run.resolve("n1.secret"));

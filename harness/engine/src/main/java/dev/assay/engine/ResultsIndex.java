@@ -3,6 +3,7 @@ package dev.assay.engine;
 import dev.assay.cluster.reaper.Reaper;
 import dev.assay.core.run.OutputException;
 import dev.assay.report.page.Breadcrumbs;
+import dev.assay.report.results.DeadLinks;
 import dev.assay.report.results.ResultsPage;
 import dev.assay.report.results.ResultsScan;
 import java.io.IOException;
@@ -15,7 +16,10 @@ import java.util.stream.Stream;
 public final class ResultsIndex {
   private ResultsIndex() {}
 
-  /** Rewrites the page. A failure is only a warning, since each run has its own files. */
+  /**
+   * Rewrites the page, and the dead links of the pages that it lists. A failure is only a warning,
+   * since each run has its own files.
+   */
   public static void refresh(Path results, Consumer<String> warnings) {
     Path page = results.resolve("index.html");
     if (Files.exists(page) && !Breadcrumbs.isIndex(page)) {
@@ -24,6 +28,7 @@ public final class ResultsIndex {
     }
     try {
       ResultsPage.write(new ResultsScan(results, Reaper::lives).look(), results);
+      DeadLinks.update(results, Reaper::lives);
     } catch (IOException failed) {
       warnings.accept("cannot update the list of runs (index.html): " + failed);
     }

@@ -113,20 +113,7 @@ public record RunResult(
 
   /** The same, with another command for repeating the run. */
   public void write(List<Entry> history, String command) {
-    ReportInput input =
-        new ReportInput(
-            spec(),
-            history,
-            judgement.verdict(),
-            judgement.reason(),
-            judgement.guarantees(),
-            command,
-            versions(description.versions()),
-            unavailable(),
-            logs(),
-            messages(),
-            judgement.worth(),
-            stillBroken());
+    ReportInput input = input(history, command);
     try {
       Files.writeString(files.verdict(), JudgementJson.toLine(judgement, unavailable()) + "\n");
       Files.writeString(files.summary(), RunMarkdown.of(input));
@@ -142,6 +129,29 @@ public record RunResult(
     } catch (IOException full) {
       throw OutputException.cannotWrite(files.folder(), full);
     }
+  }
+
+  /** Rewrites junit.xml, so that it fails no more than the command does. */
+  public void writeWaived(List<Entry> history, List<String> reasons) {
+    ReportInput input = input(history, repeatCommand());
+    OutputException.unlessWritten(
+        files.junit(), () -> JUnitXml.write(input, description.started(), reasons, files.junit()));
+  }
+
+  private ReportInput input(List<Entry> history, String command) {
+    return new ReportInput(
+        spec(),
+        history,
+        judgement.verdict(),
+        judgement.reason(),
+        judgement.guarantees(),
+        command,
+        versions(description.versions()),
+        unavailable(),
+        logs(),
+        messages(),
+        judgement.worth(),
+        stillBroken());
   }
 
   /** The evidence of the first violation that has any; empty if there is none. */

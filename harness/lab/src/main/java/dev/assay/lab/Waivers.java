@@ -183,8 +183,11 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
         .toList();
   }
 
-  /** The waivers for a run's violations; empty if any violation is not covered. */
-  public List<Waiver> covering(RunResult run) {
+  /**
+   * Returns the waivers for a run's violations, and notes them in its {@code junit.xml}. Empty if
+   * any violation is not covered.
+   */
+  public List<Waiver> applyTo(RunResult run) {
     List<Guarantee> broken = RunFindings.violations(run.judgement());
     if (live.isEmpty() || broken.isEmpty()) {
       return List.of();
@@ -194,7 +197,12 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
     List<String> classes =
         broken.stream().flatMap(each -> RunFindings.classesOf(each).stream()).toList();
     RunSpec spec = run.spec();
-    return covering(spec.workload(), spec.system(), classes, Circumstances.of(broken, history));
+    List<Waiver> found =
+        covering(spec.workload(), spec.system(), classes, Circumstances.of(broken, history));
+    if (!found.isEmpty() && !run.healFailed()) {
+      run.writeWaived(history, found.stream().map(Waiver::reason).toList());
+    }
+    return found;
   }
 
   /** The waivers for these classes of violation; empty if any is not covered. */

@@ -1,5 +1,6 @@
 package dev.assay.plugin;
 
+import dev.assay.checker.exercise.ErrorWords;
 import dev.assay.checker.invariant.NodeState;
 import dev.assay.checker.judge.RefusedAnswers;
 import dev.assay.core.fault.ClientSite;
@@ -584,9 +585,9 @@ public final class ProgramClient implements OwnClient, OperationClient {
       throw new IllegalArgumentException("a line that is not a completion: " + shown(line));
     }
 
-    /** The protocol's own words stay, even if a password equals one. */
+    /** A word such as {@code expired} keeps its meaning, even if a password equals it. */
     private static String error(String text) {
-      return NotDoneException.REFUSALS.contains(text) ? text : shown(text);
+      return ErrorWords.isCode(text) ? text : shown(text);
     }
 
     private static String shown(String text) {

@@ -14,12 +14,21 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a JUnit test case per guarantee: a failure if invalid, an error if unknown. */
+/**
+ * Writes a JUnit test case per guarantee: a failure if invalid, an error if unknown, and skipped if
+ * untested or waived.
+ */
 public final class JUnitXml {
   private JUnitXml() {}
 
   /** Writes the file; {@code began} is the run's start as an ISO 8601 instant. */
   public static void write(ReportInput input, String began, Path junitXml) throws IOException {
+    write(input, began, List.of(), junitXml);
+  }
+
+  /** The same, with the reasons of the waivers that cover the whole run, if there are any. */
+  public static void write(ReportInput input, String began, List<String> waivers, Path junitXml)
+      throws IOException {
     String faults = input.spec().faults().isEmpty() ? "no faults" : "with faults";
     String name = "assay." + input.spec().system() + "." + input.spec().workload() + " " + faults;
     // Each guarantee is checked over the whole run.
@@ -37,7 +46,8 @@ public final class JUnitXml {
       String title = title(guarantee, cases);
       int use = uses.merge(title, 1, Integer::sum);
       title += use == 1 ? "" : " (" + use + ")";
-      file.add(new JUnitFile.Case(name, title, seconds, problem(input, guarantee), output));
+      file.add(
+          new JUnitFile.Case(name, title, seconds, problem(input, guarantee, waivers), output));
     }
     file.write(junitXml, seconds, began);
   }
@@ -61,13 +71,18 @@ public final class JUnitXml {
     return Stream.concat(input.guarantees().stream(), Stream.of(verdict)).toList();
   }
 
-  private static @Nullable Problem problem(ReportInput input, Guarantee guarantee) {
+  private static @Nullable Problem problem(
+      ReportInput input, Guarantee guarantee, List<String> waivers) {
     String type = guarantee.anomaly().isEmpty() ? "unknown" : guarantee.anomaly();
     String story = String.join("\n", guarantee.story());
     String text =
         (story.isEmpty() ? guarantee.reason() : story) + "\nrepeat: " + input.repeatCommand();
+    if (guarantee.verdict() != Verdict.VALID && !waivers.isEmpty()) {
+      return new Problem(Kind.SKIPPED, "", "waived: " + String.join("; ", waivers), text);
+    }
     return switch (guarantee.verdict()) {
-      case VALID -> null;
+      case VALID ->
+          guarantee.untested() ? new Problem(Kind.SKIPPED, "", guarantee.reason(), "") : null;
       case INVALID -> new Problem(Kind.FAILURE, type, guarantee.reason(), text);
       case UNKNOWN -> new Problem(Kind.ERROR, type, guarantee.reason(), guarantee.reason());
     };

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.report.history.ReportInput;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,13 @@ final class JUnitXmlTest {
   void reportsUnknownAsAnErrorSoThatItDoesNotPassSilently() throws Exception {
     Element suite = written(Samples.unknown(100)).getDocumentElement();
     assertThat(suite.getAttribute("errors")).isEqualTo("1");
+  }
+
+  @Test
+  void aWaivedViolationIsSkipped() throws Exception {
+    Path file = folder.resolve("junit.xml");
+    JUnitXml.write(Samples.invalid(100), "", List.of("ISSUE-12"), file);
+    assertThat(file).content().contains("failures=\"0\"", "<skipped", "waived: ISSUE-12");
   }
 
   @Test

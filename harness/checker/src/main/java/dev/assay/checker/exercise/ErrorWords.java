@@ -7,12 +7,17 @@ import java.util.regex.Pattern;
 /** Tells the part of an error on which a verdict may depend from the text that is only shown. */
 public final class ErrorWords {
   /** Such as {@code expired} or {@code no-node}. */
-  private static final Pattern CODE = Pattern.compile("[a-z-]+");
+  private static final Pattern CODE = Pattern.compile("[A-Za-z_-]{1,40}");
 
   /** Such as {@code the member is gone}. */
   private static final Pattern REFUSAL = Pattern.compile("[a-z -]+");
 
   private ErrorWords() {}
+
+  /** Whether an error is one word, which a workload may give a meaning. */
+  public static boolean isCode(String error) {
+    return CODE.matcher(error).matches();
+  }
 
   /** How many characters at the start of the entry's error a checker may interpret. */
   public static int interpretedLength(Entry entry) {

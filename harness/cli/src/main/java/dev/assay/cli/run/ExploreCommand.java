@@ -6,6 +6,7 @@ import dev.assay.cli.output.RunLog;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cluster.reaper.RunRecord;
 import dev.assay.core.run.ErrorText;
+import dev.assay.core.run.FolderLock;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.StartDate;
@@ -128,7 +129,6 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
         resume == null
             ? ResultFiles.folder(part(asked).folder(), "explore", new Stopwatch().began(), from)
             : resume;
-    notice("explore " + folder + ", seed " + from);
     return listed(asked, choice, folder, begun, waivers);
   }
 
@@ -139,7 +139,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
     if (resume == null) {
       ResultsIndex.create(part(asked).folder(), System.err::println);
     }
-    try (RunRecord _ = RunRecord.open(folder)) {
+    try (FolderLock _ = Journal.lock(folder);
+        RunRecord _ = RunRecord.open(folder)) {
+      notice("explore " + folder + ", seed " + asked.place().seed());
       ResultsIndex.refreshAround(folder, System.err::println);
       return explore(asked, choice, folder, begun, waivers);
     } finally {

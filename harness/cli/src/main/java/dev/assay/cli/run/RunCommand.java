@@ -5,6 +5,7 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.cli.output.VerdictText;
+import dev.assay.core.run.FolderLock;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.StartDate;
 import dev.assay.engine.Backend;
@@ -91,6 +92,9 @@ public final class RunCommand extends Subcommand.WithNodeData {
 
   @Override
   public Integer call() throws Exception {
+    if (replay != null) {
+      FolderLock.keepIfInResults(replay);
+    }
     if (replay != null && ArchivedFinding.isArchive(replay)) {
       archive = ArchivedFinding.unpack(replay, target.own().file(), out);
       replay = archive.files().folder();
@@ -172,7 +176,7 @@ public final class RunCommand extends Subcommand.WithNodeData {
 
   /** Prints the waivers that cover a run, or else those that its failed assertions would need. */
   private boolean waived(RunResult checked, Waivers waivers) {
-    List<Waivers.Waiver> covering = waivers.covering(checked);
+    List<Waivers.Waiver> covering = waivers.applyTo(checked);
     covering.forEach(each ->
         text()
             .println(

@@ -23,10 +23,12 @@ import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.Waivers;
 import dev.assay.lab.Waivers.Waiver;
+import dev.assay.lab.merge.PartFile;
 import dev.assay.lab.suite.OldRunPruning;
 import dev.assay.lab.suite.Profile;
 import dev.assay.lab.suite.Suite;
 import dev.assay.lab.suite.SuitePlan;
+import dev.assay.lab.suite.SuitePruning;
 import dev.assay.lab.suite.SuiteRequest;
 import dev.assay.lab.suite.SuiteRun;
 import dev.assay.lab.suite.SuiteSizing;
@@ -115,6 +117,8 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
             : Waivers.read(waiverFile, WorkloadCatalog.of(request.base().own().plugin()).names());
     notes.addAll(waivers.expiredNotes(waiverFile));
     String again = again(request).option("--waivers", waiverFile).toString();
+    SuitePruning pruning = pruning();
+    pruning.begin();
     Suite suite = new Suite(request, waivers, out, shard, again);
     announce(suite, from);
     notes.forEach(System.err::println);
@@ -124,18 +128,20 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
     suite.shortage(new Overtime(trials, startup)).ifPresent(System.err::println);
     SuiteProgress progress = new SuiteProgress(dataLimit, suite.size(), trials);
     try (Interruption _ = trials.cancelOnInterrupt()) {
-      SuiteSummary summary = run(suite, new Overtime(trials, startup), progress);
+      SuiteSummary summary = run(suite, new Overtime(trials, startup), pruning, progress);
       summary.unusedWaivers().forEach(waiver -> notes.add(unused(waiver)));
       finish(suite, summary, notes, printed);
-      if (keepRuns != null || keepDays != null) {
-        var keep =
-            new OldRunPruning.Keep(keepRuns, keepDays == null ? null : Duration.ofDays(keepDays));
-        System.err.println("deleted " + suite.prune(summary, keep) + " old runs");
-      }
+      pruning.end();
       refreshIndex(suite.results());
       suite.writePart(summary.runs(), code(summary));
       return code(summary);
     }
+  }
+
+  private SuitePruning pruning() {
+    var keep =
+        new OldRunPruning.Keep(keepRuns, keepDays == null ? null : Duration.ofDays(keepDays));
+    return new SuitePruning(PartFile.folder(out, shard), keep, System.err::println);
   }
 
   private static void announce(Suite suite, long seed) {
@@ -216,12 +222,13 @@ public final class SuiteCommand extends Subcommand.WithNodeData {
   }
 
   /** The index shows the suite as running for as long as its folder has a record. */
-  private SuiteSummary run(Suite suite, Overtime time, SuiteProgress progress)
+  private SuiteSummary run(Suite suite, Overtime time, SuitePruning pruning, SuiteProgress progress)
       throws IOException, InterruptedException {
     try (RunRecord _ = RunRecord.open(suite.folder())) {
       refreshIndex(suite.results());
       return suite.run(
           time,
+          pruning,
           progress,
           run -> {
             progress.ended(run);

@@ -9,6 +9,7 @@ import dev.assay.cli.output.RunLog;
 import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.TerminalListener;
 import dev.assay.core.fault.PlannedFault;
+import dev.assay.core.run.FolderLock;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.TimeRange;
 import dev.assay.engine.CrashState;
@@ -60,6 +61,7 @@ public final class ShrinkCommand extends Subcommand.WithNodeData {
         CrashState.in(run).isPresent(),
         run + " has a crash state, and no faults to remove: use run --replay");
     RunLog.warningsOnlyOnStderr();
+    FolderLock.keepIfInResults(run);
     RecordedRun recorded = RecordedRun.read(run);
     Shrinking shrinking = Shrinking.of(recorded.hosting());
     Trials trials = new Trials(shrinking.parallelRuns(), budget);

@@ -126,6 +126,12 @@ final class SuiteCommandTest {
     JsonNode second = json(suites().getLast());
     assertThat(Path.of(first.path("runs").get(0).path("run").asString())).doesNotExist();
     assertThat(Path.of(second.path("runs").get(0).path("run").asString())).exists();
+    assertThat(suites().getFirst().resolve("suite.html"))
+        .content()
+        .doesNotContainPattern("href=\"[^\"]*report.html");
+    assertThat(suites().getLast().resolve("suite.html"))
+        .content()
+        .containsPattern("href=\"[^\"]*report.html");
   }
 
   private static String[] with(String[] options, String... more) {

@@ -3,6 +3,7 @@ package dev.assay.core.run;
 import dev.assay.checker.exercise.ErrorWords;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
+import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.ExitReport;
 import dev.assay.core.run.SecretMask.Strength;
@@ -66,7 +67,8 @@ public final class HistoryMask {
   }
 
   private String text(Entry entry, String field, String text) {
-    if (entry.actor() instanceof Actor.Client || entry.f().equals(Events.STATE)) {
+    boolean operation = entry.actor() instanceof Actor.Client && entry.type() != EntryType.EVENT;
+    if (operation || entry.f().equals(Events.STATE)) {
       return distinctive.standIn(text);
     }
     // These name an exit status, which a short secret may equal.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
@@ -52,9 +53,15 @@ public record RunFiles(Path folder) {
   public static RunFiles createUnlinked(
       Path results, RunSpec spec, List<String> faultWords, Instant started) {
     Path parent = results.resolve(kind(spec, faultWords));
+    String name = TIME.format(started) + "-" + spec.seed();
     try {
-      Files.createDirectories(parent);
-      Path folder = createUnique(parent, TIME.format(started) + "-" + spec.seed());
+      Path folder;
+      try {
+        folder = createUnique(Files.createDirectories(parent), name);
+      } catch (NoSuchFileException _) {
+        // Another command has just pruned the last run of this kind, and with it the parent.
+        folder = createUnique(Files.createDirectories(parent), name);
+      }
       RunFiles files = new RunFiles(folder);
       Files.createDirectory(files.nodes());
       return files;
@@ -117,8 +124,12 @@ public record RunFiles(Path folder) {
     throw new FileAlreadyExistsException(parent.resolve(name).toString());
   }
 
-  /** Points the latest link in {@code results} to this run, or throws {@code OutputException}. */
+  /**
+   * Points the latest link in {@code results} to this run, or throws {@code OutputException}.
+   * Pruning then spares the run until this command ends.
+   */
   public void becomeLatest(Path results) {
+    FolderLock.keep(this);
     OutputException.unlessWritten(results, () -> pointLatestTo(results, folder));
   }
 

@@ -109,6 +109,7 @@ final class PemFiles {
     Matcher block = KEY.matcher(text("key", file));
     try {
       if (block.find()) {
+        Secrets.remember("--connect key", List.of(block.group(2)));
         boolean pkcs8 = block.group(1).equals("PRIVATE KEY");
         return KeyFactory.getInstance(certified.getAlgorithm())
             .generatePrivate(

@@ -64,7 +64,7 @@ class RunFilesTest {
     assertThat(latest.toRealPath()).isEqualTo(second.folder().toRealPath());
     try (var entries = Files.list(results)) {
       assertThat(entries.map(path -> path.getFileName().toString()))
-          .containsExactlyInAnyOrder("latest", "register-none-reference");
+          .containsExactlyInAnyOrder("latest", FolderLock.FILE, "register-none-reference");
     }
   }
 

@@ -3,9 +3,12 @@ package dev.assay.core.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class SecretsTest {
   @Test
@@ -21,12 +24,47 @@ final class SecretsTest {
   }
 
   @Test
-  void theStartOfASecretIsMaskedWhereATextWasCut() {
-    List<String> secrets = List.of("swördfish", "other");
-    assertThat(Secrets.masked("uses swördf…", secrets)).isEqualTo("uses REDACTED…");
-    assertThat(Secrets.masked("uses sw\uFFFD…", secrets)).isEqualTo("uses REDACTED…");
-    assertThat(Secrets.masked("uses a key…", secrets)).isEqualTo("uses a key…");
-    assertThat(Secrets.masked("uses swördf", secrets)).isEqualTo("uses swördf");
+  void aSettingThatContainsASecretIsHiddenToo() {
+    Map<String, String> given = Map.of("api-token", "tuna-4711-x", "dsn", "db://u:tuna-4711-x@h");
+
+    Map<String, String> hidden = Secrets.hide(given, Secrets::isName);
+
+    assertThat(hidden.values()).containsOnly(Secrets.MASK);
+    assertThat(Secrets.revealed(hidden)).isEqualTo(given);
+  }
+
+  @Test
+  void aPasswordFromAFileIsMaskedOnceItIsRead(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("login"), "marlinfish\n");
+    assertThat(Secrets.read("--connect password-file", "" + file)).isEqualTo("marlinfish");
+    assertThat(Secrets.masked("AUTH marlinfish")).isEqualTo("AUTH REDACTED");
+  }
+
+  @Test
+  void theKeysInTheOutputOfInitAreMaskedUntilTheRunEnds(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        RunFiles.secret(folder, "n1"), "{\"unseal_keys\":[\"q+Zx/81Lm0a=\"]}\npin 12");
+    String text = "bad unseal_keys q+Zx/81Lm0a= for pin 12 at term=12";
+
+    Secrets.rememberOutputs(new RunFiles(folder));
+    assertThat(Secrets.masked(text)).isEqualTo("bad unseal_keys REDACTED for REDACTED at term=12");
+    Secrets.forget(new RunFiles(folder));
+    assertThat(Secrets.masked(text)).isEqualTo(text);
+  }
+
+  @Test
+  void anInheritedVariableIsASecretIfItHasASecretsNameAndIsNoWordOrPath() {
+    Map<String, String> variables =
+        Map.of(
+            "A_TOKEN",
+            "ghs_16C7e42F",
+            "B_TOKEN",
+            "none",
+            "C_CREDENTIALS",
+            "/etc/c.json",
+            "D",
+            "abcd-1234");
+    assertThat(Secrets.inherited(variables)).containsExactly("ghs_16C7e42F");
   }
 
   @Test

@@ -1,6 +1,8 @@
 package dev.assay.lab.explore;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.assay.cluster.EnvironmentException;
+import dev.assay.core.run.FolderLock;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.core.run.StartDate;
@@ -19,6 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -82,6 +85,20 @@ public final class Journal {
     this.folder = folder;
     this.seed = seed;
     this.command = command.substring(PastedCommand.assay().length()).strip();
+  }
+
+  /** Reserves the folder of a search, or throws {@link EnvironmentException} if one runs there. */
+  public static FolderLock lock(Path folder) throws EnvironmentException {
+    Optional<FolderLock> lock;
+    try {
+      lock = FolderLock.tryLock(folder, FILE);
+    } catch (IOException unwritable) {
+      throw OutputException.cannotWrite(folder, unwritable);
+    }
+    return lock.orElseThrow(() ->
+        new EnvironmentException(
+            "a search is still running in %s: wait for its end, or stop it, before you resume it"
+                .formatted(folder)));
   }
 
   /** The start date of the search in a folder, if it uses virtual time. */

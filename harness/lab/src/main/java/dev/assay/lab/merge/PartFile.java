@@ -69,9 +69,15 @@ public final class PartFile {
     UUID sum = UUID.nameUUIDFromBytes((Versions.assay() + plan).getBytes(StandardCharsets.UTF_8));
     String words = command.substring(PastedCommand.assay().length()).strip();
     whole = new Part.Whole(words, sum.toString(), this.shard.parts(), size, unit);
-    folder =
-        sharded ? results.resolve("part-" + this.shard.index() + "-of-" + whole.parts()) : results;
+    folder = folder(results, shard);
     write(0, List.of(), Part.UNFINISHED);
+  }
+
+  /** The {@link #folder()} of a command with this shard, if any. */
+  public static Path folder(Path results, @Nullable Shard shard) {
+    return shard == null
+        ? results
+        : results.resolve("part-" + shard.index() + "-of-" + shard.parts());
   }
 
   public boolean sharded() {

@@ -1,33 +1,37 @@
 package dev.assay.lab.suite;
 
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.cluster.Deadline;
+import dev.assay.core.run.FolderLock;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.report.results.PrunedRuns;
 import dev.assay.report.results.ResultsScan;
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Deletes old runs: valid, then unknown, then invalid ones, each oldest first. Only finished runs
- * are deleted: never a folder without a readable {@code run.json}, with a {@code run.pid}, or
- * without a verdict and less than a day old. Symbolic links are not followed. Suites and searches
- * stay whole, and the index keeps an entry for each deleted run.
+ * Deletes old runs: valid, then unknown, then invalid ones, each oldest first. It never deletes a
+ * run of a command that is still running, a folder without a readable {@code run.json} or with a
+ * {@code run.pid}, or a run without a verdict that is less than a day old. Symbolic links are not
+ * followed. Suites and searches stay whole, and the index keeps an entry for each deleted run.
  */
 public final class OldRunPruning {
   /** Invalid runs are kept this many times as long as others. */
@@ -36,10 +40,17 @@ public final class OldRunPruning {
   private static final Duration MAY_BE_UNDER_WAY = Duration.ofDays(1);
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
+  /** After this time, another command that prunes the same folder must be stuck. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
   private OldRunPruning() {}
 
   /** Limits on count and age (invalid runs: {@value #INVALID_LIVES_LONGER} × age), or null. */
-  public record Keep(@Nullable Integer runs, @Nullable Duration age) {}
+  public record Keep(@Nullable Integer runs, @Nullable Duration age) {
+    boolean hasLimit() {
+      return runs != null || age != null;
+    }
+  }
 
   /** The order of deletion. */
   private static final List<Verdict> ORDER =
@@ -48,17 +59,27 @@ public final class OldRunPruning {
   private record Old(Path folder, Verdict verdict, Instant started) {}
 
   /**
-   * Deletes the runs beyond the limits and returns their folders. Runs in {@code spared} always
-   * stay but count toward the limit. {@code now} is wall-clock time.
+   * Deletes the runs beyond the limits and returns their folders. Runs that must stay count toward
+   * the limit. {@code now} is wall-clock time. Commands prune a folder one at a time.
    */
-  public static List<Path> prune(Path results, Keep keep, Set<Path> spared, Instant now)
-      throws IOException {
-    Set<Path> stay = new HashSet<>();
-    for (Path each : spared) {
-      stay.add(each.toRealPath());
-    }
+  public static List<Path> prune(Path results, Keep keep, Instant now)
+      throws IOException, InterruptedException {
+    List<Path> gone = new ArrayList<>();
+    Deadline.Condition done =
+        () -> {
+          try (FolderLock turn = FolderLock.tryLock(results, "pruning").orElse(null)) {
+            if (turn != null) {
+              gone.addAll(pruneAlone(results.toRealPath(), keep, now));
+            }
+            return turn != null;
+          }
+        };
+    return Files.isDirectory(results) && Deadline.in(PATIENCE).poll(done) ? gone : List.of();
+  }
+
+  private static List<Path> pruneAlone(Path results, Keep keep, Instant now) throws IOException {
     List<Old> found = new ArrayList<>();
-    for (Path kind : folders(results.toRealPath())) {
+    for (Path kind : folders(results)) {
       for (Path folder : ResultsScan.isBuild(kind) ? List.<Path>of() : folders(kind)) {
         run(folder, now).ifPresent(found::add);
       }
@@ -66,22 +87,45 @@ public final class OldRunPruning {
     found.sort(
         Comparator.comparingInt((Old run) -> ORDER.indexOf(run.verdict()))
             .thenComparing(Old::started));
-    List<Path> gone = new ArrayList<>();
-    for (Old run : found) {
-      boolean tooMany = keep.runs() != null && found.size() - gone.size() > keep.runs();
-      if (!stay.contains(run.folder()) && (tooMany || tooOld(run, keep.age(), now))) {
-        gone.add(run.folder());
-      }
-    }
+    Map<Path, FolderLock> gone = new LinkedHashMap<>();
     try {
-      PrunedRuns.remember(results.toRealPath(), gone);
-    } finally {
-      // On a full disk, the space matters more than the entries.
-      for (Path folder : gone) {
-        delete(folder);
+      for (Old run : found) {
+        boolean tooMany = keep.runs() != null && found.size() - gone.size() > keep.runs();
+        if (tooMany || tooOld(run, keep.age(), now)) {
+          FolderLock.toDelete(new RunFiles(run.folder()))
+              .ifPresent(lock -> gone.put(run.folder(), lock));
+        }
       }
+      List<Path> folders = List.copyOf(gone.keySet());
+      deleteAll(results, folders);
+      return folders;
+    } finally {
+      gone.values().forEach(FolderLock::close);
     }
-    return List.copyOf(gone);
+  }
+
+  private static void deleteAll(Path results, List<Path> runs) throws IOException {
+    if (runs.isEmpty()) {
+      return;
+    }
+    PrunedRuns entries = PrunedRuns.with(results, runs);
+    boolean written = false;
+    try {
+      entries.write();
+      written = true;
+    } catch (IOException _) {
+      // The disk may be full, until the runs are gone.
+    }
+    for (Path folder : runs) {
+      delete(folder);
+    }
+    if (!written) {
+      entries.write();
+    }
+    Path latest = results.resolve(RunFiles.LATEST);
+    if (Files.isSymbolicLink(latest) && Files.notExists(latest)) {
+      Files.deleteIfExists(latest);
+    }
   }
 
   private static boolean tooOld(Old run, @Nullable Duration age, Instant now) {
@@ -98,7 +142,7 @@ public final class OldRunPruning {
     Instant started;
     try {
       started = Instant.parse(RunSpecJson.read(files.run()).started());
-    } catch (IllegalArgumentException | DateTimeException strange) {
+    } catch (IllegalArgumentException | DateTimeException | NoSuchFileException _) {
       return Optional.empty();
     }
     boolean judged = regular(files.verdict());
@@ -123,6 +167,9 @@ public final class OldRunPruning {
   private static List<Path> entries(Path folder) throws IOException {
     try (Stream<Path> all = Files.list(folder)) {
       return all.sorted().toList();
+    } catch (NoSuchFileException _) {
+      // Its command has just deleted it.
+      return List.of();
     }
   }
 
@@ -147,9 +194,10 @@ public final class OldRunPruning {
       }
     }
     RunFiles.delete(folder);
-    Path kind = folder.getParent();
-    if (kind != null && entries(kind).isEmpty()) {
-      Files.delete(kind);
+    try {
+      Files.deleteIfExists(folder.resolveSibling(""));
+    } catch (DirectoryNotEmptyException _) {
+      // It has other runs.
     }
   }
 }

@@ -32,12 +32,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -135,7 +132,8 @@ public final class Suite {
   }
 
   /** Executes the runs, and records the invalid ones for the next suite. */
-  public SuiteSummary run(Overtime time, RunListener listener, Consumer<SuiteRun> progress)
+  public SuiteSummary run(
+      Overtime time, SuitePruning pruning, RunListener listener, Consumer<SuiteRun> progress)
       throws IOException, InterruptedException {
     List<SuiteRun> ended = new ArrayList<>();
     ProgressFile file = new ProgressFile(folder);
@@ -151,7 +149,7 @@ public final class Suite {
     List<SuiteRun> runs;
     try (file) {
       file.show(progress(ended));
-      runs = runner.run(planned, each -> attempt(each, stoppable), keep);
+      runs = runner.run(planned, each -> attempt(each, pruning, stoppable), keep);
     }
     Path memory = results().resolve(FailedSeeds.FILE);
     failed.after(runs).write(memory, watch.began().toString(), Versions.all());
@@ -169,7 +167,9 @@ public final class Suite {
   }
 
   /** A broken run does not end the suite, unless nothing can be written. */
-  private SuiteRun attempt(SuiteCase run, RunListener listener) throws InterruptedException {
+  private SuiteRun attempt(SuiteCase run, SuitePruning pruning, RunListener listener)
+      throws InterruptedException {
+    pruning.makeRoom();
     if (!unhealed.isEmpty()) {
       return SuiteRun.notRun(run, "Skipped, because an earlier run's fault could not be healed.");
     }
@@ -178,7 +178,7 @@ public final class Suite {
       if (checked.healFailed()) {
         unhealed.add(checked);
       }
-      return SuiteRun.of(run, checked, waivers.covering(checked));
+      return SuiteRun.of(run, checked, waivers.applyTo(checked));
     } catch (InterruptedRunException interrupted) {
       return SuiteRun.notRun(run, "The run was interrupted.");
     } catch (OutputException full) {
@@ -189,13 +189,6 @@ public final class Suite {
       LoggerFactory.getLogger(Suite.class).error("a suite run ended with an error", broken);
       return SuiteRun.broken(run, broken);
     }
-  }
-
-  /** Deletes old runs, never those of this suite; returns how many. */
-  public int prune(SuiteSummary summary, OldRunPruning.Keep keep) throws IOException {
-    var checked = summary.runs().stream().map(SuiteRun::checked).filter(Objects::nonNull);
-    Set<Path> own = checked.map(run -> run.files().folder()).collect(Collectors.toSet());
-    return OldRunPruning.prune(results(), keep, own, watch.began()).size();
   }
 
   public void writePart(List<SuiteRun> runs, int exitCode) {

@@ -1,7 +1,9 @@
 package dev.assay.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.core.run.FolderLock;
 import dev.assay.lab.Shard;
 import dev.assay.lab.explore.trial.Crash;
 import dev.assay.lab.explore.trial.CrashAim;
@@ -61,6 +63,14 @@ class JournalTest {
         """
             .formatted(purpose, features, finding);
     Files.writeString(folder.resolve("trials.jsonl"), line, StandardOpenOption.APPEND);
+  }
+
+  @Test
+  void aSearchCannotBeResumedWhileItRuns() throws Exception {
+    try (FolderLock _ = Journal.lock(folder)) {
+      assertThatThrownBy(() -> Journal.lock(folder)).hasMessageContaining("still running");
+    }
+    Journal.lock(folder).close();
   }
 
   @Test

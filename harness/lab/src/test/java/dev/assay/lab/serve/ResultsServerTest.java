@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.cluster.EnvironmentException;
 import dev.assay.cluster.reaper.RunRecord;
+import dev.assay.core.run.PrivateFiles;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.RunSpecJson;
@@ -51,6 +52,22 @@ final class ResultsServerTest {
   @AfterEach
   void end() {
     server.close();
+  }
+
+  @Test
+  void servesNoFileThatMayHoldASecret() throws IOException {
+    Path data = Files.createDirectories(run.resolve("nodes/n1/data"));
+    for (String name : List.of("n1.secret", "nodes/n1/crash.core", "nodes/n1/data/db")) {
+      Files.writeString(run.resolve(name), "the secret");
+    }
+    Files.createSymbolicLink(run.resolve("alias"), data.resolve("db"));
+    Files.writeString(data.resolveSibling("data.log"), "harmless");
+    PrivateFiles.list(run, List.of(data));
+
+    for (String name : List.of("n1.secret", "nodes/n1/crash.core", "nodes/n1/data/db", "alias")) {
+      assertThat(get("/latest/" + name)).startsWith("HTTP/1.1 403").doesNotContain("the secret");
+    }
+    assertThat(get("/latest/nodes/n1/data.log")).endsWith("harmless");
   }
 
   @Test

@@ -2,7 +2,9 @@ package dev.assay.lab.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.core.run.FolderLock;
 import dev.assay.core.run.RunDescription;
+import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.RunSpecJson;
 import dev.assay.lab.PlannedRun;
 import java.io.IOException;
@@ -12,7 +14,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,7 +33,7 @@ final class OldRunPruningTest {
   }
 
   @Test
-  void keepsTheNewestAndLosesInvalidOnesLast() throws IOException {
+  void keepsTheNewestAndLosesInvalidOnesLast() throws Exception {
     Path oldInvalid = run("a", "invalid", 9);
     Path oldUnknown = run("a", "unknown", 8);
     Path oldValid = run("a", "valid", 7);
@@ -42,7 +46,7 @@ final class OldRunPruningTest {
   }
 
   @Test
-  void byAgeInvalidRunsAreKeptFourTimesAsLong() throws IOException {
+  void byAgeInvalidRunsAreKeptFourTimesAsLong() throws Exception {
     Path oldValid = run("a", "valid", 11);
     Path young = run("a", "valid", 9);
     Path invalid = run("a", "invalid", 39);
@@ -53,7 +57,7 @@ final class OldRunPruningTest {
   }
 
   @Test
-  void sparesOtherFoldersAndRunsThatMayBeActive() throws IOException {
+  void sparesOtherFoldersAndRunsThatMayBeActive() throws Exception {
     Path underWay = run("a", "valid", 9);
     Files.writeString(underWay.resolve("run.pid"), "");
     Path notJudged = run("a", "", 0);
@@ -67,7 +71,7 @@ final class OldRunPruningTest {
   }
 
   @Test
-  void followsNoLinkOutOfTheFolder() throws IOException {
+  void followsNoLinkOutOfTheFolder() throws Exception {
     Path elsewhere = run(folder.resolve("elsewhere"), "valid", 9);
     Files.createSymbolicLink(results.resolve("kind"), folder.resolve("elsewhere"));
     Path kind = Files.createDirectory(results.resolve("a"));
@@ -79,17 +83,41 @@ final class OldRunPruningTest {
   }
 
   @Test
-  void sparesTheRunsOfThisSuite() throws IOException {
+  void sparesARunUntilItsCommandEnds() throws Exception {
     Path own = run("a", "valid", 1);
     Path other = run("a", "valid", 2);
-    assertThat(OldRunPruning.prune(results, new OldRunPruning.Keep(0, null), Set.of(own), NOW))
-        .containsExactly(other);
-    assertThat(own).exists();
+    new RunFiles(own).becomeLatest(results);
+    assertThat(prune(0, null)).containsExactly(other);
+
+    FolderLock.releaseRuns();
+    assertThat(prune(0, null)).containsExactly(own);
+    assertThat(Files.isSymbolicLink(results.resolve("latest"))).isFalse();
   }
 
-  private List<Path> prune(@Nullable Integer runs, @Nullable Integer days) throws IOException {
+  @Test
+  void twoCommandsThatPruneAtOnceDeleteEachRunOnce() throws Exception {
+    for (int days = 1; days <= 40; days++) {
+      run("a", "valid", days);
+    }
+    try (ExecutorService two = Executors.newFixedThreadPool(2)) {
+      Future<List<Path>> first = two.submit(() -> prune(1, null));
+      Future<List<Path>> second = two.submit(() -> prune(1, null));
+      assertThat(first.get().size() + second.get().size()).isEqualTo(39);
+    }
+  }
+
+  @Test
+  void aSuiteMakesRoomForARunBeforeItBegins() throws Exception {
+    Path older = run("a", "valid", 2);
+    Path newer = run("a", "valid", 1);
+    new SuitePruning(results, new OldRunPruning.Keep(2, null), _ -> {}).begin();
+    assertThat(older).doesNotExist();
+    assertThat(newer).exists();
+  }
+
+  private List<Path> prune(@Nullable Integer runs, @Nullable Integer days) throws Exception {
     Duration age = days == null ? null : Duration.ofDays(days);
-    return OldRunPruning.prune(results, new OldRunPruning.Keep(runs, age), Set.of(), NOW);
+    return OldRunPruning.prune(results, new OldRunPruning.Keep(runs, age), NOW);
   }
 
   private Path run(String kind, String verdict, int daysOld) throws IOException {

@@ -134,6 +134,11 @@ public final class DescribedSecrets {
     }
   }
 
+  /** Masks the secrets of a run with these real settings from now on. */
+  void remember(Map<String, String> settings) {
+    Secrets.remember("the description " + description.name + " " + groups.size(), values(settings));
+  }
+
   /** The secrets themselves, for a run with these real settings. */
   public List<String> values(Map<String, String> settings) {
     List<String> values = new ArrayList<>(allWritten().map(YamlValue::scalar).toList());

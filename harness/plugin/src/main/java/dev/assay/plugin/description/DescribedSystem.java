@@ -52,7 +52,7 @@ public record DescribedSystem(
   @Override
   public SystemDefinition define(Map<String, String> settings) {
     settings.forEach(this::check);
-    Secrets.remember("the description " + name(), description.secrets().values(settings));
+    description.secrets().remember(settings);
     Map<String, String> global = description.placeholders.global(settings);
     SystemDefinition builtIn =
         protocol == null ? null : description.client.define(protocol, global);

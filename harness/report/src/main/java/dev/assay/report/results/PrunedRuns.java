@@ -23,13 +23,16 @@ public final class PrunedRuns {
 
   private record Entry(String path, String verdict, Setup setup, Findings findings) {}
 
-  private PrunedRuns() {}
+  private final Path results;
+  private final List<String> lines;
 
-  /** Call it before deleting these runs. One without a readable verdict is forgotten. */
-  public static void remember(Path results, List<Path> runs) throws IOException {
-    if (runs.isEmpty()) {
-      return;
-    }
+  private PrunedRuns(Path results, List<String> lines) {
+    this.results = results;
+    this.lines = lines;
+  }
+
+  /** The entries after these runs are deleted. One without a readable verdict is forgotten. */
+  public static PrunedRuns with(Path results, List<Path> runs) throws IOException {
     List<String> lines = new ArrayList<>(lines(results));
     for (Path folder : runs) {
       RunSummary run = ResultsScan.read(folder, Standing.OPEN);
@@ -51,6 +54,11 @@ public final class PrunedRuns {
                     "" + results.relativize(folder), run.standing().word(), run.setup(), brief)));
       }
     }
+    return new PrunedRuns(results, lines);
+  }
+
+  /** Replaces the file atomically. Only one command at a time may change it. */
+  public void write() throws IOException {
     int first = lines.size();
     for (long length = 0; first > 0 && length + lines.get(first - 1).length() < MOST_LENGTH; ) {
       length += lines.get(--first).length() + 1;

@@ -190,7 +190,7 @@ final class ResultsPageTest {
     assertThat(ResultsPage.served(scan.look(), results))
         .contains("class=\"cell invalid\" href=\"set-mixed-reference/seed-1/report.html\"");
 
-    PrunedRuns.remember(results, List.of(run));
+    PrunedRuns.with(results, List.of(run)).write();
     RunFiles.delete(run);
     Files.writeString(
         results.resolve(PrunedRuns.FILE), "null\n{broken\n", StandardOpenOption.APPEND);
