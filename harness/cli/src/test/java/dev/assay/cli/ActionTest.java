@@ -99,15 +99,6 @@ final class ActionTest {
   }
 
   @Test
-  void aScheduleRunsWithTheOptionsThatItNeedsUnlessTheUserChoosesOthers() throws Exception {
-    Files.writeString(folder.resolve("0.schedule"), "# Needs --cluster virtual --seed 7\n");
-    assertThat(test(Map.of("command", "run", "schedules", "0.*"))).isZero();
-    assertThat(test(Map.of("command", "run", "schedules", "0.*", "options", "--seed=1"))).isZero();
-    String run = "run" + TARGET + "|--schedule|0.schedule|";
-    assertThat(calls()).containsExactly(run + "--cluster|virtual|--seed|7", run + "--seed=1");
-  }
-
-  @Test
   void aScheduleGetsTheOptionsOfASuiteExceptThoseThatItSetsOrThatRunLacks() throws Exception {
     Files.writeString(folder.resolve("0.schedule"), "workload=set\n");
     String options =

@@ -33,7 +33,8 @@ final class LeakyServerIT {
           echo '{"operations": ["read", "write"]}'; id=0; text=$(printf '%0190d' 0){{set.password}}
           while read -r line; do
             id=$((id + 1)); echo "$text" >&2
-            echo "{\\"id\\": $id, \\"type\\": \\"fail\\", \\"error\\": \\"$text\\"}"
+            case $line in *assay-ready*) type=ok ;; *) type=fail ;; esac
+            echo "{\\"id\\": $id, \\"type\\": \\"$type\\", \\"value\\": null, \\"error\\": \\"$text\\"}"
           done
       claims: {failover: none, recovery: 10s}
       defaults: {workloads: [register], nodes: 1, concurrency: 1, rate: 5}

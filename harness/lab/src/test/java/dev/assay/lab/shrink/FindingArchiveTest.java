@@ -60,7 +60,7 @@ final class FindingArchiveTest {
         files.history(),
         """
         {"index":0,"time":91234567,"type":"event","process":"n1","f":"died",\
-        "value":{"detail":"a\\"b-c 123456"}}
+        "value":{"message":"a\\"b-c 123456"}}
         """);
     PackedValues values =
         PackedValues.of(spec, settings -> Collections.disjoint(settings.keySet(), needed));
@@ -120,7 +120,7 @@ final class FindingArchiveTest {
     pack(
         "settings: {a-token: '123456', b-token: 'a\"b-c', c-token: time, d-token: register}\n",
         Set.of());
-    assertThat(content()).contains("\"time\":91234567", "\"detail\":\"REDACTED REDACTED\"");
+    assertThat(content()).contains("\"time\":91234567", "\"message\":\"REDACTED REDACTED\"");
     assertThat(unpacked("").workload()).isEqualTo("register");
   }
 
