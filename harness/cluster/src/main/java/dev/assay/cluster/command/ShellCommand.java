@@ -1,6 +1,7 @@
 package dev.assay.cluster.command;
 
 import dev.assay.core.run.ProcessTree;
+import dev.assay.core.run.Secrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -38,10 +39,10 @@ record ShellCommand(String line, int status, String output) {
 
   private static void read(Process process, AtomicReference<String> output) {
     try (InputStream in = process.getInputStream()) {
-      output.set(
-          new String(in.readNBytes(SHOWN_BYTES), StandardCharsets.UTF_8)
-              .strip()
-              .replaceAll("\\s+", " "));
+      byte[] start = in.readNBytes(SHOWN_BYTES);
+      String cut = start.length == SHOWN_BYTES ? Secrets.CUT : "";
+      String text = Secrets.masked(new String(start, StandardCharsets.UTF_8) + cut);
+      output.set(text.strip().replaceAll("\\s+", " "));
       in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException _) {
       // Only the exit status matters.

@@ -18,6 +18,7 @@ import dev.assay.core.fault.FaultAction;
 import dev.assay.core.run.ErrorText;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.RunFiles;
+import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import java.io.IOException;
 import java.io.InputStream;
@@ -202,6 +203,11 @@ final class Agent implements AgentCalls {
 
   private Hosted hosted() {
     return Objects.requireNonNull(hosted, "no run is open");
+  }
+
+  @Override
+  public void mask(List<String> secrets) {
+    Secrets.remember("the harness", secrets);
   }
 
   @Override

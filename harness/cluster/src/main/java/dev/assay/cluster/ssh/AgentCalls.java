@@ -10,6 +10,7 @@ import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Claims;
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,9 @@ interface AgentCalls {
   void beginTrial(String address, int port) throws IOException;
 
   void endTrial() throws IOException, InterruptedException;
+
+  /** Replaces the secrets that the agent masks in a node's output before it shortens that. */
+  void mask(List<String> secrets) throws IOException;
 
   /** Lays out a node and protects its ports, without starting it. */
   void open(Order order) throws IOException, InterruptedException;

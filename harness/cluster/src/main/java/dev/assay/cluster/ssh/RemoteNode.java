@@ -8,6 +8,7 @@ import dev.assay.cluster.packet.NetworkStack;
 import dev.assay.cluster.packet.NetworkedNode;
 import dev.assay.cluster.packet.NodeGates;
 import dev.assay.core.run.ErrorText;
+import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.spi.Cluster.NodeStatus;
 import dev.assay.core.spi.SystemUnderTest;
@@ -188,6 +189,7 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
 
   @Override
   public Life start() throws IOException, InterruptedException {
+    host.agent.mask(Secrets.ofSystem());
     host.agent.start();
     return latest().orElseThrow(() -> new IOException(name() + " did not report its start"));
   }
@@ -232,6 +234,8 @@ final class RemoteNode implements FaultyNode, NetworkedNode, HarnessCalls {
     @Override
     public void served() {
       try {
+        // The hook init may have printed a secret since the start.
+        agent.mask(Secrets.ofSystem());
         agent.served();
       } catch (IOException e) {
         LOG.warn("cannot notify the agent that its node is serving: {}", e.toString());

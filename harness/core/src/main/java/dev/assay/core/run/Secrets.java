@@ -56,10 +56,12 @@ public final class Secrets {
   /** The secrets by their source, which is a name or the absolute folder of a run. */
   private static final Map<Object, Set<String>> KNOWN = new HashMap<>();
 
+  private static final String ENVIRONMENT = "the environment";
+
   private static volatile SecretMask known = SecretMask.of(List.of());
 
   static {
-    remember("the environment", inherited(System.getenv()));
+    remember(ENVIRONMENT, inherited(System.getenv()));
   }
 
   private Secrets() {}
@@ -109,6 +111,14 @@ public final class Secrets {
   /** A secret output, and its longer words. */
   public static List<String> withWords(String output) {
     return Stream.concat(Stream.of(output), WORD.matcher(output).results().map(MatchResult::group))
+        .toList();
+  }
+
+  /** The secrets of the system under test, which its hosts may know too. */
+  public static synchronized List<String> ofSystem() {
+    return KNOWN.entrySet().stream()
+        .filter(source -> !source.getKey().equals(ENVIRONMENT))
+        .flatMap(source -> source.getValue().stream())
         .toList();
   }
 

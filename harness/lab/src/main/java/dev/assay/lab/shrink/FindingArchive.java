@@ -188,7 +188,7 @@ final class FindingArchive {
         Files.write(
             to.folder().resolve(file.getFileName()),
             Files.readAllLines(file).stream()
-                .map(line -> JsonTexts.changed(line, this::withoutFolders))
+                .map(line -> JsonTexts.changed(line, this::hidden))
                 .toList());
       }
     }

@@ -11,7 +11,7 @@ import tools.jackson.databind.node.StringNode;
 
 /**
  * Changes the free texts in a line of a history or a trace. Numbers, names of fields and Assay's
- * own words stay.
+ * own words stay, even if a weak password equals one of them.
  */
 final class JsonTexts {
   private static final Set<String> OWN_FIELDS =
