@@ -33,7 +33,7 @@ final class LeakyServerIT {
           echo '{"operations": ["read", "write"]}'; id=0; text=$(printf '%0190d' 0){{set.password}}
           while read -r line; do
             id=$((id + 1)); echo "$text" >&2
-            case $line in *assay-ready*) type=ok ;; *) type=fail ;; esac
+            case $line in *read*) type=ok ;; *) type=fail ;; esac
             echo "{\\"id\\": $id, \\"type\\": \\"$type\\", \\"value\\": null, \\"error\\": \\"$text\\"}"
           done
       claims: {failover: none, recovery: 10s}
