@@ -34,9 +34,9 @@ final class LeakyServerIT {
           while read -r line; do
             id=$((id + 1)); echo "$text" >&2
             case $line in *read*) type=ok ;; *) type=fail ;; esac
-            echo "{\\"id\\": $id, \\"type\\": \\"$type\\", \\"value\\": null, \\"error\\": \\"$text\\"}"
+            printf '{"id": %s, "type": "%s", "value": null, "error": "%s"}\\n' $id $type "$text"
           done
-      claims: {failover: none, recovery: 10s}
+      claims: {failover: none, recovery: 3s}
       defaults: {workloads: [register], nodes: 1, concurrency: 1, rate: 5}
       """;
 

@@ -64,11 +64,9 @@ public final class Run {
     boolean drawn = isSeeded(test);
     RunFiles files = folder(out, run, clock, reports);
     try (RunSecrets secrets = new RunSecrets(test, files, listener)) {
-      create(files, run, listener);
-      if (records || test.state() != null) {
-        CrashState.prepareDisks(test.state(), files, run.spec().nodeNames(), clock);
-      }
-      Backend.Sequel sequel = record(hosting, new Recording(test, run, files, clock, listener));
+      Recording recording = new Recording(test, run, files, clock, listener);
+      create(recording, records);
+      Backend.Sequel sequel = record(hosting, recording);
       files.requireWritable();
       List<Entry> history = History.read(files.history()).entries();
       Judgement judgement = explained(test, run, files, history);
@@ -104,10 +102,14 @@ public final class Run {
     }
   }
 
-  private static void create(RunFiles files, RunDescription run, RunListener listener)
-      throws IOException {
-    RunSpecJson.write(files.run(), run);
-    listener.created(files);
+  private static void create(Recording recording, boolean records) throws IOException {
+    RunFiles files = recording.files();
+    RunSpecJson.write(files.run(), recording.run());
+    recording.listener().created(files);
+    CrashState state = recording.test().state();
+    if (records || state != null) {
+      CrashState.prepareDisks(state, files, recording.run().spec().nodeNames(), recording.clock());
+    }
   }
 
   private static void discard(RunFiles files, RunListener listener) throws IOException {

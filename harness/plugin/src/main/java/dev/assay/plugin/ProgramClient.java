@@ -522,12 +522,14 @@ public final class ProgramClient implements OwnClient, OperationClient {
       if (!json.isObject() || !id.isIntegralNumber() || !id.canConvertToLong()) {
         throw new IllegalArgumentException("a line that is not a completion: " + shown(line));
       }
+      // A word such as "expired" keeps its meaning, even if a password equals it.
+      String error = json.path("error").asString("");
       return new Completion(
           id.longValue(),
           type(json.path("type").asString(""), line),
           !value.isMissingNode(),
           value.isMissingNode() ? null : MAPPER.treeToValue(value, Object.class),
-          error(json.path("error").asString("")),
+          ErrorWords.isCode(error) ? error : shown(error),
           json.path("answered").isBoolean() ? json.path("answered").booleanValue() : null,
           json.path("answeredBy").isString() ? cut(json.path("answeredBy").asString()) : "",
           named(json.path("state"), line));
@@ -583,11 +585,6 @@ public final class ProgramClient implements OwnClient, OperationClient {
         }
       }
       throw new IllegalArgumentException("a line that is not a completion: " + shown(line));
-    }
-
-    /** A word such as {@code expired} keeps its meaning, even if a password equals it. */
-    private static String error(String text) {
-      return ErrorWords.isCode(text) ? text : shown(text);
     }
 
     private static String shown(String text) {
