@@ -5,7 +5,6 @@ import dev.assay.checker.invariant.ClaimedInvariants;
 import dev.assay.checker.lease.LeaseClaims;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.core.fault.ActionKind;
-import dev.assay.core.run.Secrets;
 import dev.assay.core.spi.SystemUnderTest.Membership;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Bounds;
