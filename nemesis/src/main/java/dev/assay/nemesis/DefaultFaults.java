@@ -18,7 +18,7 @@ public final class DefaultFaults {
 
   static final String DISCLAIMED = "the description claims power-loss: false";
 
-  static final String CLIENTS = FaultKind.Track.CLIENTS.word();
+  public static final String CLIENTS = FaultKind.Track.CLIENTS.word();
   private static final List<PowerLoss> CLAIMS = List.of(PowerLoss.CLAIMED, PowerLoss.MINORITY);
 
   private DefaultFaults() {}

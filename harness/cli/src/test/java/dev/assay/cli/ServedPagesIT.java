@@ -3,6 +3,8 @@ package dev.assay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.assay.cluster.reaper.RunRecord;
+import dev.assay.lab.ProgressFile;
 import dev.assay.lab.serve.ResultsServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,9 +31,14 @@ final class ServedPagesIT {
     Path results = Files.createDirectory(folder.resolve("results"));
     copy(results.resolve("set-none-reference/one"));
     copy(results.resolve("set-none-reference/two"));
-    try (ResultsServer server = ResultsServer.start(results, 0)) {
+    Path suite = Files.createDirectory(results.resolve("suite-20261120T100000Z-1"));
+    try (ResultsServer server = ResultsServer.start(results, 0);
+        RunRecord _ = RunRecord.open(suite);
+        ProgressFile progress = new ProgressFile(suite)) {
+      progress.show("3 of 21 runs done");
       String one = "set-none-reference/one";
-      assertThat(shown(program, server.address())).contains("data-ready", "live-runs");
+      assertThat(shown(program, server.address()))
+          .contains("data-ready", "live-runs", "<p class=\"\">3 of 21 runs done");
       assertThat(shown(program, server.address() + one + "/report.html")).contains("data-ready=");
       assertThat(shown(program, server.address() + one + "/")).contains("history.jsonl");
       assertThat(

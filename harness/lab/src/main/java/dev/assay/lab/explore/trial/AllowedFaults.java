@@ -27,11 +27,12 @@ record AllowedFaults(List<String> kinds, Map<String, String> unavailable) {
       List<String> words, int nodes, FaultKinds.Means means, LeaseClaims lease) {
     List<String> kinds =
         new ArrayList<>(UsageException.unlessGiven(() -> FaultKinds.searched(words, nodes, means)));
-    List<String> everything = Stream.concat(words.stream(), Stream.of(ALL)).toList();
+    List<String> everything =
+        Stream.concat(words.stream(), Stream.of(ALL, DefaultFaults.CLIENTS)).toList();
     Map<String, String> unavailable = FaultKinds.leftOut(everything, nodes, means, kinds, "");
     Set<String> candidates = new TreeSet<>(kinds);
     if (FaultKinds.groups(nodes, means).contains(ALL)) {
-      candidates.addAll(FaultKinds.expand(List.of(ALL), nodes, means));
+      candidates.addAll(FaultKinds.searched(List.of(ALL), nodes, means));
     }
     for (String kind : candidates) {
       String why = words.contains(kind) ? "" : obstacle(kind, nodes, means, lease);

@@ -61,4 +61,11 @@ final class AllowedFaultsTest {
         .containsKeys("kill-leader", "power-loss", "partition-one", FaultKind.ACTION.word())
         .doesNotContainKeys("kill", "pause");
   }
+
+  @Test
+  void theFaultsOfClientsAreKnownToBeImpossibleThoughTheyAreNotInTheGroupAll() {
+    var killsOnly = new FaultKinds.Means(FaultKinds.actions(List.of("kill")), Map.of(), true, true);
+    assertThat(AllowedFaults.of(List.of("kill"), 3, killsOnly, LeaseClaims.NONE).unavailable())
+        .containsKeys("client-kill", "client-cut");
+  }
 }
