@@ -73,6 +73,8 @@ public interface Backend {
     STRETCHES,
     /** A seed repeats a run exactly. */
     EXACT_REPLAY,
+    /** An exact run depends on the user's variables too, which a replay restores. */
+    RECORDED_ENVIRONMENT,
     /** Disk faults and crash states need no FUSE. */
     UNMOUNTED_DISKS,
     /** Cues can wait for single messages and disk calls. */

@@ -211,7 +211,7 @@ public record RunResult(
   public Optional<String> replayCommand() {
     boolean differs =
         hosting.supports(Backend.Feature.EXACT_REPLAY)
-            ? !hosting.deterministic()
+            ? hosting.supports(Backend.Feature.RECORDED_ENVIRONMENT)
             : judgement.verdict() == Verdict.INVALID;
     return differs && rerun.isEmpty() && seeded ? Optional.of(fromCommand()) : Optional.empty();
   }
@@ -219,7 +219,7 @@ public record RunResult(
   /** The command for the pages: on virtual time, the one that gives the same history. */
   public String faithfulCommand() {
     return replayCommand()
-        .filter(_ -> hosting.supports(Backend.Feature.EXACT_REPLAY))
+        .filter(_ -> hosting.supports(Backend.Feature.RECORDED_ENVIRONMENT))
         .orElseGet(this::repeatCommand);
   }
 

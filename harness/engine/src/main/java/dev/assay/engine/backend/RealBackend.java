@@ -94,7 +94,7 @@ abstract class RealBackend implements Backend {
     return switch (feature) {
       case SCHEDULES, EARLY_STOP -> true;
       case EXPLORATION, STRETCHES -> !outlivesRuns();
-      case EXACT_REPLAY, UNMOUNTED_DISKS, NODE_EVENTS -> false;
+      case EXACT_REPLAY, RECORDED_ENVIRONMENT, UNMOUNTED_DISKS, NODE_EVENTS -> false;
     };
   }
 
