@@ -31,6 +31,6 @@ final class MissedSyncs {
             && evidence.stream().allMatch(entry -> entry.index() < loss.index());
     return guarantee.verdict() != Verdict.INVALID || earlier
         ? guarantee
-        : Guarantee.unknown(guarantee.name(), guarantee.reason() + EXCUSE);
+        : Guarantee.suspected(guarantee.name(), guarantee.reason() + EXCUSE);
   }
 }

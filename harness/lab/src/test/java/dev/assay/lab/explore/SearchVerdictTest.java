@@ -2,6 +2,7 @@ package dev.assay.lab.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.assay.checker.verdict.Verdict;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SearchSummary;
@@ -44,6 +45,16 @@ class SearchVerdictTest {
             List.of(), List.of(), trials, SearchSummary.Reached.NONE, List.of("the fault pause"));
     assertThat(verdict.verdict().word()).isEqualTo("unknown");
     assertThat(verdict.reason()).contains("tested the fault pause", "--time-budget", "--faults");
+  }
+
+  @Test
+  void trialsThatPassDoNotMakeUpForASuspectedViolation() {
+    SearchVerdict valid = new SearchVerdict(Verdict.VALID, "No finding.");
+    assertThat(valid.despite("")).isEqualTo(valid);
+    assertThat(valid.despite("A client exited."))
+        .isEqualTo(new SearchVerdict(Verdict.UNKNOWN, "A client exited. No finding."));
+    SearchVerdict invalid = new SearchVerdict(Verdict.INVALID, "1 finding.");
+    assertThat(invalid.despite("A client exited.")).isEqualTo(invalid);
   }
 
   private static String verdictOf(Purpose purpose, String... allowed) {
