@@ -73,7 +73,7 @@ public final class RevisionChecker implements Checker {
     revisions.doubt(NodesAsked.gap(history, operations, "range"));
     revisions.doubt(NodesAsked.gap(history, operations, REPLAY));
     List<Guarantee> results = new ArrayList<>(conclude(revisions, failures, writes));
-    results.addAll(rules.conclude());
+    results.addAll(rules.conclude(writes));
     return results;
   }
 

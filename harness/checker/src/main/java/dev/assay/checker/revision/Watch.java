@@ -77,6 +77,17 @@ final class Watch {
     return fromNow && change.revision() > reached;
   }
 
+  /** Whether more than one of its messages had changes that were made after its creation. */
+  boolean followsStore() {
+    long then = Math.max(reached, created == null ? 0 : created.revision());
+    return events.stream()
+            .filter(event -> event.change().revision() > then)
+            .mapToInt(Event::message)
+            .distinct()
+            .count()
+        > 1;
+  }
+
   /** "watch 7 of the prefix a, from revision 12". */
   String text() {
     return "watch %d of %s, from %s%s"

@@ -30,6 +30,11 @@ final class WatchRules {
   private static final String UNKEPT = "notice-without-event";
   private static final String EARLY_NOTICE = "notice-before-start";
 
+  /** With this many watches and writes, one watch would have followed the store. */
+  private static final int ENOUGH_WATCHES = 10;
+
+  private static final int ENOUGH_WRITES = 50;
+
   private final Tally range =
       new Tally("watch-range", EARLY_EVENT, OTHER_KEY, LATE_EVENT, RACING_EVENT);
   private final Tally order = new Tally("watch-ordered", REPEATED, REORDERED, REORDERED_STEP);
@@ -43,6 +48,7 @@ final class WatchRules {
   private long watches;
   private long fromPast;
   private long together;
+  private boolean followed;
 
   private record Place(long revision, String key) {
     static Place of(Change change) {
@@ -57,6 +63,7 @@ final class WatchRules {
 
   void check(Watch watch) {
     watches++;
+    followed = followed || watch.followsStore();
     events += watch.events.size();
     notices += watch.notices.size();
     long created = watch.created == null ? 0 : watch.created.revision();
@@ -245,10 +252,13 @@ final class WatchRules {
   }
 
   /** The results. There is none for progress if no notice arrived. */
-  List<Guarantee> conclude() {
+  List<Guarantee> conclude(long writes) {
     for (Tally each : List.of(range, order, gapless, atomic, resumable)) {
       each.doubtIf(events == 0, "No watch received an event.");
     }
+    gapless.doubtIf(
+        !followed && watches >= ENOUGH_WATCHES && writes >= ENOUGH_WRITES,
+        "The watches seem frozen: none received new changes in more than one message.");
     for (Tally each : List.of(order, gapless, atomic, resumable, progress)) {
       each.doubtIf(log == null, "The revisions contradict each other, so no event is certain.");
     }

@@ -90,6 +90,23 @@ class RevisionCheckerTest {
   }
 
   @Test
+  void watchesThatAllFreezeAfterTheirFirstEventAreUnknown() {
+    StringBuilder frozen = new StringBuilder();
+    for (int id = 2; id <= 10; id++) {
+      frozen.append(request("{'watch':%d,'prefix':'','from':0}".formatted(id)));
+    }
+    frozen.append(watch("", 0, 4));
+    for (int value = 1; value <= 50; value++) {
+      frozen.append(put("a0", value, 4 + value));
+    }
+    frozen.append(events("['a0',1,5]"));
+    assertThat(check(frozen.toString()))
+        .anyMatch(it -> it.verdict() == Verdict.UNKNOWN && it.reason().contains("seem frozen"));
+    assertThat(check(frozen + events("['a0',2,6]")))
+        .anyMatch(it -> it.name().equals("watch-gapless") && it.verdict() == Verdict.VALID);
+  }
+
+  @Test
   void eachWriteHasOneRevisionOfItsOwn() {
     String overlapping = "1 - invoke put b0 {'value':2}\n" + ONE + "1 - ok put b0 {'revision':5}";
     shows(overlapping, "revisions reused-revision", "Two writes have the same revision, 5");
