@@ -1,5 +1,6 @@
 package dev.assay.checker.exercise;
 
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import java.util.ArrayList;
@@ -58,10 +59,15 @@ public record ScheduleStep(String kind, long atMillis, long fault, long every, b
 
   /**
    * Whether it was proven at least once. An action need only begin, because the schedule may be
-   * meant to interrupt it.
+   * meant to interrupt it. In a stretch, a clock need only be set, because the fix for its bug is
+   * not to read that clock.
    */
   public boolean struck(List<RecordedFault> all) {
     return executions(all).stream()
-        .anyMatch(it -> it.isProven() || (it.isAction() && !it.isNothing()));
+        .anyMatch(it -> it.isProven() || (it.isAction() && !it.isNothing()) || isUnreadClock(it));
+  }
+
+  private static boolean isUnreadClock(RecordedFault fault) {
+    return fault.isDispensable() && fault.is(kind -> kind.track() == FaultKind.Track.CLOCK);
   }
 }

@@ -67,6 +67,17 @@ class UntestedRunsTest {
   }
 
   @Test
+  void aServerThatIgnoresAClockPassesTheStepOfAStretchThatSetsIt() {
+    for (String kind : List.of("clock-jump", "reset")) {
+      List<String> steps = List.of(step("kill", 7, 2, false), step(kind, 8, 2, false));
+      String ignored = fault(kind, 8, true, false).replace("'proof'", "'optional':true,'proof'");
+      String faults = fault("kill", 7, true, true) + ignored;
+      assertThat(scheduled("'kill','" + kind + "'", steps, faults).verdict())
+          .isEqualTo(kind.equals("reset") ? Verdict.UNKNOWN : Verdict.VALID);
+    }
+  }
+
+  @Test
   void anOptionalStepNeedNotStrikeIfSomeFaultHas() {
     List<String> steps = List.of(step("kill", 0, 0, true), step("pause", 1, 0, true));
     assertThat(scheduled("'kill','pause'", steps, fault("kill", 0, true, true)).verdict())

@@ -3,12 +3,14 @@ package dev.assay.lab.explore;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.fault.QualifiedName;
 import dev.assay.core.run.Seed;
+import dev.assay.core.run.Variety;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
+import dev.assay.lab.explore.trial.TrialSetup;
 import dev.assay.nemesis.EssentialFaults;
 import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.workloads.BuiltInWorkload;
@@ -101,7 +103,10 @@ final class EssentialTrials {
     FaultKind kind = FaultKind.named(word);
     var random = new Seed(target.place().seed()).fork("essential").random();
     long millis = kind.hitsClient() ? 2 * target.lease().millis() : FAULT_MILLIS;
-    return calm.begin(word, roles(word, calm.workload()), FaultSchedule.figures(kind, random))
+    // As in other trials of leases, no crash states are computed around the faults of clients.
+    Variety leases = Variety.USUAL.withExtras(List.of(BuiltInWorkload.LEASES));
+    return (kind.hitsClient() ? calm.with(new TrialSetup(null, null, null, leases, null)) : calm)
+        .begin(word, roles(word, calm.workload()), FaultSchedule.figures(kind, random))
         .work(millis)
         .end()
         .untilServing(target.roles(false))

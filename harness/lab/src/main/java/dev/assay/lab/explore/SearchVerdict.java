@@ -33,6 +33,7 @@ record SearchVerdict(Verdict verdict, String reason) {
               Purpose.SNAPSHOTS,
               Purpose.MEMBERS,
               Purpose.START,
+              Purpose.MIX,
               Purpose.LEASE)
           .map(Purpose::word)
           .toList();

@@ -39,7 +39,7 @@ class SearchVerdictTest {
 
   @Test
   void aSearchThatLacksAnEssentialFaultNamesIt() {
-    var trials = List.of(new SearchSummary.Trial("mix", Status.VALID, true, 2, 1, null));
+    var trials = List.of(new SearchSummary.Trial("crash", Status.VALID, true, 2, 1, null));
     SearchVerdict verdict =
         SearchVerdict.of(
             List.of(), List.of(), trials, SearchSummary.Reached.NONE, List.of("the fault pause"));
@@ -65,7 +65,7 @@ class SearchVerdictTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"CHAINS", "WALKS", "SNAPSHOTS", "MEMBERS"})
+  @EnumSource(names = {"CHAINS", "WALKS", "SNAPSHOTS", "MEMBERS", "MIX"})
   void stretchesAloneSufficeOnlyIfTheSearchMayNotKill(Purpose purpose) {
     assertThat(verdictOf(purpose, "pause", "partition")).isEqualTo("valid");
     assertThat(verdictOf(purpose, "pause", "kill")).isEqualTo("unknown");
