@@ -80,9 +80,9 @@ class SpreadOverNodesTest {
   }
 
   private static Set<String> alone(Map<String, List<String>> uses) {
-    Set<String> keys = new HashSet<>(uses.keySet());
-    keys.removeIf(key -> uses.get(key).size() < TURNS || Set.copyOf(uses.get(key)).size() > 1);
-    return keys;
+    Map<String, List<String>> busy = new TreeMap<>(uses);
+    busy.values().removeIf(nodes -> nodes.size() < TURNS || Set.copyOf(nodes).size() > 1);
+    return busy.keySet();
   }
 
   @ParameterizedTest
