@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
  */
 public final class Fingerprint {
   /** Raise it with each release in which a program can get other answers or another timing. */
-  public static final int EMULATION_VERSION = 4;
+  public static final int EMULATION_VERSION = 5;
 
   /** A longer run's trail ends here. */
   private static final int MOST_CALLS = 16 << 20;
