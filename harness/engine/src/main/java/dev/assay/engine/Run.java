@@ -3,6 +3,7 @@ package dev.assay.engine;
 import dev.assay.checker.Limits;
 import dev.assay.checker.exercise.LeftOutFaults;
 import dev.assay.checker.exercise.StretchPace;
+import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.History;
 import dev.assay.checker.judge.CheckRegistry;
@@ -209,6 +210,10 @@ public final class Run {
     for (String kind : EssentialFaults.unproven(claimed, used)) {
       leftOut.replace(kind, late, "claimed, but not tested in this run; raise --time-limit");
     }
+    leftOut.replace(
+        FaultKind.PARTITION_LEADER.word(),
+        late,
+        "not tested in this run, although most stale reads need it; raise --time-limit");
     test.faults().leftOut().forEach(leftOut::putIfAbsent);
     return new RunDescription(
         spec,

@@ -53,7 +53,7 @@ public record RunResult(
     long millis,
     Optional<StretchPace> pace) {
   /** Starts the reason for a fault kind that did not fit into the run. Stored in run.json. */
-  static final String NO_TIME = "no time for it in ";
+  public static final String NO_TIME = "no time for it in ";
 
   /** The characters that are left after a label on a terminal's line. */
   private static final int LINE = 100;
