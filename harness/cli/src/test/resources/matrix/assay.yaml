@@ -12,22 +12,23 @@ settings:
     - no-failover       # only the first node campaigns
     - no-deduplication  # a retried request takes effect again
     - no-rollback
+    - wrong-assertion   # a node asserts that it never restarts
     - stale-reads       # every node reads its own copy
     - deposed-leader    # a leader that is cut off stays in office, and reads its own copy
     - frozen-watch      # a watch or a cache stops after its first value
     - no-renewal
     - no-expiry
-    - no-fencing
     - deposed-holder    # a holder never learns that its lease has ended
     - exits-in-hold     # the client exits after half a lease
     - hangs-in-hold
   job: all              # or one of those in client.c
+  release: 2            # only there to be upgraded
   transport: [tcp, udp]
   # For how many milliseconds a holder trusts a renewal. 800 allows for drift; above 1000 it notices a loss late.
   trust: 800
 lists:
   hosts: "{{host}}"
-command: exec ./service server
+command: exec ./service server {{set.release}}
 hooks:
   members: exec ./service members
   leave: exec ./service leave {{member.index}}

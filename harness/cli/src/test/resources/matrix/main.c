@@ -10,6 +10,9 @@ void read_clock(void) {
   struct timespec time;
   clock_gettime(CLOCK_MONOTONIC, &time);
   now = time.tv_sec * 1000 + time.tv_nsec / 1000000;
+  /* A fault of the wall clock is proven only if the program reads that clock. */
+  static long wall_read;
+  if (now - wall_read > 100) wall_read = now, clock_gettime(CLOCK_REALTIME, &time);
 }
 
 long random_id(void) {

@@ -29,10 +29,19 @@ void serve(json request) {
   free(out.bytes);
 }
 
+/* A violation that any workload shows at any size, and that harms nothing. */
+static void assert_first_start(void) {
+  FILE *file = fopen(setting("ANTITHESIS_SDK_LOCAL_OUTPUT"), "a");
+  fprintf(file, "{\"antithesis_assert\":{\"assert_type\":\"always\",\"message\":\"no node restarts\","
+                "\"hit\":true,\"condition\":%s}}\n", last ? "false" : "true");
+  fclose(file);
+}
+
 int server_main(void) {
   network_open();
   journal_open();
   raft_open();
+  if (mistake("wrong-assertion")) assert_first_start();
   for (;;) {
     long due = raft_tick();
     if (leader == self) claims_expire();

@@ -44,7 +44,7 @@ static void compare_and_set(struct cell *target, json pair, struct text *out) {
 }
 
 static void fence(struct cell *resource, json token, struct text *out) {
-  if (atol(token) < atol(cell_value(resource)) && !mistake("no-fencing")) return put(out, FAIL("fenced"));
+  if (atol(token) < atol(cell_value(resource))) return put(out, FAIL("fenced"));
   cell_add(resource, token);
   put(out, OK);
 }
