@@ -100,10 +100,10 @@ final class ActionTest {
 
   @Test
   void aScheduleGetsTheOptionsOfASuiteExceptThoseThatItSetsOrThatRunLacks() throws Exception {
-    Files.writeString(folder.resolve("0.schedule"), "workload=set\n");
+    Files.writeString(folder.resolve("0.schedule"), "# Needs --seed 7\nworkload=set\n");
     String options =
         "--system a,b --set 'k=--seeds' --seeds 3 --faults=kill --workload lock --nodes 5"
-            + " --verbose --waivers w";
+            + " --seed 1 --verbose --waivers w";
     assertThat(test(Map.of("file", "", "schedules", "0.*", "options", options))).isZero();
     String run = "run|--out|results/assay-results|--schedule|0.schedule|--system|";
     String rest = "|--set|k=--seeds|--nodes|5|--waivers|w";
