@@ -13,18 +13,19 @@ import java.util.Set;
 /**
  * A client program with all processes that it has started, even those that have detached themselves
  * and so have another parent. They inherit two marks: one in the environment, which a process can
- * clear or overwrite with its title, and one in a limit, which comes just after the start.
+ * clear or overwrite with its title, and one in a limit.
  */
 final class ProgramFamily {
   private final Process root;
   private final Optional<HelperMark> mark;
-  private final Optional<ProcessState> first;
+  private final LimitMark limit;
+  private final long sinceTicks;
 
-  ProgramFamily(Process root, Optional<HelperMark> mark) {
+  ProgramFamily(Process root, Optional<HelperMark> mark, LimitMark limit) {
     this.root = root;
     this.mark = mark;
-    this.first = ProcessTable.find(root.pid());
-    first.ifPresent(LimitMark::put);
+    this.limit = limit;
+    this.sinceTicks = ProcessTable.find(root.pid()).map(ProcessState::startTicks).orElse(0L);
   }
 
   Process root() {
@@ -35,9 +36,8 @@ final class ProgramFamily {
   List<ProcessHandle> living() {
     Set<ProcessHandle> found = new LinkedHashSet<>(List.of(root.toHandle()));
     found.addAll(ProcessTree.descendants(root.toHandle()));
-    long since = first.map(ProcessState::startTicks).orElse(0L);
     for (ProcessState each : ProcessTable.all()) {
-      if (each.startTicks() >= since && isMarked(each.pid())) {
+      if (each.startTicks() >= sinceTicks && isMarked(each.pid())) {
         ProcessHandle.of(each.pid()).ifPresent(found::add);
       }
     }
@@ -45,7 +45,7 @@ final class ProgramFamily {
   }
 
   private boolean isMarked(long pid) {
-    return first.filter(origin -> LimitMark.isOn(pid, origin)).isPresent()
+    return limit.isOn(pid)
         || (mark.isPresent() && mark.equals(HelperMark.in(ProcessTable.environment(pid))));
   }
 

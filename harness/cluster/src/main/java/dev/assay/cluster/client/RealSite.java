@@ -1,5 +1,6 @@
 package dev.assay.cluster.client;
 
+import dev.assay.cluster.linux.LimitMark;
 import dev.assay.cluster.linux.ProcessState;
 import dev.assay.cluster.linux.ProcessTable;
 import dev.assay.cluster.proxy.LinkProxy;
@@ -67,13 +68,15 @@ final class RealSite implements ClientSite {
             .map(it -> new HelperMark(it.program(), link.usual(it.address())));
     usual.ifPresent(it -> it.on(builder));
     List<String> command = builder.command();
+    LimitMark limit = LimitMark.next();
     Process process;
     try {
-      process = builder.command(Stream.concat(entering(), command.stream()).toList()).start();
+      Stream<String> prefix = Stream.concat(limit.prefix().stream(), entering());
+      process = builder.command(Stream.concat(prefix, command.stream()).toList()).start();
     } finally {
       builder.command(command);
     }
-    program.started(new ProgramFamily(process, usual));
+    program.started(new ProgramFamily(process, usual, limit));
     record(process);
     return process;
   }
