@@ -36,6 +36,9 @@ public final class FencingChecker implements Checker {
   public static final String NO_FENCE = "the client does not declare fence";
 
   static final String NAME = "fenced";
+  private static final String NO_REFUSAL =
+      " " + Guarantee.NOT_TESTED + "whether a superseded holder is refused, since none wrote.";
+
   private final Terms terms;
 
   /** A checker for resources protected by a lock. */
@@ -59,11 +62,13 @@ public final class FencingChecker implements Checker {
     Tally tally = new Tally(NAME, terms.staleHolder());
     long done = 0;
     boolean compared = false;
+    boolean refused = false;
     for (Map.Entry<String, List<OperationRecord>> key :
         Operations.byKey(terms.operations(history)).entrySet()) {
       List<Numbered> work = acceptedWork(key.getValue());
       tally.requireOrder(work, terms.staleHolder(), (one, next) -> stale(key.getKey(), one, next));
       done += work.size();
+      refused |= key.getValue().stream().anyMatch(FencingChecker::wasFenced);
       compared |= work.stream().mapToLong(Numbered::number).distinct().count() > 1;
     }
     tally.doubtIf(
@@ -73,7 +78,13 @@ public final class FencingChecker implements Checker {
     return tally.conclude(
         Map.of("accepted", done),
         "None of the %d accepted requests came after an accepted request with a higher %s."
-            .formatted(done, terms.number()));
+                .formatted(done, terms.number())
+            + (refused ? "" : NO_REFUSAL));
+  }
+
+  private static boolean wasFenced(OperationRecord work) {
+    Entry last = work.lastEntry();
+    return NAME.equals(last.error()) || NAME.equals(Events.fields(last).get(UNWRITTEN));
   }
 
   private List<Numbered> acceptedWork(List<OperationRecord> operations) {

@@ -386,5 +386,8 @@ class LockCheckersTest {
         """;
     expect(exclusion(table), Verdict.INVALID, "two-holders");
     expect(fencing(table), Verdict.VALID, "");
+    assertThat(fencing(table).reason()).doesNotContain("Not tested");
+    assertThat(fencing(table.replace("'fenced'", "'timeout'")).reason())
+        .endsWith("Not tested: whether a superseded holder is refused, since none wrote.");
   }
 }
