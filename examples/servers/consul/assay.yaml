@@ -29,8 +29,7 @@ actions:
   # The request of `consul snapshot save -stale`. The archive is complete if gzip accepts it.
   snapshot: curl -fsS 'http://{{address}}/v1/snapshot?stale' | gzip -t
   reload: curl -fsS -X PUT http://{{address}}/v1/agent/reload
-client:
-  program: exec python3 -B client.py
+client: {program: exec python3 -B client.py}
 claims:
   lease: 4s  # Consul ends a silent session after twice its TTL
   loss-noticed-within: 0  # a holder gives up after one TTL

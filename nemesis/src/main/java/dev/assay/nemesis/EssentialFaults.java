@@ -9,7 +9,6 @@ import dev.assay.nemesis.FaultKinds.Means;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -18,8 +17,8 @@ import java.util.stream.Stream;
  * plainest one, and any of its kinds proves it.
  */
 public final class EssentialFaults {
-  private static final Set<String> BASIC =
-      Set.of(FaultKind.PARTITION.word(), FaultKind.KILL.word(), FaultKind.PAUSE.word());
+  private static final List<String> BASIC =
+      List.of(FaultKind.PARTITION.word(), FaultKind.KILL.word(), FaultKind.PAUSE.word());
 
   /** Apart from a power loss, these are possible only if they are claimed. */
   private static final List<FaultKind> OF_CLAIMS =

@@ -39,7 +39,7 @@ final class HoldsReportTest {
 
   @TempDir private Path folder;
   private final List<Entry> lines = new ArrayList<>();
-  private LeaseClaims claims = LeaseClaims.of(2_000);
+  private LeaseClaims claims = new LeaseClaims(2_000, 0, false, false, false);
   private String workload = "lock";
   private String key = "l0";
   private long next;
@@ -48,7 +48,7 @@ final class HoldsReportTest {
   void anOverlapComesFirstWithItsWaitsHoldsAndFaults() throws IOException {
     twoHolders();
     fault(1_500, 5_000, "client-clock-jump", Map.of("clients", List.of(0L)));
-    fault(1_100, 1_200, "kill", Map.of("nodes", List.of("n2")));
+    fault(2_500, 2_600, "kill", Map.of("nodes", List.of("n2")));
     String page = page(new MutualExclusionChecker());
     assertThat(page)
         .containsSubsequence(
@@ -61,7 +61,7 @@ final class HoldsReportTest {
             "|client 0|1.000 s|3.600 s|holds (2 confirmations, the last at 3.400 s), then begins")
         .contains("|client 1|3.000 s|5.000 s|holds (no confirmation), until the run ends|")
         .contains("|client 0|1.500 s|5.000 s|client-clock-jump|")
-        .contains("|servers|1.100 s|1.200 s|kill of n2|")
+        .contains("|servers|2.500 s|2.600 s|kill of n2|")
         .contains("A lease lasts 2.0 s.", "sees neither the client&#39;s own renewals");
   }
 
@@ -149,10 +149,10 @@ final class HoldsReportTest {
   @Test
   void aFaultOfAllClientsHasOneRow() throws IOException {
     twoHolders();
-    fault(1_500, 1_600, "client-reset", Map.of("clients", List.of(0L, 1L)));
+    fault(2_500, 2_600, "client-reset", Map.of("clients", List.of(0L, 1L)));
     assertThat(text(page(new MutualExclusionChecker())))
-        .contains("|all clients|1.500 s|1.600 s|client-reset|")
-        .containsOnlyOnce("1.600 s|client-reset");
+        .contains("|all clients|2.500 s|2.600 s|client-reset|")
+        .containsOnlyOnce("2.600 s|client-reset");
   }
 
   @Test

@@ -22,8 +22,16 @@ final class SecretFilesTest {
 
     SecretFiles.mask(log, MASK);
 
-    assertThat(Files.readString(log).substring(start.length())).isEqualTo("REDACTED** token **");
+    // Neither part of the secret has room for the word.
+    assertThat(Files.readString(log).substring(start.length())).isEqualTo("********** token **");
     assertThat(SecretFiles.mayHold(log, MASK)).isFalse();
+  }
+
+  @Test
+  void aMaskSaysWhatItIsIfItHasRoom() throws IOException {
+    Path log = Files.writeString(folder.resolve("log"), "swördfish token ok");
+    SecretFiles.mask(log, MASK);
+    assertThat(log).hasContent("REDACTED** token **");
   }
 
   @Test

@@ -77,7 +77,8 @@ final class EssentialTrials {
     proposed =
         Optional.of(
             family.map(it -> with(calm, kind(it))).orElseGet(() -> calm.work(FAULT_MILLIS)));
-    return proposed.map(it -> new Job(Purpose.MIX, it));
+    Purpose purpose = target.lease().ofClient() ? Purpose.LEASE : Purpose.MIX;
+    return proposed.map(it -> new Job(purpose, it));
   }
 
   private Optional<String> worthTrying(List<String> missing) {
