@@ -12,8 +12,8 @@ public final class Stored {
   private Stored() {}
 
   /**
-   * Copies a release's files and its jar into a folder. A {@code run.json} names them by absolute
-   * paths, which are stored as {@code /stored/}.
+   * Copies a release's files into a folder. A {@code run.json} names them by absolute paths, which
+   * are stored as {@code /stored/}.
    */
   public static void copy(String release, Path target) throws IOException {
     Path source = FOLDER.resolve(release);
@@ -28,6 +28,5 @@ public final class Stored {
         }
       }
     }
-    Files.copy(Jars.path(release), target.resolve(release + ".jar"));
   }
 }

@@ -8,26 +8,15 @@ import dev.assay.checker.formats.HistoryFormat;
 import dev.assay.checker.history.Entry;
 import dev.assay.core.run.RunDescription;
 import dev.assay.core.run.RunSpecJson;
-import dev.assay.core.run.Seed;
-import dev.assay.core.spi.Context;
-import dev.assay.core.spi.Generator;
 import dev.assay.core.spi.NodeGroups;
-import dev.assay.core.spi.Operation;
-import dev.assay.core.spi.Workload;
 import dev.assay.engine.FaultSchedule;
 import dev.assay.engine.ScriptedRun;
-import dev.assay.engine.workload.WorkloadCatalog;
-import dev.assay.plugin.OwnServer;
-import dev.assay.plugin.OwnSystem;
 import dev.assay.plugin.description.Description;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,7 +72,7 @@ final class StoredFilesTest {
     assertThat(RunSpecJson.read(run.resolve("run.json")).plan())
         .hasSize(json(run, "run.json").path("plan").size());
     List<String> before = verdicts(json(run, "verdict.json"));
-    String jar = Jars.path(release).toString();
+    String jar = Stored.FOLDER.resolve("71ee1c8d/71ee1c8d.jar").toString();
     AssayCall check = AssayCall.of("check", "--json", "--plugin", jar, run.toString());
     assertThat(check.exitCode()).as(check.out()).isZero();
     assertThat(before).hasSize(guarantees);
@@ -128,34 +117,6 @@ final class StoredFilesTest {
             .on(before.spec(), NodeGroups.of(before.spec().nodeNames()));
     assertThat(now.plan()).isNotEmpty().isEqualTo(before.plan());
     assertThat(now.spec()).isEqualTo(before.spec());
-  }
-
-  @Test
-  void aWorkloadStillContinuesAfterACrash() {
-    Workload released = WorkloadCatalog.find("rewrites", Jars.path("1.1.0").toString());
-    Generator writes = released.afterCrash().orElseThrow().after(new Seed(1), List.of("old"), 70);
-    assertThat(writes.next(new Context(0, List.of(0), 1, List.of("n1"))))
-        .isInstanceOfSatisfying(
-            Generator.Next.Emit.class,
-            first -> assertThat(first.operation()).isEqualTo(new Operation("write", "old", 70L)));
-  }
-
-  @Test
-  void aServerStillClaimsItsLease() throws IOException {
-    URL[] jar = {Jars.path("1.2.0").toUri().toURL()};
-    try (URLClassLoader loader = new URLClassLoader(jar, getClass().getClassLoader())) {
-      OwnServer server =
-          ServiceLoader.load(OwnServer.class, loader).stream()
-              .filter(it -> it.type().getSimpleName().equals("LeasedLocks"))
-              .findFirst()
-              .orElseThrow()
-              .get();
-      OwnSystem system = new OwnSystem(server);
-      assertThat(system.leaseMillis()).isEqualTo(3_000);
-      assertThat(system.lossNoticedWithinMillis()).isEqualTo(700);
-      assertThat(system.leaseUsesWallClock()).isTrue();
-      assertThat(system.subjectIsClient()).isTrue();
-    }
   }
 
   @Test

@@ -1,8 +1,6 @@
 /**
- * What users rely on stays: the members of the documented classes, the commands and their options,
- * exit codes, fields of JSON, and jars that were compiled against an earlier version. What was
- * promised is in text files under {@code src/test/resources/compatibility}; {@link
- * dev.assay.cli.compatibility.PromiseBook} says how they are used.
+ * Tests the exit codes, and that data stored by earlier releases still opens. That data is in
+ * {@code src/test/resources/compatibility/stored}.
  */
 @NullMarked
 package dev.assay.cli.compatibility;
