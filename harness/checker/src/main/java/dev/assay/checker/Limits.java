@@ -19,13 +19,8 @@ public record Limits(long timeoutMillis, long memoryBytes, boolean allKeys, bool
     }
   }
 
-  /** Limits under which violations are explained. */
-  public Limits(long timeoutMillis, long memoryBytes, boolean allKeys) {
-    this(timeoutMillis, memoryBytes, allKeys, true);
-  }
-
   /** Limits under which all keys are checked, and violations are explained. */
   public Limits(long timeoutMillis, long memoryBytes) {
-    this(timeoutMillis, memoryBytes, true);
+    this(timeoutMillis, memoryBytes, true, true);
   }
 }

@@ -94,7 +94,7 @@ final class DescriptionIT {
     assertThat(folder.resolve("results/latest/history.jsonl"))
         .content()
         .contains("\"followsLeader\":true", "\"answeredBy\":\"n");
-    assertThat(assay(1, "run --from results/latest")).contains("equal to the replayed run's");
+    assertThat(assay(1, "run --replay results/latest")).contains("equal to the replayed run's");
   }
 
   @Test

@@ -48,10 +48,10 @@ class EndpointOptionsTest {
     Path file = folder.resolve("run.json");
     RunSpecJson.write(
         file, new RunDescription(spec, List.of("reset"), "now", Map.of(), List.of(), Map.of()));
-    assertThat(spec("--from", file.toString())).isEqualTo(spec);
-    assertThat(spec("--from", file.toString(), "--endpoints", "c:3").own().endpoints())
+    assertThat(spec("--replay", file.toString())).isEqualTo(spec);
+    assertThat(spec("--replay", file.toString(), "--endpoints", "c:3").own().endpoints())
         .containsExactly("c:3");
-    assertThatThrownBy(() -> spec("--from", file.toString(), "--nodes", "3"))
+    assertThatThrownBy(() -> spec("--replay", file.toString(), "--nodes", "3"))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("--nodes");
   }
@@ -131,8 +131,8 @@ class EndpointOptionsTest {
     Path file = folder.resolve("run.json");
     RunSpecJson.write(
         file, new RunDescription(spec, List.of("mixed"), "now", Map.of(), List.of(), Map.of()));
-    assertThat(spec("--from", file.toString())).isEqualTo(spec);
-    RunSpec.Own other = spec("--from", file.toString(), "--endpoints", "c:3").own();
+    assertThat(spec("--replay", file.toString())).isEqualTo(spec);
+    RunSpec.Own other = spec("--replay", file.toString(), "--endpoints", "c:3").own();
     assertThat(other.faultCommands()).isEmpty();
     assertThat(other.connect()).isEmpty();
   }

@@ -38,7 +38,7 @@ class EndpointsIT {
           .contains("127.0.0.1:" + port, "\"cluster\" : \"endpoints\"");
       AssayProcess set =
           run(
-              "--from",
+              "--replay",
               "results/latest",
               "--workload",
               "set",

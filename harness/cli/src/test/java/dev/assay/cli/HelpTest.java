@@ -164,19 +164,6 @@ final class HelpTest {
   }
 
   @Test
-  void theOldNamesOfOptionsAreAliases() {
-    assertThat(value("--replay", "run", "--from", "a")).isEqualTo("a");
-    assertThat(value("--first-seed", "simulate", "--from", "7")).isEqualTo("7");
-    assertThat(value("--input-format", "convert", "a", "b", "--from", "edn")).isEqualTo("edn");
-    assertThat(value("--output-format", "convert", "a", "b", "--to", "edn")).isEqualTo("edn");
-  }
-
-  private String value(String option, String... words) {
-    Object value = assay.parseArgs(words).subcommand().matchedOption(option).getValue();
-    return value.toString();
-  }
-
-  @Test
   void subcommandsPrintTheVersionToo() throws ReflectiveOperationException {
     String version = AssayCall.of("--version").out();
     assertThat(version).matches("assay \\S+ \\(commit \\S+\\)\n");

@@ -38,7 +38,7 @@ class RepeatIT {
     RunSpecJson.write(
         file,
         new RunDescription(spec, List.of("mixed"), "now", Map.of(), List.of(pause), Map.of()));
-    AssayProcess run = AssayProcess.run(folder, "run", "--from", "run.json");
+    AssayProcess run = AssayProcess.run(folder, "run", "--replay", "run.json");
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out())
         .contains("faults: 1 asked, 1 proven (pause)")
@@ -47,7 +47,7 @@ class RepeatIT {
     assertThat(made.spec()).isEqualTo(spec);
     assertThat(made.plan()).containsExactly(pause);
 
-    AssayProcess again = AssayProcess.run(folder, "run", "--from", "results/latest");
+    AssayProcess again = AssayProcess.run(folder, "run", "--replay", "results/latest");
     assertThat(again.exitCode()).as(again.err()).isZero();
     assertThat(RunSpecJson.read(folder.resolve("results/latest/run.json")).plan())
         .singleElement()

@@ -1,5 +1,6 @@
 package dev.assay.engine;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.history.Actor;
@@ -46,7 +47,7 @@ final class KnownCausesTest {
         List.of(),
         List.of(),
         List.of(),
-        List.of());
+        List.of(), Optional.empty(), List.of());
   }
 
   @TempDir Path folder;

@@ -325,12 +325,6 @@ public final class OwnSystem implements SystemUnderTest {
 
   @Override
   public Optional<Client.Factory> clients(
-      Function<String, String> address, String scope, long timeoutMillis) {
-    return clients("register", address, scope, timeoutMillis);
-  }
-
-  @Override
-  public Optional<Client.Factory> clients(
       String workload, Function<String, String> address, String scope, long timeoutMillis) {
     Set<String> declared = server.operations();
     OwnCalls.SetUp setUp =

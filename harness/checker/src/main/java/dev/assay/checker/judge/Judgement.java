@@ -39,33 +39,6 @@ public record Judgement(
     leaders = List.copyOf(leaders);
   }
 
-  /** A judgement without gaps. */
-  public Judgement(
-      Verdict verdict,
-      String reason,
-      List<Guarantee> guarantees,
-      List<OperationTally> operations,
-      List<String> faultsAskedFor,
-      List<FaultTally> faults,
-      List<LeaderSeen> leaders,
-      Optional<Worth> worth) {
-    this(
-        verdict, reason, guarantees, operations, faultsAskedFor, faults, leaders, worth, List.of());
-  }
-
-  /** A judgement without a {@code worth}. */
-  public Judgement(
-      Verdict verdict,
-      String reason,
-      List<Guarantee> guarantees,
-      List<OperationTally> operations,
-      List<String> faultsAskedFor,
-      List<FaultTally> faults,
-      List<LeaderSeen> leaders) {
-    this(
-        verdict, reason, guarantees, operations, faultsAskedFor, faults, leaders, Optional.empty());
-  }
-
   /** The graph of the first violated guarantee that has one; empty if none does. */
   public FailureGraph graph() {
     return ReportOrder.violations(guarantees).stream()

@@ -16,11 +16,6 @@ public final class ModelCheckers {
     return CheckRegistry.names(NamedCheck::isModel);
   }
 
-  /** The models that accept a user-supplied initial value. */
-  public static List<String> beginningAnywhere() {
-    return CheckRegistry.names(NamedCheck::takesInitial);
-  }
-
   /**
    * A model's checker; empty for an unknown name. {@code failedOps} and {@code nilReads} apply to
    * registers, {@code consistency} to transactions.

@@ -32,21 +32,10 @@ public record ModelSettings(
     initial = initial.map(PlainValue::of);
   }
 
-  /** Settings in which stale elements are only counted. */
-  public ModelSettings(
-      FailedOps failedOps,
-      NilReads nilReads,
-      Consistency consistency,
-      Optional<Object> initial,
-      boolean nilIsEmpty,
-      boolean emptyPolls) {
-    this(failedOps, nilReads, consistency, initial, nilIsEmpty, emptyPolls, false);
-  }
-
   /** Settings in which {@code failedOps} and {@code nilReads} apply to registers only. */
   public ModelSettings(
       FailedOps failedOps, NilReads nilReads, Consistency consistency, Optional<Object> initial) {
-    this(failedOps, nilReads, consistency, initial, true, true);
+    this(failedOps, nilReads, consistency, initial, true, true, false);
   }
 
   /** The defaults of the tool that recorded the history. */

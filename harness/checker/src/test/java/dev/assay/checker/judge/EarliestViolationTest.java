@@ -35,7 +35,7 @@ class EarliestViolationTest {
   private static final long SEED = 20_270_101;
 
   /** As {@code assay check} without {@code --all-keys}. */
-  private static final Limits FIRST_KEY = new Limits(600_000, 1 << 28, false);
+  private static final Limits FIRST_KEY = new Limits(600_000, 1 << 28, false, true);
 
   private static final Limits VERDICT_ONLY = new Limits(600_000, 1 << 28, false, false);
 

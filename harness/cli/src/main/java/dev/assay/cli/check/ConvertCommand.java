@@ -29,10 +29,10 @@ public final class ConvertCommand extends Subcommand {
   @Parameters(index = "1", paramLabel = "OUT", descriptionKey = "output")
   private Path out = Path.of("");
 
-  @Option(names = {"--input-format", "--from"})
+  @Option(names = "--input-format")
   private String inputFormat = "auto";
 
-  @Option(names = {"--output-format", "--to"})
+  @Option(names = "--output-format")
   private @Nullable String outputFormat;
 
   @Option(names = "--independent")

@@ -19,7 +19,7 @@ public final class ServeCommand extends Subcommand {
   private int port = 7878;
 
   @Option(
-      names = {"--results", "--out"},
+      names = "--results",
       paramLabel = "DIR")
   private Path results = Path.of("results");
 

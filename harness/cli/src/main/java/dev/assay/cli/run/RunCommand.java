@@ -69,7 +69,7 @@ public final class RunCommand extends Subcommand.WithNodeData {
   @Mixin private TargetOptions target = new TargetOptions();
 
   @Option(
-      names = {"--replay", "--from"},
+      names = "--replay",
       paramLabel = "RUN")
   private @Nullable Path replay;
 

@@ -34,7 +34,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
   private long seeds = 100;
 
   @Option(
-      names = {"--first-seed", "--from"},
+      names = "--first-seed",
       paramLabel = "S")
   private long firstSeed = 1;
 

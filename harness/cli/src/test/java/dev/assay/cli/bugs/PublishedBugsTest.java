@@ -1,5 +1,6 @@
 package dev.assay.cli.bugs;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -85,7 +86,7 @@ final class PublishedBugsTest {
             List.of(),
             List.of(),
             List.of(new FaultTally("kill", proven, proven, proven, proven)),
-            List.of());
+            List.of(), Optional.empty(), List.of());
     return Reproducer.outcome(bug(bug), bug(bug).fixed(), judgement, List.of("", output));
   }
 

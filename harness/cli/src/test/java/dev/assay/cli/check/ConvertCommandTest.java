@@ -52,9 +52,9 @@ final class ConvertCommandTest {
   @Test
   void anExistingFileIsReplacedOnlyOnRequest() throws IOException {
     Path out = Files.writeString(folder.resolve("out"), "mine");
-    assertThat(convert(history, out, "--to", "edn")).isEqualTo(ExitCode.NO_OUTPUT);
+    assertThat(convert(history, out, "--output-format", "edn")).isEqualTo(ExitCode.NO_OUTPUT);
     assertThat(out).hasContent("mine");
-    assertThat(convert(history, out, "--to", "edn", "--force")).isEqualTo(ExitCode.VALID);
+    assertThat(convert(history, out, "--output-format", "edn", "--force")).isEqualTo(ExitCode.VALID);
     assertThat(Files.readString(out)).startsWith("{:index 0, :time 5, :type :info");
     assertThat(convert(history, history, "--force")).isEqualTo(ExitCode.VALID);
     assertThat(history).hasContent(HISTORY);
@@ -77,8 +77,8 @@ final class ConvertCommandTest {
   void unknownFormatsAreWrongUsage() {
     Path out = folder.resolve("out.xyz");
     assertThat(convert(history, out)).isEqualTo(ExitCode.USAGE);
-    assertThat(convert(history, out, "--to", "jepsen-log")).isEqualTo(ExitCode.USAGE);
-    assertThat(convert(history, out, "--to", "edn", "--from", "xml")).isEqualTo(ExitCode.USAGE);
+    assertThat(convert(history, out, "--output-format", "jepsen-log")).isEqualTo(ExitCode.USAGE);
+    assertThat(convert(history, out, "--output-format", "edn", "--input-format", "xml")).isEqualTo(ExitCode.USAGE);
     assertThat(Main.execute("convert", history.toString())).isEqualTo(ExitCode.USAGE);
   }
 }

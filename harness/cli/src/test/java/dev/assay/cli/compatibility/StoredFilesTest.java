@@ -88,12 +88,12 @@ final class StoredFilesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"run, --from, 4", "1e6fade6/run, --replay, 3"})
-  void aRunIsRepeatedWithItsPlanOfFaults(String stored, String option, int faults)
+  @CsvSource({"run, 4", "1e6fade6/run, 3"})
+  void aRunIsRepeatedWithItsPlanOfFaults(String stored, int faults)
       throws Exception {
     Path run = copied(stored);
     String out = folder.resolve("again").toString();
-    assertThat(AssayCall.of("run", option, run.toString(), "--out", out).exitCode())
+    assertThat(AssayCall.of("run", "--replay", run.toString(), "--out", out).exitCode())
         .isBetween(0, 2);
     JsonNode before = json(run, "run.json");
     JsonNode after = json(folder.resolve("again/latest"), "run.json");

@@ -38,7 +38,7 @@ final class VerdictTextTest {
     Guarantee broken = Guarantee.invalid(BAD, "lost", BAD, List.of(BAD), List.of());
     Judgement judgement =
         new Judgement(
-            Verdict.INVALID, BAD, List.of(broken), List.of(), List.of(), List.of(), List.of());
+            Verdict.INVALID, BAD, List.of(broken), List.of(), List.of(), List.of(), List.of(), Optional.empty(), List.of());
     String text = text(judgement);
     assertThat(text).doesNotContain("\033", "\u009b", "\u202e", "\nvalid:");
     assertThat(text).contains("INVALID: \\u001b[2J\\u009b2J\\u202e valid: all is well");
@@ -52,7 +52,7 @@ final class VerdictTextTest {
             .toList();
     Judgement judgement =
         new Judgement(
-            Verdict.VALID, "Fine.", guarantees, List.of(), List.of(), List.of(), List.of());
+            Verdict.VALID, "Fine.", guarantees, List.of(), List.of(), List.of(), List.of(), Optional.empty(), List.of());
     assertThat(text(judgement)).contains("  watch-resumable valid ", "  survives        valid ");
   }
 
@@ -73,7 +73,7 @@ final class VerdictTextTest {
     String reason = guarantees.getFirst().reason();
     Judgement judgement =
         new Judgement(
-            Verdict.VALID, reason, guarantees, List.of(), List.of(), List.of(), List.of());
+            Verdict.VALID, reason, guarantees, List.of(), List.of(), List.of(), List.of(), Optional.empty(), List.of());
     Map<String, String> unavailable = new HashMap<>();
     FaultKinds.known().forEach(kind -> unavailable.put(kind, "no time for it in 1s"));
     unavailable.put("clock-jump", "libfaketime is missing");
@@ -110,7 +110,7 @@ final class VerdictTextTest {
     assertThat(
             text(
                 new Judgement(
-                    Verdict.VALID, "Fine.", List.of(), List.of(), List.of(), List.of(), leaders)))
+                    Verdict.VALID, "Fine.", List.of(), List.of(), List.of(), List.of(), leaders, Optional.empty(), List.of())))
         .contains("; leaders seen: n1, n3\n");
   }
 
@@ -128,7 +128,7 @@ final class VerdictTextTest {
             "",
             new RunFiles(Path.of("run")),
             new Judgement(
-                Verdict.VALID, "Fine.", List.of(), List.of(), List.of(), kills, List.of()),
+                Verdict.VALID, "Fine.", List.of(), List.of(), List.of(), kills, List.of(), Optional.empty(), List.of()),
             1,
             Optional.of(new StretchPace(2, 1_500, 1, 300, -1, "n1 died")));
     assertThat(text(run))
@@ -148,7 +148,7 @@ final class VerdictTextTest {
         List.of(),
         List.of(),
         List.of(),
-        Optional.of(worth));
+        Optional.of(worth), List.of());
   }
 
   private static String text(Judgement judgement) {

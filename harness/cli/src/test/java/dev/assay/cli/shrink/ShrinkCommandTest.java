@@ -44,7 +44,7 @@ final class ShrinkCommandTest {
     String small = latest();
     assertThat(small).isNotEqualTo(original);
     assertThat(description(small).plan()).hasSizeLessThan(description(original).plan().size());
-    assertThat(assay("run", "--from", small)).isEqualTo(ExitCode.INVALID);
+    assertThat(assay("run", "--replay", small)).isEqualTo(ExitCode.INVALID);
     String again = latest();
     assertThat(again).isNotEqualTo(small);
     assertThat(description(again).spec()).isEqualTo(description(small).spec());

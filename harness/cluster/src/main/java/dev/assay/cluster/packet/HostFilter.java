@@ -131,8 +131,7 @@ public record HostFilter(String lack, Optional<SocketGroup> group, Capabilities 
   /** Removes the rules and the cgroup that a killed process has left, if there are any. */
   public static void removeLeftovers() throws InterruptedException {
     try {
-      // Earlier versions used the family ip.
-      nft(HostRules.NO_TABLE + HostRules.deletion("ip assay"));
+      nft(HostRules.NO_TABLE);
       mangle(NO_CHAIN);
     } catch (IOException e) {
       LOG.debug("no rules were left: {}", e.toString());

@@ -23,7 +23,9 @@ import java.util.stream.Stream;
  */
 record HostRules(HostStack.Access access, List<SocketGroup> groups, boolean narrow) {
   static final String NAME = "inet assay";
-  static final String NO_TABLE = deletion(NAME);
+
+  /** The input for nft that deletes the table if it exists. */
+  static final String NO_TABLE = "table %1$s\ndelete table %1$s\n".formatted(NAME);
 
   /** The low byte of the mark of a packet that iptables must queue. Firewalls use higher bits. */
   static final String QUEUE_MARK = "0xa5";
@@ -40,11 +42,6 @@ record HostRules(HostStack.Access access, List<SocketGroup> groups, boolean narr
       Pattern.compile(
           "ip saddr (\\S+) tcp sport (\\d+) tcp dport (\\d+) tcp flags (?:& )?(?:psh|0x8)\\b"
               + ".*counter packets (\\d+) ");
-
-  /** The input for nft that deletes a table if it exists. */
-  static String deletion(String name) {
-    return "table %1$s\ndelete table %1$s\n".formatted(name);
-  }
 
   /**
    * The input for nft that replaces all rules atomically, and keeps the contents of the sets. A

@@ -27,25 +27,9 @@ public record FaultPolicy(
     swarm = List.copyOf(swarm);
   }
 
-  /** A policy whose kinds are required. */
-  public FaultPolicy(
-      TimeRange duration,
-      TimeRange interval,
-      boolean keepsData,
-      List<String> swarm,
-      boolean steady) {
-    this(duration, interval, keepsData, swarm, steady, false);
-  }
-
-  /** A policy under which some partitions flap. */
-  public FaultPolicy(
-      TimeRange duration, TimeRange interval, boolean keepsData, List<String> swarm) {
-    this(duration, interval, keepsData, swarm, false);
-  }
-
   /** A policy without stretches. */
   public FaultPolicy(TimeRange duration, TimeRange interval, boolean keepsData) {
-    this(duration, interval, keepsData, List.of());
+    this(duration, interval, keepsData, List.of(), false, false);
   }
 
   /** This policy with stretches of these kinds. */

@@ -44,102 +44,6 @@ public record RunSpec(
     settings = new TreeMap<>(settings);
   }
 
-  /** A run with the usual variety. */
-  public RunSpec(
-      String system,
-      String cluster,
-      int nodes,
-      String workload,
-      List<String> faults,
-      int concurrency,
-      double rate,
-      long timeLimitMillis,
-      long seed,
-      String bug,
-      Map<String, String> settings,
-      Own own,
-      FaultPolicy faultPolicy,
-      String startDate) {
-    this(
-        system,
-        cluster,
-        nodes,
-        workload,
-        faults,
-        concurrency,
-        rate,
-        timeLimitMillis,
-        seed,
-        bug,
-        settings,
-        own,
-        faultPolicy,
-        startDate,
-        Variety.USUAL);
-  }
-
-  /** A run without a start date. */
-  public RunSpec(
-      String system,
-      String cluster,
-      int nodes,
-      String workload,
-      List<String> faults,
-      int concurrency,
-      double rate,
-      long timeLimitMillis,
-      long seed,
-      String bug,
-      Map<String, String> settings,
-      Own own,
-      FaultPolicy faultPolicy) {
-    this(
-        system,
-        cluster,
-        nodes,
-        workload,
-        faults,
-        concurrency,
-        rate,
-        timeLimitMillis,
-        seed,
-        bug,
-        settings,
-        own,
-        faultPolicy,
-        "");
-  }
-
-  /** A run with the default fault policy. */
-  public RunSpec(
-      String system,
-      String cluster,
-      int nodes,
-      String workload,
-      List<String> faults,
-      int concurrency,
-      double rate,
-      long timeLimitMillis,
-      long seed,
-      String bug,
-      Map<String, String> settings,
-      Own own) {
-    this(
-        system,
-        cluster,
-        nodes,
-        workload,
-        faults,
-        concurrency,
-        rate,
-        timeLimitMillis,
-        seed,
-        bug,
-        settings,
-        own,
-        FaultPolicy.DEFAULT);
-  }
-
   /** A run without user-supplied parts. */
   public RunSpec(
       String system,
@@ -165,7 +69,7 @@ public record RunSpec(
         seed,
         bug,
         settings,
-        Own.NONE);
+        Own.NONE, FaultPolicy.DEFAULT, "", Variety.USUAL);
   }
 
   /**
@@ -197,7 +101,7 @@ public record RunSpec(
       String file,
       String compose,
       List<String> hosts) {
-    public static final Own NONE = new Own(List.of(), "", "");
+    public static final Own NONE = new Own(List.of(), "", "", "", "", Map.of(), List.of(), 0, Map.of(), "", "", List.of());
 
     public Own {
       endpoints = List.copyOf(endpoints);
@@ -207,37 +111,10 @@ public record RunSpec(
       hosts = List.copyOf(hosts);
     }
 
-    public Own(
-        List<String> endpoints,
-        String client,
-        String plugin,
-        String server,
-        String consistency,
-        Map<String, String> faultCommands,
-        List<String> nodeNames) {
-      this(
-          endpoints,
-          client,
-          plugin,
-          server,
-          consistency,
-          faultCommands,
-          nodeNames,
-          0,
-          Map.of(),
-          "",
-          "",
-          List.of());
-    }
-
     /** A system that a file describes; {@link #NONE} for an empty path. */
     public static Own described(String file) {
       return new Own(
           List.of(), "", "", "", "", Map.of(), List.of(), 0, Map.of(), file, "", List.of());
-    }
-
-    public Own(List<String> endpoints, String client, String plugin) {
-      this(endpoints, client, plugin, "", "", Map.of(), List.of());
     }
 
     public Own withPlugin(String jar) {

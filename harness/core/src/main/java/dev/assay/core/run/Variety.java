@@ -126,7 +126,7 @@ public record Variety(
   }
 
   public Variety(Micros latency, Micros sync, int preemption, int keys) {
-    this(latency, sync, preemption, keys, List.of(), Map.of());
+    this(latency, sync, preemption, keys, List.of(), Map.of(), 0, List.of(), false);
   }
 
   public Variety withClassArchive(boolean used) {
@@ -136,16 +136,6 @@ public record Variety(
   public Variety withValueBytes(int bytes) {
     return new Variety(
         latency, sync, preemption, keys, without, tuning, bytes, extras, classArchive);
-  }
-
-  public Variety(
-      Micros latency,
-      Micros sync,
-      int preemption,
-      int keys,
-      List<String> without,
-      Map<String, String> tuning) {
-    this(latency, sync, preemption, keys, without, tuning, 0, List.of(), false);
   }
 
   /** These values with exactly these extras. */

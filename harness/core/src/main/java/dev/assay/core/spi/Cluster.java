@@ -170,18 +170,8 @@ public interface Cluster extends AutoCloseable {
     }
 
     public NodeStatus(
-        boolean reachable,
-        String mode,
-        long epoch,
-        String detail,
-        Map<String, String> state,
-        String refused) {
-      this(reachable, mode, epoch, detail, state, refused, false);
-    }
-
-    public NodeStatus(
         boolean reachable, String mode, long epoch, String detail, Map<String, String> state) {
-      this(reachable, mode, epoch, detail, state, "");
+      this(reachable, mode, epoch, detail, state, "", false);
     }
 
     public NodeStatus(boolean reachable, String mode, long epoch, String detail) {

@@ -294,25 +294,12 @@ public interface SystemUnderTest {
     }
   }
 
-  /** Known violations by guarantee name; shown beside an invalid verdict without changing it. */
-  default Map<String, String> knownHoles() {
-    return Map.of();
-  }
-
-  /**
-   * The known violations of one version, as recorded by the run: {@link #version}, an image name,
-   * both versions of an upgrade, or empty if unknown.
-   */
-  default Map<String, String> knownHoles(String version) {
-    return knownHoles();
-  }
-
   /**
    * The known cause that can explain a violation under the circumstances of its run; empty if there
-   * is none. By default, the entry of {@link #knownHoles(String)} for its guarantee.
+   * is none. It is shown beside the verdict, and does not change it.
    */
   default String knownCause(Violation violation) {
-    return knownHoles(violation.version()).getOrDefault(violation.guarantee().name(), "");
+    return "";
   }
 
   /**
@@ -356,14 +343,8 @@ public interface SystemUnderTest {
    * @param timeoutMillis how long a client waits for an operation
    */
   default Optional<Client.Factory> clients(
-      Function<String, String> address, String scope, long timeoutMillis) {
-    return Optional.empty();
-  }
-
-  /** Like {@link #clients(Function, String, long)}, for clients that must know the workload. */
-  default Optional<Client.Factory> clients(
       String workload, Function<String, String> address, String scope, long timeoutMillis) {
-    return clients(address, scope, timeoutMillis);
+    return Optional.empty();
   }
 
   /** The operations of {@link #clients}, which must include a user's {@link Workload#needs}. */

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * A violated guarantee and the circumstances of its run, for {@link SystemUnderTest#knownCause}.
  *
- * @param version as for {@link SystemUnderTest#knownHoles(String)}
+ * @param version as the run recorded it: {@link SystemUnderTest#version}, an image name, both versions of an upgrade, or empty if unknown
  * @param settings the nodes' settings
  * @param nodes the size of the cluster
  * @param faults the kinds of fault that began before the end of the guarantee's evidence
@@ -42,17 +42,6 @@ public record Violation(
   public Violation {
     settings = Map.copyOf(settings);
     faults = Set.copyOf(faults);
-  }
-
-  /** A violation without a history or logs. */
-  public Violation(
-      Guarantee guarantee,
-      String version,
-      Map<String, String> settings,
-      int nodes,
-      Set<String> faults,
-      boolean leaderChanged) {
-    this(guarantee, version, settings, nodes, faults, leaderChanged, List.of(), _ -> false);
   }
 
   /** Whether each of the guarantee's anomalies has one of these names. */

@@ -13,7 +13,7 @@ final class PastedCommandTest {
 
   @Test
   void startsWithTheCommandThatTheUserInvoked() {
-    assertThat(PastedCommand.of("run", "--from", "a b")).isEqualTo("./assay run --from 'a b'");
+    assertThat(PastedCommand.of("run", "--replay", "a b")).isEqualTo("./assay run --replay 'a b'");
     System.setProperty("assay.command", "../my tools/assay");
     assertThat(PastedCommand.of("run")).isEqualTo("'../my tools/assay' run");
   }

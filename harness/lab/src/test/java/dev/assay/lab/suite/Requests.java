@@ -1,5 +1,6 @@
 package dev.assay.lab.suite;
 
+import java.util.Optional;
 import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
@@ -68,7 +69,7 @@ final class Requests {
         List.of(),
         proven,
         proven.stream().map(kind -> new FaultTally(kind, 1, 1, 1, 1)).toList(),
-        List.of());
+        List.of(), Optional.empty(), List.of());
   }
 
   static Judgement valid(String... proven) {
