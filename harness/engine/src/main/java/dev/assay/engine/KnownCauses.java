@@ -69,7 +69,7 @@ public final class KnownCauses {
         judgement.faultsAskedFor(),
         judgement.faults(),
         judgement.leaders(),
-        judgement.worth(),
+        judgement.outageWarning(),
         judgement.gaps());
   }
 

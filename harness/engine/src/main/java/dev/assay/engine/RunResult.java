@@ -150,7 +150,7 @@ public record RunResult(
         unavailable(),
         logs(),
         messages(),
-        judgement.worth(),
+        judgement.outageWarning(),
         stillBroken());
   }
 
@@ -256,7 +256,7 @@ public record RunResult(
     record Checked(String name, String verdict, String anomaly, String reason) {}
     record Faults(int asked, int proven, List<String> kinds) {}
     Map<String, Object> json = JudgementJson.toMap(judgement, unavailable());
-    json.keySet().retainAll(Set.of("verdict", "reason", "operations", "leaders", "worth", "gaps"));
+    json.keySet().retainAll(Set.of("verdict", "reason", "operations", "leaders", "gaps"));
     List<Checked> checked =
         judgement.guarantees().stream()
             .map(it -> new Checked(it.name(), it.verdict().word(), it.anomaly(), it.reason()))

@@ -1,6 +1,5 @@
 package dev.assay.engine;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.history.Actor;
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +47,9 @@ final class KnownCausesTest {
         List.of(),
         List.of(),
         List.of(),
-        List.of(), Optional.empty(), List.of());
+        List.of(),
+        Optional.empty(),
+        List.of());
   }
 
   @TempDir Path folder;

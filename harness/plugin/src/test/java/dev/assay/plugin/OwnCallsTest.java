@@ -110,7 +110,10 @@ class OwnCallsTest {
   }
 
   private static Client calls(Fake fake) {
-    return new OwnSystem(fake).clients("register", _ -> "h:1", "run", 0).orElseThrow().open(0, "n1");
+    return new OwnSystem(fake)
+        .clients("register", _ -> "h:1", "run", 0)
+        .orElseThrow()
+        .open(0, "n1");
   }
 
   private static Outcome outcome(Client calls, Operation operation) throws Exception {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
-import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.TracedEvent;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -97,15 +95,12 @@ final class ReportWriterTest {
   }
 
   @Test
-  void aValidRunShowsItsDetectionRateAndAWarningOnlyIfNothingSucceededUnderFaults()
-      throws IOException {
+  void aValidRunShowsItsOutageWarningOnce() throws IOException {
     ReportInput valid = Samples.valid(100);
-    assertThat(written(Samples.worth(valid, new Worth(40, OptionalInt.of(2), 10))))
-        .contains("<div class=\"verdict valid\">", "enough to find 2 of the 10 seeded bugs")
-        .doesNotContain("easily missed");
-    assertThat(written(Samples.worth(valid, new Worth(0, OptionalInt.empty(), 10))))
+    assertThat(written(Samples.warned(valid, "No operation succeeded under faults.")))
+        .contains("<div class=\"verdict valid\">")
         .containsOnlyOnce("No operation succeeded under faults");
-    assertThat(written(valid)).doesNotContain("easily missed", "enough to find");
+    assertThat(written(valid)).doesNotContain("No operation succeeded");
   }
 
   @Test
@@ -205,15 +200,13 @@ final class ReportWriterTest {
 
   @Test
   void aValidReportBeginsWithWhatWasTestedAndItsLatency() throws IOException {
-    assertThat(
-            written(Samples.worth(Samples.valid(2_000), new Worth(9_000, OptionalInt.of(7), 10))))
+    assertThat(written(Samples.valid(2_000)))
         .containsSubsequence(
             "10 clients completed ",
             " on 3 nodes, under ",
             "Held: ",
             "latency-canvas",
-            "Repeat this run",
-            "is enough to find 7");
+            "Repeat this run");
   }
 
   @Test

@@ -2,14 +2,8 @@ package dev.assay.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.assay.checker.judge.Worth;
-import dev.assay.checker.verdict.Verdict;
-import dev.assay.core.run.RunSpec;
 import dev.assay.report.history.ReportInput;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /** A run for the page of a CI job. */
@@ -29,38 +23,12 @@ final class RunMarkdownTest {
   }
 
   @Test
-  void anotherSystemGetsTheOutageWarningButNoDetectionRate() {
-    assertThat(RunMarkdown.of(ofEtcd(new Worth(40, OptionalInt.of(2), 10))))
-        .doesNotContain("seeded bugs", "under faults");
-    assertThat(RunMarkdown.of(ofEtcd(new Worth(0, OptionalInt.empty(), 10))))
-        .contains("No operation succeeded under faults");
-  }
-
-  private static ReportInput ofEtcd(Worth worth) {
-    return new ReportInput(
-        new RunSpec("etcd", "process", 3, "register", List.of(), 1, 0, 1, 1, "", Map.of()),
-        List.of(),
-        Verdict.VALID,
-        "Fine.",
-        List.of(),
-        "",
-        Map.of(),
-        Map.of(),
-        List.of(),
-        List.of(),
-        Optional.of(worth),
-        List.of());
-  }
-
-  @Test
-  void reportsTheDetectionRateOfAValidRun() {
+  void aValidRunShowsItsOutageWarning() {
     ReportInput valid = Samples.valid(100);
-    assertThat(RunMarkdown.of(Samples.worth(valid, new Worth(9_000, OptionalInt.of(7), 10))))
+    assertThat(RunMarkdown.of(valid)).doesNotContain("No operation succeeded");
+    assertThat(RunMarkdown.of(Samples.warned(valid, "No operation succeeded under faults.")))
         .startsWith("## Assay run: VALID\n")
-        .contains("\n\n9,000 operations succeeded", "enough to find 7 of the 10 seeded bugs");
-    assertThat(RunMarkdown.of(Samples.worth(valid, new Worth(18, OptionalInt.empty(), 10))))
-        .startsWith("## Assay run: VALID\n")
-        .contains("\n\n18 operations succeeded under faults, fewer than");
+        .contains("No operation succeeded under faults");
   }
 
   @Test

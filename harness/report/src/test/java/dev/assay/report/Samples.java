@@ -3,7 +3,6 @@ package dev.assay.report;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
-import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.KnownThen;
 import dev.assay.checker.verdict.Verdict;
@@ -156,7 +155,7 @@ public final class Samples {
         unavailable,
         input.logs(),
         input.messages(),
-        input.worth(),
+        input.outageWarning(),
         input.stillBroken());
   }
 
@@ -174,12 +173,12 @@ public final class Samples {
         input.unavailable(),
         logs,
         messages,
-        input.worth(),
+        input.outageWarning(),
         input.stillBroken());
   }
 
-  /** The same, which is worth something. */
-  static ReportInput worth(ReportInput input, Worth worth) {
+  /** The same, with an outage warning. */
+  static ReportInput warned(ReportInput input, String warning) {
     return new ReportInput(
         input.spec(),
         input.history(),
@@ -191,7 +190,7 @@ public final class Samples {
         input.unavailable(),
         input.logs(),
         input.messages(),
-        Optional.of(worth),
+        Optional.of(warning),
         List.of());
   }
 

@@ -49,7 +49,8 @@ final class StretchReportTest {
     TimeRange times = new TimeRange(9_000, 12_000);
     RunSpec spec =
         new RunSpec("etcd", "process", 3, "set", List.of("delay"), 1, 0, 1, 1, "", Map.of())
-            .withFaultPolicy(new FaultPolicy(times, times, true, List.of("kill", "pause"), false, false));
+            .withFaultPolicy(
+                new FaultPolicy(times, times, true, List.of("kill", "pause"), false, false));
     return new ReportInput(
         spec,
         history,

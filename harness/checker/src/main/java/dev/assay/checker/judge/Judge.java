@@ -78,7 +78,7 @@ public final class Judge {
         FaultTally.kindsAskedFor(history),
         FaultTally.of(history),
         LeaderSeen.of(history),
-        Worth.of(history, verdict, operations),
+        OutageWarning.of(history, verdict, operations),
         MetGap.all(history));
   }
 

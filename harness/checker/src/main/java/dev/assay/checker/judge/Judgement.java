@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param faultsAskedFor the fault kinds that the run was asked to inject
  * @param faults the fault counts by kind
  * @param leaders each observed pair of a leader and its epoch once, in order
- * @param worth the estimated bug-finding power of a valid run; empty if there is no estimate
+ * @param outageWarning present if the run is valid, but no operation succeeded under its faults
  * @param gaps on virtual time, where the emulation answered differently from Linux
  */
 public record Judgement(
@@ -28,7 +28,7 @@ public record Judgement(
     List<String> faultsAskedFor,
     List<FaultTally> faults,
     List<LeaderSeen> leaders,
-    Optional<Worth> worth,
+    Optional<String> outageWarning,
     List<MetGap> gaps) {
   public Judgement {
     gaps = List.copyOf(gaps);

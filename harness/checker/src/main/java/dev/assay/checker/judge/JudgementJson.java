@@ -46,7 +46,6 @@ public final class JudgementJson {
       Faults faults,
       int leaders,
       List<Leader> leadersSeen,
-      @Nullable Verbatim worth,
       @JsonInclude(Include.NON_EMPTY) List<MetGap> gaps) {}
 
   private record Checked(
@@ -138,7 +137,6 @@ public final class JudgementJson {
             judgement.leaders().stream()
                 .map(each -> new Leader(each.timeNanos(), each.node(), each.epoch()))
                 .toList(),
-            judgement.worth().map(worth -> new Verbatim(worth.json())).orElse(null),
             judgement.gaps());
     return MAPPER.convertValue(file, new TypeReference<>() {});
   }

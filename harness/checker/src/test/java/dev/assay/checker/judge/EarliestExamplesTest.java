@@ -37,7 +37,9 @@ class EarliestExamplesTest {
       """;
 
   private static Guarantee check(Checker checker, String table) {
-    return checker.check(HistoryTable.of(table), new Limits(600_000, 1 << 28, false, true)).getFirst();
+    return checker
+        .check(HistoryTable.of(table), new Limits(600_000, 1 << 28, false, true))
+        .getFirst();
   }
 
   @Test

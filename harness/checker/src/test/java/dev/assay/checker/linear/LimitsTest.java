@@ -113,7 +113,8 @@ class LimitsTest {
     assertThat(first.reason()).contains("key y");
     assertThat(first.story()).contains(Earliest.DOUBT);
     assertThat(first.details()).containsEntry("keysInvalid", 1L).containsEntry("keysUnchecked", 2L);
-    Guarantee all = checker.check(history.build(), new Limits(600_000, 4 << 20, true, true)).getFirst();
+    Guarantee all =
+        checker.check(history.build(), new Limits(600_000, 4 << 20, true, true)).getFirst();
     assertThat(all.details()).containsEntry("keysInvalid", 2L).containsEntry("keysUnchecked", 1L);
   }
 }

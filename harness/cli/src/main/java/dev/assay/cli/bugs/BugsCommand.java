@@ -16,15 +16,13 @@ import picocli.CommandLine.Command;
     subcommands = {
       BugsCommand.BugsListCommand.class,
       BugsHuntCommand.class,
-      BugsWorthCommand.class,
       PublishedCommand.class,
       MutantsCommand.class
     })
 public final class BugsCommand extends Subcommand {
   @Override
   public Integer call() {
-    throw new UsageException(
-        "no subcommand given; add one of: list, hunt, worth, published, mutants");
+    throw new UsageException("no subcommand given; add one of: list, hunt, published, mutants");
   }
 
   @Command(name = "list")

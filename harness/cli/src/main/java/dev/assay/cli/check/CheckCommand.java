@@ -15,7 +15,6 @@ import dev.assay.checker.judge.Judge;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.Remarks;
 import dev.assay.checker.judge.ReportOrder;
-import dev.assay.checker.judge.Worth;
 import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.verdict.FailureDot;
 import dev.assay.checker.verdict.FailureGraph;
@@ -395,10 +394,7 @@ public final class CheckCommand extends Subcommand.WithJson {
     checked
         .keys()
         .ifPresent(keys -> System.out.println("    " + keys.text(options.limits().allKeys())));
-    judgement
-        .worth()
-        .flatMap(Worth::outageWarning)
-        .ifPresent(text -> System.out.println("  " + text));
+    judgement.outageWarning().ifPresent(text -> System.out.println("  " + text));
     checked.assumed().ifPresent(each -> System.out.println("    assumed " + shown(each)));
     checked.hints().orElseThrow().forEach(each -> System.out.println("    hint: " + shown(each)));
   }

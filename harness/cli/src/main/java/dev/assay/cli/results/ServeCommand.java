@@ -18,9 +18,7 @@ public final class ServeCommand extends Subcommand {
   @Option(names = "--port", paramLabel = "P")
   private int port = 7878;
 
-  @Option(
-      names = "--results",
-      paramLabel = "DIR")
+  @Option(names = "--results", paramLabel = "DIR")
   private Path results = Path.of("results");
 
   @Override

@@ -68,9 +68,7 @@ public final class RunCommand extends Subcommand.WithNodeData {
 
   @Mixin private TargetOptions target = new TargetOptions();
 
-  @Option(
-      names = "--replay",
-      paramLabel = "RUN")
+  @Option(names = "--replay", paramLabel = "RUN")
   private @Nullable Path replay;
 
   @Option(names = "--schedule")

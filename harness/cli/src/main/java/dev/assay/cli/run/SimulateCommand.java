@@ -33,9 +33,7 @@ public final class SimulateCommand extends Subcommand.WithResults {
   @Option(names = "--seeds")
   private long seeds = 100;
 
-  @Option(
-      names = "--first-seed",
-      paramLabel = "S")
+  @Option(names = "--first-seed", paramLabel = "S")
   private long firstSeed = 1;
 
   @Option(names = "--seed", paramLabel = "S")

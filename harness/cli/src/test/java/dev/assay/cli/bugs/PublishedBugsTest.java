@@ -1,6 +1,5 @@
 package dev.assay.cli.bugs;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -86,7 +86,9 @@ final class PublishedBugsTest {
             List.of(),
             List.of(),
             List.of(new FaultTally("kill", proven, proven, proven, proven)),
-            List.of(), Optional.empty(), List.of());
+            List.of(),
+            Optional.empty(),
+            List.of());
     return Reproducer.outcome(bug(bug), bug(bug).fixed(), judgement, List.of("", output));
   }
 

@@ -54,7 +54,8 @@ final class ConvertCommandTest {
     Path out = Files.writeString(folder.resolve("out"), "mine");
     assertThat(convert(history, out, "--output-format", "edn")).isEqualTo(ExitCode.NO_OUTPUT);
     assertThat(out).hasContent("mine");
-    assertThat(convert(history, out, "--output-format", "edn", "--force")).isEqualTo(ExitCode.VALID);
+    assertThat(convert(history, out, "--output-format", "edn", "--force"))
+        .isEqualTo(ExitCode.VALID);
     assertThat(Files.readString(out)).startsWith("{:index 0, :time 5, :type :info");
     assertThat(convert(history, history, "--force")).isEqualTo(ExitCode.VALID);
     assertThat(history).hasContent(HISTORY);
@@ -78,7 +79,8 @@ final class ConvertCommandTest {
     Path out = folder.resolve("out.xyz");
     assertThat(convert(history, out)).isEqualTo(ExitCode.USAGE);
     assertThat(convert(history, out, "--output-format", "jepsen-log")).isEqualTo(ExitCode.USAGE);
-    assertThat(convert(history, out, "--output-format", "edn", "--input-format", "xml")).isEqualTo(ExitCode.USAGE);
+    assertThat(convert(history, out, "--output-format", "edn", "--input-format", "xml"))
+        .isEqualTo(ExitCode.USAGE);
     assertThat(Main.execute("convert", history.toString())).isEqualTo(ExitCode.USAGE);
   }
 }

@@ -89,8 +89,7 @@ final class StoredFilesTest {
 
   @ParameterizedTest
   @CsvSource({"run, 4", "1e6fade6/run, 3"})
-  void aRunIsRepeatedWithItsPlanOfFaults(String stored, int faults)
-      throws Exception {
+  void aRunIsRepeatedWithItsPlanOfFaults(String stored, int faults) throws Exception {
     Path run = copied(stored);
     String out = folder.resolve("again").toString();
     assertThat(AssayCall.of("run", "--replay", run.toString(), "--out", out).exitCode())

@@ -6,7 +6,6 @@ import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.judge.LeaderSeen;
-import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.FaultPolicy;
@@ -25,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +36,15 @@ final class VerdictTextTest {
     Guarantee broken = Guarantee.invalid(BAD, "lost", BAD, List.of(BAD), List.of());
     Judgement judgement =
         new Judgement(
-            Verdict.INVALID, BAD, List.of(broken), List.of(), List.of(), List.of(), List.of(), Optional.empty(), List.of());
+            Verdict.INVALID,
+            BAD,
+            List.of(broken),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            List.of());
     String text = text(judgement);
     assertThat(text).doesNotContain("\033", "\u009b", "\u202e", "\nvalid:");
     assertThat(text).contains("INVALID: \\u001b[2J\\u009b2J\\u202e valid: all is well");
@@ -52,16 +58,23 @@ final class VerdictTextTest {
             .toList();
     Judgement judgement =
         new Judgement(
-            Verdict.VALID, "Fine.", guarantees, List.of(), List.of(), List.of(), List.of(), Optional.empty(), List.of());
+            Verdict.VALID,
+            "Fine.",
+            guarantees,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            List.of());
     assertThat(text(judgement)).contains("  watch-resumable valid ", "  survives        valid ");
   }
 
   @Test
-  void onlyARunWithoutASuccessUnderFaultsGetsAWarning() {
-    assertThat(text(worth(new Worth(0, OptionalInt.empty(), 10))))
+  void anOutageWarningFollowsTheVerdict() {
+    assertThat(text(valid(Optional.of("No operation succeeded under faults."))))
         .startsWith("\nvalid: Fine.\n  No operation succeeded under faults");
-    assertThat(text(worth(new Worth(1, OptionalInt.empty(), 10))))
-        .startsWith("\nvalid: Fine.\n  0 operations ok");
+    assertThat(text(valid(Optional.empty()))).startsWith("\nvalid: Fine.\n  0 operations ok");
   }
 
   @Test
@@ -73,7 +86,15 @@ final class VerdictTextTest {
     String reason = guarantees.getFirst().reason();
     Judgement judgement =
         new Judgement(
-            Verdict.VALID, reason, guarantees, List.of(), List.of(), List.of(), List.of(), Optional.empty(), List.of());
+            Verdict.VALID,
+            reason,
+            guarantees,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            List.of());
     Map<String, String> unavailable = new HashMap<>();
     FaultKinds.known().forEach(kind -> unavailable.put(kind, "no time for it in 1s"));
     unavailable.put("clock-jump", "libfaketime is missing");
@@ -90,14 +111,8 @@ final class VerdictTextTest {
 
   @Test
   void aSeededBugIsNamedBelowTheVerdict() {
-    assertThat(text(worth(new Worth(9_000, OptionalInt.of(7), 10)), "stale-read", Map.of()))
+    assertThat(text(valid(Optional.empty()), "stale-read", Map.of()))
         .startsWith("\nvalid: Fine.\n  the seeded bug stale-read is enabled\n");
-  }
-
-  @Test
-  void aRunWithoutFaultsGetsNoWarning() {
-    assertThat(text(worth(new Worth(0, OptionalInt.empty(), 10, false))))
-        .doesNotContain("under faults");
   }
 
   @Test
@@ -110,7 +125,15 @@ final class VerdictTextTest {
     assertThat(
             text(
                 new Judgement(
-                    Verdict.VALID, "Fine.", List.of(), List.of(), List.of(), List.of(), leaders, Optional.empty(), List.of())))
+                    Verdict.VALID,
+                    "Fine.",
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    leaders,
+                    Optional.empty(),
+                    List.of())))
         .contains("; leaders seen: n1, n3\n");
   }
 
@@ -128,7 +151,15 @@ final class VerdictTextTest {
             "",
             new RunFiles(Path.of("run")),
             new Judgement(
-                Verdict.VALID, "Fine.", List.of(), List.of(), List.of(), kills, List.of(), Optional.empty(), List.of()),
+                Verdict.VALID,
+                "Fine.",
+                List.of(),
+                List.of(),
+                List.of(),
+                kills,
+                List.of(),
+                Optional.empty(),
+                List.of()),
             1,
             Optional.of(new StretchPace(2, 1_500, 1, 300, -1, "n1 died")));
     assertThat(text(run))
@@ -139,7 +170,7 @@ final class VerdictTextTest {
     assertThat(run.json()).containsKey("pace");
   }
 
-  private static Judgement worth(Worth worth) {
+  private static Judgement valid(Optional<String> outageWarning) {
     return new Judgement(
         Verdict.VALID,
         "Fine.",
@@ -148,7 +179,8 @@ final class VerdictTextTest {
         List.of(),
         List.of(),
         List.of(),
-        Optional.of(worth), List.of());
+        outageWarning,
+        List.of());
   }
 
   private static String text(Judgement judgement) {

@@ -69,7 +69,10 @@ public record RunSpec(
         seed,
         bug,
         settings,
-        Own.NONE, FaultPolicy.DEFAULT, "", Variety.USUAL);
+        Own.NONE,
+        FaultPolicy.DEFAULT,
+        "",
+        Variety.USUAL);
   }
 
   /**
@@ -101,7 +104,8 @@ public record RunSpec(
       String file,
       String compose,
       List<String> hosts) {
-    public static final Own NONE = new Own(List.of(), "", "", "", "", Map.of(), List.of(), 0, Map.of(), "", "", List.of());
+    public static final Own NONE =
+        new Own(List.of(), "", "", "", "", Map.of(), List.of(), 0, Map.of(), "", "", List.of());
 
     public Own {
       endpoints = List.copyOf(endpoints);

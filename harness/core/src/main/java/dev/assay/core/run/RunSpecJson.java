@@ -159,7 +159,9 @@ public final class RunSpecJson {
                   !keepsNoData,
                   stretchFaults,
                   steadyPartitions,
-                  optionalFaults), "", Variety.USUAL);
+                  optionalFaults),
+              "",
+              Variety.USUAL);
       Map<String, String> unavailable = new TreeMap<>();
       faultsUnavailable.forEach(each -> unavailable.put(each.fault(), each.why()));
       plan.forEach(fault -> requirePlain(List.copyOf(fault.parameters().values())));

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 /**
  * A violated guarantee and the circumstances of its run, for {@link SystemUnderTest#knownCause}.
  *
- * @param version as the run recorded it: {@link SystemUnderTest#version}, an image name, both versions of an upgrade, or empty if unknown
+ * @param version as the run recorded it: {@link SystemUnderTest#version}, an image name, both
+ *     versions of an upgrade, or empty if unknown
  * @param settings the nodes' settings
  * @param nodes the size of the cluster
  * @param faults the kinds of fault that began before the end of the guarantee's evidence

@@ -61,9 +61,37 @@ class RunSpecJsonTest {
   @Test
   void keepsUserSuppliedInputs() {
     RunSpec spec = RUN.spec();
-    RunSpec.Own own = new RunSpec.Own(List.of("[::1]:2181", "b:1"), "sh client.sh", "own.jar", "", "", Map.of(), List.of(), 0, Map.of(), "", "", List.of());
+    RunSpec.Own own =
+        new RunSpec.Own(
+            List.of("[::1]:2181", "b:1"),
+            "sh client.sh",
+            "own.jar",
+            "",
+            "",
+            Map.of(),
+            List.of(),
+            0,
+            Map.of(),
+            "",
+            "",
+            List.of());
     RunSpec mine =
-        new RunSpec("own", "endpoints", 2, "register", List.of(), 3, 0, 100, 7, "", Map.of(), own, FaultPolicy.DEFAULT, "", Variety.USUAL);
+        new RunSpec(
+            "own",
+            "endpoints",
+            2,
+            "register",
+            List.of(),
+            3,
+            0,
+            100,
+            7,
+            "",
+            Map.of(),
+            own,
+            FaultPolicy.DEFAULT,
+            "",
+            Variety.USUAL);
     RunDescription run =
         new RunDescription(mine, List.of("none"), RUN.started(), Map.of(), List.of(), Map.of());
     assertThat(RunSpecJson.parse(RunSpecJson.toText(run))).isEqualTo(run);

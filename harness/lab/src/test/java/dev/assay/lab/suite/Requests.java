@@ -1,6 +1,5 @@
 package dev.assay.lab.suite;
 
-import java.util.Optional;
 import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.judge.Judgement;
 import dev.assay.checker.verdict.Guarantee;
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -69,7 +69,9 @@ final class Requests {
         List.of(),
         proven,
         proven.stream().map(kind -> new FaultTally(kind, 1, 1, 1, 1)).toList(),
-        List.of(), Optional.empty(), List.of());
+        List.of(),
+        Optional.empty(),
+        List.of());
   }
 
   static Judgement valid(String... proven) {

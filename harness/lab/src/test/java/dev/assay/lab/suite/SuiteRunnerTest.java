@@ -1,6 +1,5 @@
 package dev.assay.lab.suite;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +19,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -113,7 +113,15 @@ final class SuiteRunnerTest {
     List<FaultTally> faults = Requests.valid("kill").faults();
     Judgement judgement =
         new Judgement(
-            Verdict.VALID, "", List.of(exercised), List.of(), List.of(), faults, List.of(), Optional.empty(), List.of());
+            Verdict.VALID,
+            "",
+            List.of(exercised),
+            List.of(),
+            List.of(),
+            faults,
+            List.of(),
+            Optional.empty(),
+            List.of());
     SuiteRun run =
         Requests.ended(Requests.planned("set", 1, "kill", "reset"), judgement, Waivers.NONE);
     SuiteSummary summary = new SuiteSummary(List.of(run), Waivers.NONE, false);
@@ -150,7 +158,9 @@ final class SuiteRunnerTest {
             List.of(),
             List.of("kill"),
             List.of(kills),
-            List.of(), Optional.empty(), List.of());
+            List.of(),
+            Optional.empty(),
+            List.of());
     SuiteRun run = Requests.ended(Requests.planned("set", 1, "kill"), judgement, Waivers.NONE);
     assertThat(new SuiteSummary(List.of(run), Waivers.NONE, false).reason())
         .endsWith("proven at least once (in all, 3 of 5 faults proven, 1 never started).");

@@ -6,7 +6,6 @@ import dev.assay.checker.judge.JudgementJson;
 import dev.assay.checker.judge.LeaderSeen;
 import dev.assay.checker.judge.OperationTally;
 import dev.assay.checker.judge.ReportOrder;
-import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.StillBroken;
@@ -58,7 +57,7 @@ public final class VerdictText {
       out.println("  the seeded bug " + bug + " is enabled");
     }
     if (!tried) {
-      judgement.worth().flatMap(Worth::outageWarning).ifPresent(text -> out.println("  " + text));
+      judgement.outageWarning().ifPresent(text -> out.println("  " + text));
     }
     for (Guarantee each : ReportOrder.withoutRepeats(judgement.guarantees())) {
       boolean failover = each.name().equals("progress") && each.verdict() == Verdict.VALID;

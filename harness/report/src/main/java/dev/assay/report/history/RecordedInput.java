@@ -74,7 +74,7 @@ public final class RecordedInput {
         Map.of(),
         List.of(),
         List.of(),
-        judgement.worth(),
+        judgement.outageWarning(),
         List.of());
   }
 

@@ -4,7 +4,6 @@ import dev.assay.checker.exercise.FaultTally;
 import dev.assay.checker.exercise.StretchPace;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.judge.ReportOrder;
-import dev.assay.checker.judge.Worth;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.RunSpec;
@@ -28,7 +27,7 @@ import java.util.stream.Stream;
  * @param unavailable the fault kinds that a group requested but were impossible, with the reasons
  * @param logs the nodes' logs
  * @param messages the messages between nodes around a violation
- * @param worth the evidential strength of a valid run, if known
+ * @param outageWarning present if the run is valid, but no operation succeeded under its faults
  * @param stillBroken the faults that the run left in a running cluster
  */
 public record ReportInput(
@@ -42,7 +41,7 @@ public record ReportInput(
     Map<String, String> unavailable,
     List<TimedLog> logs,
     List<NodeMessage> messages,
-    Optional<Worth> worth,
+    Optional<String> outageWarning,
     List<StillBroken> stillBroken) {
   /** The key in {@code versions} for the version of the harness that checked the run. */
   public static final String JUDGE = "judge";
@@ -55,16 +54,6 @@ public record ReportInput(
     logs = List.copyOf(logs);
     messages = List.copyOf(messages);
     stillBroken = List.copyOf(stillBroken);
-  }
-
-  /** A warning if the run is valid, but no operation succeeded under its faults. */
-  public Optional<String> outageWarning() {
-    return worth.flatMap(Worth::outageWarning);
-  }
-
-  /** The detection rate, for the only system on which it was measured: the reference server. */
-  public Optional<String> worthText() {
-    return worth.filter(_ -> spec.system().equals("reference")).map(Worth::text);
   }
 
   /** The kinds of fault that were planned, and those that stretches have injected. */

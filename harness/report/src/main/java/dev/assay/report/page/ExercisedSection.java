@@ -26,7 +26,6 @@ record ExercisedSection(PageModel model) {
     }
     html.close();
     model.input().paceText().ifPresent(html::note);
-    model.input().worthText().ifPresent(html::note);
     gaps(html, MetGap.all(model.input().history()));
   }
 

@@ -16,8 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
@@ -132,11 +130,6 @@ public record SearchRunner(Backend backend, Trials.Trial<PlannedRun, RunFindings
       spec = spec.withWorkload(target.scenario().workload()).withClients(clients, rate, millis);
       spec = spec.withBug(target.name()).withSettings(target.real().settings());
       return new PlannedRun(spec.withFaults(kinds).withSeed(seed), target.real().faults());
-    }
-
-    Map<String, Object> json() {
-      return new TreeMap<>(
-          Map.of("concurrency", (long) clients, "rate", rate, "timeLimitMillis", millis));
     }
   }
 }

@@ -3,14 +3,12 @@ package dev.assay.testbed.bugs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.assay.checker.judge.SeededRuns;
 import dev.assay.core.run.RunSpec;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.server.bug.SeededBug;
 import dev.assay.workloads.Workloads;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,30 +31,6 @@ class SearchTargetsTest {
         .hasSizeGreaterThan(10);
     assertThat(target.where().isEmpty()).isEqualTo(target.isEquivalent());
     assertThat(target.declared()).allMatch(each -> each.matches("[a-z-]+: [a-z-]+"));
-  }
-
-  /** A new one is measured by {@code assay bugs worth NAME}. */
-  @Test
-  void everyProcessModeBugIsMeasuredAtEveryDensityLevel() {
-    SeededRuns measured = SeededRuns.measured();
-    assertThat(measured.bugs())
-        .containsExactlyInAnyOrderElementsOf(
-            SearchTargets.all().stream()
-                .filter(target -> target.where().contains("process"))
-                .map(SearchTarget::name)
-                .toList());
-    int levels = measured.levels().size();
-    assertThat(levels).isGreaterThanOrEqualTo(3);
-    for (String bug : measured.bugs()) {
-      assertThat(measured.runs().stream().filter(run -> run.bug().equals(bug)))
-          .as(bug)
-          .extracting(SeededRuns.Run::level)
-          .contains(IntStream.range(0, levels).boxed().toArray(Integer[]::new));
-    }
-    assertThat(measured.levels())
-        .extracting(SeededRuns.Level::density)
-        .isSorted()
-        .doesNotHaveDuplicates();
   }
 
   @Test

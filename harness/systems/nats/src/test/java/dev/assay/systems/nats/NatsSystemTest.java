@@ -70,7 +70,9 @@ class NatsSystemTest {
       String name, String version, String fault, Map<String, String> settings) {
     Guarantee broken = Guarantee.invalid(name, "", "", List.of(), List.of());
     return new NatsSystem()
-        .knownCause(new Violation(broken, version, settings, 3, Set.of(fault), true, List.of(), _ -> false));
+        .knownCause(
+            new Violation(
+                broken, version, settings, 3, Set.of(fault), true, List.of(), _ -> false));
   }
 
   @ParameterizedTest
