@@ -41,6 +41,10 @@ runs:
         INPUT_OPTIONS: ${{ inputs.options }}
         INPUT_NAME: ${{ inputs.name }}
       run: '"$ACTION/.build/action" prepare'
+    - name: Install Maven
+      uses: stCarolas/setup-maven@d6af6abeda15e98926a57b5aa970a96bb37f97d1 # v5
+      with:
+        maven-version: 3.10.3
     - name: Restore the build of Assay
       id: built
       uses: actions/cache/restore@v6

@@ -555,7 +555,7 @@
               <rules>
                 <requireMavenVersion>
                   <version>[3.10,)</version>
-                  <message>This build needs Maven 3.10 or later: install it, or use the one that .ci/maven prints.</message>
+                  <message>This build needs Maven 3.10 or later: install it.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[25,26)</version>

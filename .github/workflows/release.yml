@@ -23,6 +23,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: stCarolas/setup-maven@d6af6abeda15e98926a57b5aa970a96bb37f97d1 # v5
+        with:
+          maven-version: 3.10.3
       - name: Build the archives and the image, if the tag matches the version
         run: .build/release --tag "$GITHUB_REF_NAME"
       - name: Try the image

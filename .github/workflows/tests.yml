@@ -21,6 +21,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: stCarolas/setup-maven@d6af6abeda15e98926a57b5aa970a96bb37f97d1 # v5
+        with:
+          maven-version: 3.10.3
       - name: Allow user namespaces, in which some tests run without root
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       # As root, .ci/run installs the servers that it needs, and can inject disk faults.

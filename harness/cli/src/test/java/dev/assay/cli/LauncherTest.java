@@ -67,12 +67,6 @@ class LauncherTest {
       #!/bin/sh
       case "$0 $*" in
         *--version) echo "Apache Maven $(cat "$HERE/version")"; exit ;;
-        *apache-maven:*)
-          [ -e "$HERE/offline" ] && exit 1
-          name=apache-maven-$(echo "$*" | sed 's/.*apache-maven:\\([^:]*\\).*/\\1/')
-          mkdir -p "$name/bin" && cp "$0" "$name/bin" && tar -czf maven.tar.gz "$name"
-          rm -r "$name"
-          exit ;;
       esac
       echo "$0" >> "$HERE/builds"
       [ -e "$HERE/broken" ] && exit 1
@@ -102,7 +96,6 @@ class LauncherTest {
     Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     script(folder.resolve("bin/mvn"), MAVEN);
     Files.writeString(folder.resolve("version"), "3.10.0");
-    script(home.resolve(".ci/maven"), Files.readString(launcher.resolveSibling(".ci/maven")));
   }
 
   @AfterEach
@@ -121,17 +114,14 @@ class LauncherTest {
   }
 
   @Test
-  void anOlderMavenOnlyFetchesTheOneThatBuilds() throws IOException, InterruptedException {
+  void anOlderMavenIsRefusedInOneLine() throws IOException, InterruptedException {
     Files.writeString(folder.resolve("version"), "3.9.11");
-    Files.createFile(folder.resolve("offline"));
     assertThat(exit(launch("check"))).isEqualTo(75);
-    assertThat(messages()).contains("is too old", "install Maven 3.10");
-    Files.delete(folder.resolve("offline"));
+    assertThat(messages()).hasLineCount(1).contains("needs Maven 3.10 or later");
+    assertThat(folder.resolve("builds")).doesNotExist();
+    Files.writeString(folder.resolve("version"), "4.0.0");
     assertThat(exit(launch("check"))).isZero();
-    assertThat(Files.readAllLines(folder.resolve("builds")))
-        .singleElement()
-        .asString()
-        .contains("/.mvn/target/apache-maven-3.10.");
+    assertThat(builds()).isEqualTo(1);
   }
 
   @Test
