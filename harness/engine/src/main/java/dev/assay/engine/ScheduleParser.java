@@ -166,9 +166,10 @@ final class ScheduleParser {
 
   /** Validates a step, and adds a fixed default for each parameter that its kind needs. */
   private static PlannedFault completed(PlannedFault written) {
-    require(
-        FaultKind.of(written.kind()).isPresent(),
-        KnownNames.unknown("fault", written.kind(), FaultKind.words()));
+    if (FaultKind.of(written.kind()).isEmpty()) {
+      throw new IllegalArgumentException(
+          KnownNames.unknown("fault", written.kind(), FaultKind.words()));
+    }
     PlannedFault step = ClientSteps.normalized(written);
     require(!step.kind().equals(FaultKind.ACTION.word()), "name the action, as in action-compact");
     require(step.durationNanos() > 0, "a fault must last at least 1 ms");
@@ -263,7 +264,10 @@ final class ScheduleParser {
 
   private static void requireForm(
       String what, Map<String, String> forms, String name, List<String> values) {
-    require(forms.containsKey(name), KnownNames.unknown(what, name, new TreeSet<>(forms.keySet())));
+    if (!forms.containsKey(name)) {
+      throw new IllegalArgumentException(
+          KnownNames.unknown(what, name, new TreeSet<>(forms.keySet())));
+    }
     String hint =
         forms.getOrDefault(name, "").startsWith(PlanCodec.ROLE_FORM)
             ? "use leader, f1, n1, ..."

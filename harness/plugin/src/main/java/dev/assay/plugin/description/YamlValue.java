@@ -106,9 +106,12 @@ public record YamlValue(YamlFile file, String path, int line, @Nullable Node nod
   public YamlValue withKeys(String keys) {
     List<String> known = List.of(keys.split(" "));
     entries()
-        .forEach((key, value) ->
-            new YamlValue(file, path, value.line, null)
-                .require(known.contains(key), KnownNames.unknown("key", key, known)));
+        .forEach((key, value) -> {
+          if (!known.contains(key)) {
+            throw new YamlValue(file, path, value.line, null)
+                .wrong(KnownNames.unknown("key", key, known));
+          }
+        });
     return this;
   }
 
@@ -160,7 +163,9 @@ public record YamlValue(YamlFile file, String path, int line, @Nullable Node nod
 
   public String oneOf(String what, Collection<String> known) {
     String word = text();
-    require(known.contains(word), KnownNames.unknown(what, word, known));
+    if (!known.contains(word)) {
+      throw wrong(KnownNames.unknown(what, word, known));
+    }
     return word;
   }
 
