@@ -78,7 +78,7 @@
     <long.test.compiler>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=4 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</long.test.compiler>
     <long.test.forks>2</long.test.forks>
     <!-- The tags of the tests to skip: by default, all long tests. -->
-    <tests.left>judges|simulation|runs|slow|outside|mutants</tests.left>
+    <tests.left>judges|simulation|runs|slow|release|mutants</tests.left>
     <skipITs>false</skipITs>
     <mdep.skip>false</mdep.skip>
     <unit.tests.left>${tests.left}</unit.tests.left>

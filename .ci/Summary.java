@@ -19,8 +19,9 @@ import org.xml.sax.SAXException;
 
 /**
  * Prints the end of {@code .ci/run}: the skipped tests with their reasons, the time of each step
- * and module, and the slowest classes. The argument is a time in seconds since 1970; Maven's
- * reports from before that time belong to another build.
+ * and module, and the slowest classes. It writes the time of every class to {@code
+ * target/ci/times.tsv}. The argument is a time in seconds since 1970; Maven's reports from before
+ * that time belong to another build.
  */
 final class Summary {
   private static final String REPORT = ".*/target/(surefire|failsafe)-reports/TEST-[^/]*\\.xml";
@@ -57,6 +58,9 @@ final class Summary {
     print("Steps (format runs beside build and lint):", steps());
     print("Modules (up to three run at a time):", slowestFirst(modules()));
     print("The slowest classes:", slowestFirst(classes.stream()).limit(SLOWEST));
+    Files.write(
+        Path.of("target/ci/times.tsv"),
+        slowestFirst(classes.stream()).map(each -> each.seconds + "\t" + each.name).toList());
   }
 
   private static List<Path> reports(FileTime since) throws IOException {

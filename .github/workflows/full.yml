@@ -9,4 +9,4 @@ jobs:
   full:
     uses: ./.github/workflows/tests.yml
     with:
-      full: true
+      tier: full

@@ -6,10 +6,15 @@ on:
 permissions:
   contents: read
 jobs:
-  quick:
+  tests:
+    strategy:
+      matrix:
+        tier: [full, release]
     uses: ./.github/workflows/tests.yml
+    with:
+      tier: ${{ matrix.tier }}
   release:
-    needs: quick
+    needs: tests
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:

@@ -1,17 +1,18 @@
-# The steps of both tiers, which the other workflows call. CONTRIBUTING.md describes the tiers.
+# The steps of every tier, which the other workflows call. CONTRIBUTING.md describes the tiers.
 name: tests
 on:
   workflow_call:
     inputs:
-      full:
-        type: boolean
-        default: false
+      tier:
+        description: quick, full or release
+        type: string
+        default: quick
 permissions:
   contents: read
 jobs:
   tests:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ inputs.full && 360 || 45 }}
+    timeout-minutes: ${{ inputs.tier == 'quick' && 45 || 360 }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -29,14 +30,14 @@ jobs:
       # As root, .ci/run installs the servers that it needs, and can inject disk faults.
       - name: Run the tests
         env:
-          TIER: ${{ inputs.full && '--full' || '' }}
-          # The full tier fails without it, since Ubuntu's apt has no source of Debian.
+          TIER: ${{ inputs.tier != 'quick' && format('--{0}', inputs.tier) || '' }}
+          # The release tier fails without it, since Ubuntu's apt has no source of Debian.
           DEBIAN_MIRROR: ${{ vars.DEBIAN_MIRROR }}
         run: |
           sudo git config --system --add safe.directory "$PWD"
           sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "DEBIAN_MIRROR=$DEBIAN_MIRROR" .ci/run ${TIER:+"$TIER"}
       - uses: actions/upload-artifact@v7
-        if: failure()
+        if: always()
         with:
-          name: test-logs
+          name: test-logs-${{ inputs.tier }}
           path: target/ci/

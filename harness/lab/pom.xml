@@ -12,6 +12,8 @@
   <description>Many runs: suites, exploration, published bugs, shrinking</description>
   <properties>
     <assay.module>dev.assay.lab</assay.module>
+    <test.forks>${long.test.forks}</test.forks>
+    <test.compiler>${long.test.compiler}</test.compiler>
   </properties>
   <dependencies>
     <dependency>

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Assertions that Antithesis' own SDKs write. */
-@Tag("outside")
+@Tag("release")
 final class AssertionSdksIT {
   /** Where Debian's package puts the Go SDK, unless {@code GOPATH} names another tree. */
   private static final String GO_PATH = System.getenv().getOrDefault("GOPATH", "/usr/share/gocode");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The benchmarks measure what they say; how fast it is is nobody's test. */
-@Tag("outside")
+@Tag("release")
 class BenchIT {
   @Test
   void theServerIsMeasuredBesideItsPeer(@TempDir Path folder)

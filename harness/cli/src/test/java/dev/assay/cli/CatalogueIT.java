@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the servers of {@code examples/servers}. A server that is not installed is skipped. */
-@Tag("outside")
+@Tag("release")
 final class CatalogueIT {
   /**
    * A server of the catalogue.

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The class-data archive of a search, on a copy of ZooKeeper that has no archive of its own. */
-@Tag("runs")
+@Tag("slow")
 final class ClassArchiveIT {
   private static final Pattern CALLS = Pattern.compile("of ([\\d,]+) system calls");
 
@@ -46,7 +46,6 @@ final class ClassArchiveIT {
   }
 
   /** The first option refuses the listing, the second ignores the archive, the third dies of it. */
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three etcd nodes of a Compose file, while the user runs the same project. Every service appends a
  * line to a file of the user when it starts, each through another kind of mount.
  */
-@Tag("outside")
+@Tag("release")
 final class ComposeIT {
   private static final String PROJECT = "users-" + UUID.randomUUID();
   private static final String OPTIONS = "--compose compose.yaml --system etcd";

@@ -61,6 +61,7 @@ final class CoordinationIT {
   }
 
   @Test
+  @Tag("slow")
   void theTemplatesBugShowsWhenItsHoldersArePaused() throws Exception {
     String run = "assay run my-lock/assay.yaml --cluster virtual --seed 1 --schedule pauses";
     var _ =

@@ -83,6 +83,7 @@ final class CrashStackIT {
   }
 
   @Test
+  @Tag("slow")
   void whatAnEarlierStartHasPrintedExplainsNoExit() throws Exception {
     Files.writeString(folder.resolve("faults"), "kill 300 50 roles=n1\nkill 3000 50 roles=n1\n");
     String command =

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** The databases and brokers of {@code examples/servers}, in their safe and weak modes. */
-@Tag("outside")
+@Tag("release")
 @Isolated("these servers have short timeouts, which a busy machine exceeds")
 final class DatabasesIT {
   /** The other servers are jars in their example's {@code lib} folder. */

@@ -91,6 +91,7 @@ final class DeviationsIT {
   }
 
   @Test
+  @Tag("slow")
   void aPowerLossStrikesWithinTheSyncOfOneWriteAndLeavesTheEarlierRunAsItWas()
       throws IOException, InterruptedException {
     List<Entry> paused = history(ELECTION + atEventOfAWrite("pause", 1, ""));

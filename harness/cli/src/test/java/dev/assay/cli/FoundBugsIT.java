@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the command of each report of a new bug. */
-@Tag("outside")
+@Tag("release")
 final class FoundBugsIT {
   private static final String PAGE = "docs/explanation/found.md";
 

@@ -68,7 +68,7 @@ final class GroupsIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void faultsHitBothGroupsInContainers() throws Exception {
     assumeTrue(
         Program.isThere("etcd") && Backends.DOCKER.unavailable().isEmpty(),
@@ -77,7 +77,7 @@ final class GroupsIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void faultsHitBothGroupsOnHosts(@TempDir Path homes) throws Exception {
     assumeTrue(
         Stream.of("etcd", "sshd", "sudo", "nft").allMatch(Program::isThere),

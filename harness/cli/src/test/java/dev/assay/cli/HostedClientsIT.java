@@ -69,7 +69,7 @@ final class HostedClientsIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void aPluginsClientFindsABugThatReplaysFromAnotherFolder() throws Exception {
     Path jar = plugin(UnaryOperator.identity());
     assertThat(
@@ -87,7 +87,7 @@ final class HostedClientsIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void postgresIsValidUnderKillsAndPausesAndReplaysFromAnotherFolder() throws Exception {
     assumeTrue(Program.isThere("pg_config"), "PostgreSQL is not installed");
     Path file = EXAMPLES.resolve("servers/postgres/assay.yaml");
@@ -98,7 +98,7 @@ final class HostedClientsIT {
 
   /** The second fault arrives while the hook sleeps. */
   @Test
-  @Tag("outside")
+  @Tag("release")
   void anOutageHookRunsBeforeTheRestartAndDelaysOtherFaults() throws Exception {
     assumeTrue(Program.isThere("python3"), "python3 is not installed");
     for (String name : new String[] {"store.py", "client.py"}) {

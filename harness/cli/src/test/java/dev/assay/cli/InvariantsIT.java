@@ -79,6 +79,7 @@ final class InvariantsIT {
   }
 
   @Test
+  @Tag("slow")
   void aValueThatARestartResetsBreaksOnlyTheClaimAcrossRestarts()
       throws IOException, InterruptedException {
     claim("monotonic: [asked]");

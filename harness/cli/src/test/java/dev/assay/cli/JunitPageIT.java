@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Does what the pages on JUnit, Testcontainers and the library say, in a fresh folder, with the
  * code that stands there.
  */
-@Tag("outside")
+@Tag("release")
 class JunitPageIT {
   /** Where the page says that the test lies. */
   private static final Pattern PLACE = Pattern.compile("`(own/src/test/java/[\\w/]+\\.java)`");

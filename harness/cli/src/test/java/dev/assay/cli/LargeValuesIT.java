@@ -16,7 +16,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Large values, a ballast and idle time, on the server that {@code init} writes. */
-@Tag("outside")
+@Tag("release")
 @Execution(ExecutionMode.CONCURRENT)
 final class LargeValuesIT {
   private static final String SCHEDULE =

@@ -151,6 +151,7 @@ final class LeasesIT {
   }
 
   @Test
+  @Tag("slow")
   void aSearchFindsShrinksAndReplaysALibrarysBug() throws Exception {
     describe("fail-open", 200);
     assertThat(assay(1, EXPLORE + " --faults client-reset --max-findings 1 --time-budget 5m"))

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The folders that a node has to itself with {@code --cluster namespace}. */
-@Tag("outside")
+@Tag("release")
 final class NodeFoldersIT {
   @TempDir private Path folder;
 

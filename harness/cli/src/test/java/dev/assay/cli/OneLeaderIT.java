@@ -127,6 +127,7 @@ final class OneLeaderIT {
   }
 
   @Test
+  @Tag("slow")
   void aClusterWithoutALeaderDoesNotRecover() throws Exception {
     assertThat(pauseTheLeader("quits", 1)).contains("was healed: no node leads.");
   }

@@ -48,7 +48,7 @@ class OtherServersIT {
 
   @ParameterizedTest
   @CsvSource({"python, python3", "go, go", "java, sh"})
-  @Tag("outside")
+  @Tag("release")
   void aSkeletonIsValidAndEachOfItsBugsIsFound(String language, String program) throws Exception {
     need(program);
     assertThat(
@@ -134,7 +134,7 @@ class OtherServersIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void aSingleRedisKeepsEveryGuarantee() throws Exception {
     need("redis-server");
     assertThat(typed(0, "assay suite --system redis --nodes 1 --faults none --time-limit 1s"))
@@ -142,7 +142,7 @@ class OtherServersIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void aRedisFailoverLosesWritesMadeWithoutWait() throws Exception {
     need("redis-server");
     assertThat(
@@ -156,7 +156,7 @@ class OtherServersIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void oneNatsNodeKeepsEveryGuaranteeAndThreeCanBePartitioned() throws Exception {
     need("nats-server");
     assertThat(typed(0, "assay suite --system nats --nodes 1 --faults none --time-limit 1s"))
@@ -176,7 +176,7 @@ class OtherServersIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void etcdOnThreeHostsIsKilledAndPausedOverSsh() throws Exception {
     need("etcd", "sshd", "ssh", "ip", "unshare");
     assumeTrue(System.getProperty("user.name").equals("root"), "namespaces need root");

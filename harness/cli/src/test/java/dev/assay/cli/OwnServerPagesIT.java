@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The commands of docs/reference/clients.md, and of what {@code assay init} writes, as they stand
  * there.
  */
-@Tag("outside")
+@Tag("release")
 class OwnServerPagesIT {
   @TempDir Path folder;
   private Checkout checkout = new Checkout(Path.of(""));

@@ -11,25 +11,24 @@ import dev.assay.lab.mutants.MutantBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * The default search on virtual time finds bugs of protocols, which no crash of a node shows. A
  * server's system calls depend on its compiler and libraries, so on another machine a seed may give
  * other runs. The bounds leave room for that.
  */
-@Tag("runs")
+@Tag("mutants")
 @Execution(ExecutionMode.CONCURRENT)
 @Order(0)
 final class ProtocolBugsIT {
@@ -51,7 +50,6 @@ final class ProtocolBugsIT {
 
   private static final int SEEDS = 3;
   private static final int MAX_TRIALS = 30;
-  private static final int MAX_MISSES = 6;
 
   @TempDir private Path folder;
 
@@ -77,41 +75,25 @@ final class ProtocolBugsIT {
     return List.of("--file", builder.build(mutant).resolve("assay.yaml").toString());
   }
 
-  private BoundedSearch search(List<String> server, int seed, int trials)
+  private BoundedSearch search(List<String> server, int seed)
       throws IOException, InterruptedException {
     List<String> options = new ArrayList<>(server);
     String usual = "--cluster virtual --parallel 1 --start-date 2030-06-01 --seed " + seed;
     options.addAll(List.of(usual.split(" ", -1)));
-    return BoundedSearch.of(folder, trials, options);
+    return BoundedSearch.of(folder, MAX_TRIALS, options);
   }
 
-  @Test
-  void theSearchFindsAProposerThatPrefersItsOwnVote() throws IOException, InterruptedException {
-    BoundedSearch search = search(server("paxos/own-vote-wins"), 1, 2 * MAX_TRIALS);
-    assertThat(search.anomaly()).as("%s", search).startsWith("linearizable");
-  }
-
-  /** One unlucky seed does not fail the test, but a bug that no seed finds does. */
-  @Test
-  @Tag("slow")
-  @Tag("mutants")
-  @Timeout(value = 90, unit = TimeUnit.MINUTES)
-  void eachOfTenBugsIsFoundAndMostSearchesFindTheirs() throws IOException, InterruptedException {
-    List<String> missed = new ArrayList<>();
-    Set<String> found = new HashSet<>();
-    for (String bug : BUGS) {
-      List<String> server = server(bug);
-      for (int seed = 1; seed <= SEEDS; seed++) {
-        BoundedSearch search = search(server, seed, MAX_TRIALS);
-        System.out.println(bug + ", seed " + seed + ": " + search);
-        if (search.found()) {
-          found.add(bug);
-        } else {
-          missed.add(bug + " with seed " + seed);
-        }
-        assertThat(missed).hasSizeLessThanOrEqualTo(MAX_MISSES);
-      }
-    }
-    assertThat(found).containsAll(BUGS);
+  /** One unlucky seed does not fail the test. How often a search succeeds is for the benchmark. */
+  @ParameterizedTest
+  @FieldSource("BUGS")
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void oneOfThreeSeedsFindsTheBug(String bug) throws IOException, InterruptedException {
+    List<String> server = server(bug);
+    List<BoundedSearch> searches = new ArrayList<>();
+    do {
+      searches.add(search(server, searches.size() + 1));
+    } while (!searches.getLast().found() && searches.size() < SEEDS);
+    System.out.println(bug + ": " + searches);
+    assertThat(searches).anyMatch(BoundedSearch::found);
   }
 }

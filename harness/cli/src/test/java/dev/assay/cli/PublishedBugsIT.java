@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Published bugs on real releases, which Maven fetches. */
-@Tag("outside")
+@Tag("release")
 class PublishedBugsIT {
   @Test
   void aHeldCallBugAndAnUpgradeBugReproduceAndTheirFixesPass(@TempDir Path folder)

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Builds and runs the examples that test real libraries and the jobs of coordination servers. */
-@Tag("outside")
+@Tag("release")
 final class RecipesIT {
   @TempDir static Path folder;
 

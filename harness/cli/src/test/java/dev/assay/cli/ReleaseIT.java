@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Packs a release, and runs on it the commands of the README and of the jobs for CI. */
-@Tag("outside")
+@Tag("release")
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("release")
 class ReleaseIT {

@@ -54,6 +54,7 @@ final class ReplicasIT {
   }
 
   @Test
+  @Tag("slow")
   void withoutTheClaimTheReportRemarksOnTheReplicaAndDrawsThePositions() throws Exception {
     withoutTheClaim();
     assertThat(run("stuck", RESTART.replace("2000", "5000"))).doesNotContain("INVALID");
@@ -71,6 +72,7 @@ final class ReplicasIT {
   }
 
   @Test
+  @Tag("slow")
   void aVoterAndTwoObserversAreNoMajority() throws Exception {
     assertThat(run("correct", "nodes=5\nmillis=4000\nkill 700 2500 roles=n2+n3\n"))
         .containsPattern("progress +untested +Not tested");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A step with {@code when=role:}, on one node of etcd, which leads as soon as it responds. */
-@Tag("outside")
+@Tag("release")
 final class RoleTriggerIT {
   @TempDir private Path folder;
 

@@ -127,7 +127,7 @@ class RunningClustersIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void aKillThatSystemdUndoesAtOnceIsProvenByTheNewPid() throws Exception {
     need("etcd");
     String script =
@@ -205,7 +205,7 @@ class RunningClustersIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void clientsFollowAFailoverOfRedis() throws Exception {
     need("redis-server", "redis-cli");
     assertThat(run(0, "source \"$SCRIPTS/redis-failover.sh\""))
@@ -215,7 +215,7 @@ class RunningClustersIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void aRoleForThePrefixSufficesForEtcdsWritesCountersAndWatches() throws Exception {
     need("etcd", "curl");
     assertThat(run(0, "source \"$SCRIPTS/limited-role.sh\""))
@@ -225,7 +225,7 @@ class RunningClustersIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void aRedisRunLeavesOnlyKeysThatBeginWithItsName() throws Exception {
     need("redis-server", "redis-cli");
     String script =
@@ -246,7 +246,7 @@ class RunningClustersIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void adviceAboutADescribedRedisNamesNoOptionOfRunningClusters() throws Exception {
     need("redis-server", "iptables-restore");
     assumeTrue(Sandbox.here().lack().isEmpty(), Sandbox.here().lack());
@@ -268,7 +268,7 @@ class RunningClustersIT {
 
   @ParameterizedTest
   @CsvSource({"etcd, etcd", "nats, nats-server", "redis, redis-server"})
-  @Tag("outside")
+  @Tag("release")
   void tlsAndAPasswordAreUsedVerifiedAndNeverRecorded(String system, String program)
       throws Exception {
     need("openssl", "curl", program);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A search ends its trials when its time is up, whatever they are waiting for. */
-@Tag("runs")
+@Tag("slow")
 final class SearchBudgetIT {
   private static final Path TEMPLATE = SourceTree.ofProject().root().resolve("examples/described");
 
@@ -86,7 +86,6 @@ final class SearchBudgetIT {
   }
 
   @Test
-  @Tag("slow")
   void aPowerLossOfANodeThatHasExitedDoesNotCostATrialItsVerdict() throws Exception {
     String schedule = "disk-error 200 900 roles=f1 at=write:state*\npower-loss 800 10 roles=f1\n";
     Judgement judgement = trial("virtual", schedule).result().judgement();
@@ -95,13 +94,11 @@ final class SearchBudgetIT {
   }
 
   @Test
-  @Tag("slow")
   void aTrialInASandboxEndsEarlyToo() throws Exception {
     var _ = endedEarly("namespace");
   }
 
   @Test
-  @Tag("slow")
   void aTrialThatWaitsForALongDeadlineIsStoppedAndListed() throws Exception {
     String lack = Backends.NAMESPACE.unavailable();
     assumeTrue(lack.isEmpty() && Program.isThere("python3"), "it needs python3. " + lack);

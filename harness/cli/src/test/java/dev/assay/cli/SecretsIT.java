@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A PostgreSQL server gets its password, and no file or output of Assay has it. */
-@Tag("outside")
+@Tag("release")
 final class SecretsIT {
   private static final String PASSWORD = "swordfish-4711";
   private static final String SHORT = " --faults none --time-limit 2s --seed 1";

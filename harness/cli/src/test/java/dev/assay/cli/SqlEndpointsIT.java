@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The SQL clients leave a user's running servers as they found them, apart from their tables. */
-@Tag("outside")
+@Tag("release")
 final class SqlEndpointsIT {
   private static final String PASSWORD = "swordfish-4711";
   private static final String POSITION = "SELECT @@gtid_binlog_pos";

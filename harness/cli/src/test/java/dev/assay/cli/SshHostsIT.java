@@ -51,16 +51,6 @@ final class SshHostsIT {
   private static final int DELAY_MILLIS = 500;
   private static final int LATE_PORT = 7100;
 
-  /** One fault for each action that hosts support. */
-  private static final List<String> EVERY_FAULT =
-      List.of(
-          """
-          reset partition-one partition-oneway isolate-clients delay loss bandwidth pause cpu \
-          clock-jump clock-drift disk-slow upgrade kill stop power-loss disk-full disk-readonly \
-          disk-error memory truncate bit-flip\
-          """
-              .split(" "));
-
   @TempDir private static Path hostsFolder;
   private static @Nullable SshHosts started;
   private static @Nullable HostBystanders bystanders;
@@ -151,18 +141,31 @@ final class SshHostsIT {
   }
 
   @Test
-  void everyKindOfFaultIsProvenOverOneConnectionToEachHost() throws Exception {
+  void aFaultOfEachFamilyIsProvenOverOneConnectionToEachHost() throws Exception {
+    assertProvenOverOneConnection("partition-one pause cpu clock-jump kill power-loss");
+  }
+
+  @Test
+  @Tag("slow")
+  void aFaultOfEveryOtherActionIsProvenToo() throws Exception {
+    assertProvenOverOneConnection(
+        "reset partition-oneway isolate-clients delay loss bandwidth clock-drift disk-slow upgrade"
+            + " stop disk-full disk-readonly disk-error memory truncate bit-flip");
+  }
+
+  private void assertProvenOverOneConnection(String kinds) throws Exception {
+    List<String> faults = List.of(kinds.split(" "));
     StringBuilder schedule = new StringBuilder();
-    for (int at = 0; at < EVERY_FAULT.size(); at++) {
-      schedule.append("%s %d 100 roles=n3\n".formatted(EVERY_FAULT.get(at), 500 + 200 * at));
+    for (int at = 0; at < faults.size(); at++) {
+      schedule.append("%s %d 100 roles=n3\n".formatted(faults.get(at), 500 + 200 * at));
     }
     Files.writeString(folder.resolve("s"), schedule);
     long logins = hosts().logins("h3");
     Process run = begin("run " + THREE + "--schedule s");
-    // It restarts a node ten times, which can exceed the usual limit on a busy machine.
+    // Many restarts of a node can exceed the usual limit on a busy machine.
     var _ = run.waitFor(Duration.ofMinutes(6));
     assertThat(finish(0, run))
-        .contains("proven (" + String.join(", ", new TreeSet<>(EVERY_FAULT)) + ")")
+        .contains("proven (" + String.join(", ", new TreeSet<>(faults)) + ")")
         .doesNotContain("warning: host");
     assertThat(hosts().logins("h3")).isEqualTo(logins + 1);
     assertHealed("h1", "h2", "h3");
@@ -232,7 +235,7 @@ final class SshHostsIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void consulIsValid() throws Exception {
     assumeTrue(Program.isThere("consul"), "consul is not installed");
     assertValid(THREE + description("consul") + "--workload register --time-limit 30s");

@@ -183,6 +183,7 @@ final class VirtualVerdictsIT {
   }
 
   @Test
+  @Tag("slow")
   void aFindingRecursWithAnIrrelevantSettingChanged() throws IOException, InterruptedException {
     AssayProcess again = assay(1, "run --set colour=blue --replay " + findingWithSettings());
     assertThat(again.err())
@@ -261,7 +262,7 @@ final class VirtualVerdictsIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void anArchiveReplaysExactlyWithoutTheValuesThatItDoesNotNeed(@TempDir Path elsewhere)
       throws IOException, InterruptedException {
     describe("echo $MODE;", "");

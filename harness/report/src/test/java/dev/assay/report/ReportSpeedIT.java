@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dassay.rounds} openings (1) and the targets beside them. It asserts sizes and the work that the
  * page does: its elements, and the steps that its scripts execute.
  */
-@Tag("outside")
+@Tag("release")
 final class ReportSpeedIT {
   private static final int ROUNDS = Integer.getInteger("assay.rounds", 1);
 

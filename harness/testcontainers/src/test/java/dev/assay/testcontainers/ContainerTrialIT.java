@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.testcontainers.containers.Network;
 import org.testcontainers.lifecycle.Startables;
 
-@Tag("outside")
+@Tag("release")
 @Timeout(300)
 @EnabledIfEnvironmentVariable(named = "ASSAY_REQUIRE_DOCKER", matches = "1")
 class ContainerTrialIT {

@@ -180,7 +180,7 @@ class HistoryGeneratorTest {
 
   @ParameterizedTest
   @MethodSource("subjects")
-  @Tag("outside")
+  @Tag("release")
   void aLargeHistoryIsDecidedToo(Subject model) {
     HistorySettings any = HistorySettings.of(1, 100_000, 5, 20).withKeys(large(model));
     // One object of several keys is too large for a search.

@@ -9,6 +9,7 @@ import dev.assay.checker.lock.MutualExclusionChecker;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -40,6 +41,7 @@ final class LeaseScaleTest {
 
   @Test
   @Timeout(120)
+  @Tag("judges")
   void aMillionOperationsWithHundredsOfFaultsAreCheckedInSeconds() {
     List<Entry> history = millionOperations();
     assertThat(history).hasSizeGreaterThan(2_000_000);

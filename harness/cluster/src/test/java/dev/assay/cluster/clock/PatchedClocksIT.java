@@ -163,14 +163,14 @@ final class PatchedClocksIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void aStaticGoProgramIsShiftedAcrossARestart() throws Exception {
     shiftsAcrossARestart(go(), 1);
   }
 
   /** Its C code ends each round with a timed wait, so a line shows that this has returned. */
   @Test
-  @Tag("outside")
+  @Tag("release")
   void theGoAndTheCCodeOfOneProgramAreEachShiftedOnce() throws Exception {
     assumeTrue(Program.isThere("gcc"), "it needs gcc");
     assumeTrue(ClockLibrary.find().isPresent(), "it needs libfaketime");
@@ -267,7 +267,7 @@ final class PatchedClocksIT {
   }
 
   @Test
-  @Tag("outside")
+  @Tag("release")
   void aMonotonicClockChangesItsSpeedAndNeverGoesBack() throws Exception {
     try (ProcessCluster cluster = start(go())) {
       for (int round = 0; round < 40; round++) {

@@ -91,8 +91,9 @@ final class Searches {
     Feedback seen =
         Feedback.of(
             job.trial().plan().runsDuringStart() ? List.of() : points, List.of(), "0", 1_000, null);
-    boolean stretches = !job.trial().stretches().isEmpty();
-    long millis = stretches ? 20_000 : 1_000;
+    int stretches = job.trial().stretches().size();
+    // If further stretches took no time, the trials would grow to the largest possible schedule.
+    long millis = stretches == 0 ? 1_000 : Math.max(20_000, 1_000L * stretches);
     return Outcome.of(job, Status.VALID, true, "", millis).with(seen.with(null, reached(job)));
   }
 

@@ -39,7 +39,7 @@ final class TrialErrorsTest {
   void anErrorIsPrintedOnceAndRecordedAndTheSearchGoesOnToAFinding() throws Exception {
     failing(_ -> search.outcomes.size() < 12 && search.outcomes.size() % 4 == 0);
     search.server = _ -> search.outcomes.size() > 14 ? "durable: lost" : "";
-    SearchSummary table = search.run(ofMinutes(10));
+    SearchSummary table = search.run(ofMinutes(2));
     assertThat(table.overall()).isEqualTo(Verdict.INVALID);
     assertThat(table.reason()).endsWith("Assay itself failed in 3 trials.");
     assertThat(search.lines).filteredOn(it -> it.startsWith("internal error")).hasSize(1);

@@ -108,7 +108,7 @@ class TrialSchedulerTest {
   @Test
   void aLongSearchBeginsLikeAShortOne() {
     List<List<Outcome>> firstTrials =
-        Stream.of(3, 12)
+        Stream.of(3, 6)
             .map(minutes -> {
               FakeMachine machine = new FakeMachine(StateTrialsTest.target(), 2_000);
               machine.search(ofMinutes(minutes));

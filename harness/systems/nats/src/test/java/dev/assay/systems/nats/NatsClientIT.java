@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The client's operations and errors on one real server, over both transports. */
-@Tag("outside")
+@Tag("release")
 @Timeout(60)
 @ParameterizedClass
 @EnumSource(Transport.class)

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** The client's operations and errors on one real server, over both transports. */
-@Tag("outside")
+@Tag("release")
 @Timeout(60)
 @ParameterizedClass
 @EnumSource(Transport.class)

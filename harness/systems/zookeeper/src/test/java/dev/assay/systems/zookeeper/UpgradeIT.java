@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Servers of an older release, which are replaced one by one by those of the present one. */
 @Timeout(180)
-@Tag("outside")
+@Tag("release")
 final class UpgradeIT {
   @TempDir Path folder;
 
