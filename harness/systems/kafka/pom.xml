@@ -44,7 +44,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeGroupIds>dev.assay,tools.jackson.core,org.slf4j,org.jspecify</excludeGroupIds>
+              <excludeGroupIds>dev.assay,tools.jackson.core,commons-io,org.slf4j,org.jspecify</excludeGroupIds>
               <outputDirectory>${project.basedir}/../../../target/dist/systems/kafka</outputDirectory>
             </configuration>
           </execution>

@@ -15,6 +15,16 @@
     <!-- The release that the upgrade test starts from. -->
     <zookeeper.older.version>3.8.4</zookeeper.older.version>
   </properties>
+  <dependencyManagement>
+    <dependencies>
+      <!-- The version that ZooKeeper's server is released with. -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.17.0</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
   <dependencies>
     <dependency>
       <groupId>dev.assay</groupId>

@@ -1,6 +1,7 @@
 package dev.assay.engine;
 
 import dev.assay.checker.formats.Independent;
+import dev.assay.checker.formats.TextInput;
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -82,7 +83,7 @@ public final class FollowedCheck {
 
   public Result run() {
     try (InputStream growing = new GrowingFile(Files.newInputStream(file))) {
-      HistoryReader reader = new HistoryReader(growing);
+      HistoryReader reader = new HistoryReader(TextInput.utf8(growing));
       Guarantee found = follow(reader);
       if (!stopped()) {
         reader.notices().forEach(notice -> source.notices().accept(file + ": " + notice));

@@ -121,7 +121,6 @@ final class ScheduleParser {
     for (int at = 0; at < lines.size(); at++) {
       String line = lines.get(at).replaceFirst("(?s)#.*", "");
       try {
-        text.requireDecoded(line);
         parser.add(at + 1, line.strip());
         needs = needs.and(lines.get(at));
       } catch (IllegalArgumentException wrong) {

@@ -160,10 +160,11 @@ class FaultScheduleTest {
   }
 
   @Test
-  void anotherEncodingIsAcceptedOnlyInComments(@TempDir Path folder) throws IOException {
-    Path file = Files.writeString(folder.resolve("s"), "rate=5 # café\nworkload=café", ISO_8859_1);
+  void anotherEncodingIsRefusedWithItsLine(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("s"), "rate=5\r\n# café", ISO_8859_1);
     assertThatThrownBy(() -> FaultSchedule.read(file))
-        .hasMessageContaining("line 2: the text is not valid UTF-8");
+        .hasMessageEndingWith(
+            file + ": line 2: the text is not valid UTF-8; save the file as UTF-8");
   }
 
   @Test

@@ -68,11 +68,6 @@ public record Waivers(List<Waiver> live, List<Waiver> expired) {
       if (text.isEmpty() || text.startsWith("#")) {
         continue;
       }
-      try {
-        file.requireDecoded(text);
-      } catch (IllegalArgumentException encoding) {
-        throw wrong(i + 1, String.valueOf(encoding.getMessage()));
-      }
       Waiver waiver = waiver(i + 1, text, workloads);
       (waiver.until().isBefore(today) ? expired : live).add(waiver);
       if (live.size() + expired.size() > MOST) {

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.apache.commons.io.ByteOrderMark;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +62,7 @@ final class ClientJvm {
           History.class,
           Workloads.class,
           Logger.class,
+          ByteOrderMark.class,
           JsonNode.class,
           JsonParser.class,
           JsonProperty.class);

@@ -215,10 +215,7 @@ public final class Secrets {
     try {
       Path path = Path.of(file);
       if (Files.isRegularFile(path) && Files.size(path) <= MOST_FILE_BYTES) {
-        TextFile content = TextFile.read(path, MOST_FILE_BYTES);
-        if (!content.lossy()) {
-          return content.text();
-        }
+        return TextFile.read(path, MOST_FILE_BYTES).text();
       }
     } catch (IOException | InvalidPathException _) {
       // Reported below.

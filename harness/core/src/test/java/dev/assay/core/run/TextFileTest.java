@@ -1,6 +1,7 @@
 package dev.assay.core.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.assay.core.spi.ClientSecurity;
 import java.io.IOException;
@@ -27,6 +28,21 @@ final class TextFileTest {
   @Test
   void aReplacementCharacterThatTheUserWroteIsValidText() throws IOException {
     Path file = Files.writeString(folder.resolve("text"), Character.toString(0xfffd));
-    assertThat(TextFile.read(file, 3).lossy()).isFalse();
+    assertThat(TextFile.read(file, 3).text()).isEqualTo(Character.toString(0xfffd));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+  void aWideEncodingNeedsAByteOrderMark(Charset charset) throws IOException {
+    Path file = Files.writeString(folder.resolve("text"), "rate=5", charset);
+    assertThatThrownBy(() -> TextFile.read(file, 100))
+        .hasMessageEndingWith("without a byte order mark; save the file as UTF-8");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "a"})
+  void aFileMayBeShorterThanAByteOrderMark(String text) throws IOException {
+    Path file = Files.writeString(folder.resolve("text"), text);
+    assertThat(TextFile.read(file, 3).text()).isEqualTo(text);
   }
 }

@@ -92,7 +92,7 @@ public final class HistoryFiles {
     if (BinaryForm.begins(start) || format == HistoryFormat.BINARY) {
       return new Begun(source(plain, HistoryFormat.BINARY, false), HistoryFormat.BINARY);
     }
-    InputStream text = TextInput.utf8(plain, start);
+    InputStream text = withLineFeeds(TextInput.utf8(plain));
     boolean guessed = format == HistoryFormat.AUTO;
     HistoryFormat known = guessed ? guess(text) : format;
     return new Begun(source(text, known, guessed), known);
@@ -121,6 +121,31 @@ public final class HistoryFiles {
     byte[] start = start(in, 2);
     boolean gzip = start.length > 1 && (start[0] & 0xff) == 0x1f && (start[1] & 0xff) == 0x8b;
     return gzip ? new BufferedInputStream(new GZIPInputStream(in, 1 << 16)) : in;
+  }
+
+  /** Replaces carriage returns by line feeds, if the first lines end with the former alone. */
+  private static InputStream withLineFeeds(InputStream utf8) throws IOException {
+    String start = new String(start(utf8, LOOK_AHEAD), StandardCharsets.UTF_8);
+    if (start.contains("\n") || !start.contains("\r")) {
+      return utf8;
+    }
+    return new BufferedInputStream(
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            int unit = utf8.read();
+            return unit == '\r' ? '\n' : unit;
+          }
+
+          @Override
+          public int read(byte[] target, int offset, int length) throws IOException {
+            int count = utf8.read(target, offset, length);
+            for (int at = offset; at < offset + count; at++) {
+              target[at] = target[at] == '\r' ? (byte) '\n' : target[at];
+            }
+            return count;
+          }
+        });
   }
 
   /** Guesses the format from the first characters other than whitespace and comments. */

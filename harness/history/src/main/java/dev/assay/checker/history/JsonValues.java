@@ -48,7 +48,8 @@ public final class JsonValues {
   /** Converts a parser error to a readable {@code HistoryException}. */
   public static HistoryException notJson(JacksonException e) {
     String why = ADVICE.matcher(String.valueOf(e.getOriginalMessage())).replaceAll("");
-    return new HistoryException("not JSON: " + why, e);
+    String advice = why.startsWith("Invalid UTF-8") ? "; save the file as UTF-8" : "";
+    return new HistoryException("not JSON: " + why + advice, e);
   }
 
   /**

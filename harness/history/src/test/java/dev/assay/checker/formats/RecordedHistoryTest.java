@@ -7,15 +7,19 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.History;
 import dev.assay.checker.history.HistoryException;
+import dev.assay.checker.history.HistoryReader;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -170,12 +174,7 @@ class RecordedHistoryTest {
   @ParameterizedTest
   @ValueSource(strings = {"edn", "json", "lines"})
   void textIsReadHoweverItWasSaved(String form) throws IOException {
-    String text =
-        switch (form) {
-          case "edn" -> WRITTEN.replace("1", "\"grün\"");
-          case "json" -> JSON;
-          default -> LINES;
-        };
+    String text = text(form);
     List<Entry> entries = Reading.entries(text);
     assertThat(entries).extracting(Entry::value).containsExactly("grün", "grün");
     List<byte[]> saved = new ArrayList<>();
@@ -183,17 +182,57 @@ class RecordedHistoryTest {
         List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
       for (String ends : List.of("\n", "\r\n", "\r")) {
         String other = text.replace("\n", ends);
-        saved.add(other.getBytes(charset));
+        saved.add(other.getBytes(StandardCharsets.UTF_8));
         saved.add(("\ufeff" + other).getBytes(charset));
         saved.add(("\ufeff" + ends + other.stripTrailing()).getBytes(charset));
       }
     }
-    if (form.equals("edn")) {
-      saved.add(text.getBytes(StandardCharsets.ISO_8859_1));
-    }
     for (byte[] bytes : saved) {
       assertThat(Reading.history(bytes, HistoryFormat.AUTO).entries()).isEqualTo(entries);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"edn", "json", "lines", "log"})
+  void otherEncodingsAreRefusedWithAdvice(String form) {
+    for (String charset : List.of("ISO-8859-1", "UTF-16LE", "UTF-16BE")) {
+      byte[] bytes = text(form).getBytes(Charset.forName(charset));
+      assertThatThrownBy(() -> Reading.history(bytes, HistoryFormat.AUTO))
+          .hasMessageContaining(charset.startsWith("UTF") ? "byte order mark" : "valid UTF-8")
+          .hasMessageEndingWith("; save the file as UTF-8");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+  void aGrowingTextIsReadWithoutWaitingForMore(Charset charset) throws IOException {
+    InputStream unwritten =
+        new InputStream() {
+          @Override
+          public int read() {
+            throw new AssertionError("this read would block");
+          }
+
+          @Override
+          public int read(byte[] target, int offset, int length) {
+            return read();
+          }
+        };
+    InputStream written = new ByteArrayInputStream(("\ufeff" + LINES).getBytes(charset));
+    HistoryReader reader =
+        new HistoryReader(TextInput.utf8(new SequenceInputStream(written, unwritten)));
+    assertThat(Arrays.asList(reader.next(), reader.next()))
+        .extracting(Entry::value)
+        .containsExactly("grün", "grün");
+  }
+
+  private static String text(String form) {
+    return switch (form) {
+      case "edn" -> WRITTEN.replace("1", "\"grün\"");
+      case "json" -> JSON;
+      case "log" -> "0 :invoke :write \"grün\"\n";
+      default -> LINES;
+    };
   }
 
   @Test

@@ -61,7 +61,7 @@ final class WaiversTest {
     }
     Files.writeString(file, "# café\n" + line, ISO_8859_1);
     assertThatThrownBy(() -> Waivers.read(file, Workloads.all()))
-        .hasMessageContaining("line 2: the text is not valid UTF-8");
+        .hasMessageContaining(file + ": line 1: the text is not valid UTF-8");
     Files.writeString(file, "#".repeat(2 << 20));
     assertThatThrownBy(() -> Waivers.read(file, Workloads.all()))
         .hasMessageContaining("larger than 1024 KiB");

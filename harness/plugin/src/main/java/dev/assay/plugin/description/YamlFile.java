@@ -1,6 +1,7 @@
 package dev.assay.plugin.description;
 
 import dev.assay.core.run.TextFile;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -39,8 +40,8 @@ public final class YamlFile {
     this.path = path;
     try {
       this.content = TextFile.read(path, MOST_BYTES);
-    } catch (IllegalArgumentException large) {
-      throw new IllegalArgumentException(path + ": " + large.getMessage(), large);
+    } catch (IllegalArgumentException | CharConversionException unusable) {
+      throw new IllegalArgumentException(path + ": " + unusable.getMessage(), unusable);
     }
   }
 
@@ -90,14 +91,7 @@ public final class YamlFile {
       throw wrong(line, "more than 5,000 keys and values, counting those that aliases repeat");
     }
     switch (node) {
-      case ScalarNode scalar -> {
-        count(line, scalar.getValue().length());
-        try {
-          content.requireDecoded(scalar.getValue());
-        } catch (IllegalArgumentException encoding) {
-          throw wrong(line, String.valueOf(encoding.getMessage()));
-        }
-      }
+      case ScalarNode scalar -> count(line, scalar.getValue().length());
       case SequenceNode list -> list.getValue().forEach(element -> check(element, level + 1));
       case MappingNode map -> {
         for (NodeTuple entry : map.getValue()) {

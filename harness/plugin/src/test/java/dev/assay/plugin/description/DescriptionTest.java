@@ -148,7 +148,8 @@ final class DescriptionTest {
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
   void everyUnicodeEncodingAndLineEndingGivesTheSameText(Charset charset) throws IOException {
-    for (String mark : List.of("", Character.toString(0xfeff))) {
+    String bom = Character.toString(0xfeff);
+    for (String mark : charset.name().equals("UTF-8") ? List.of("", bom) : List.of(bom)) {
       for (String ending : List.of("\n", "\r\n", "\r")) {
         String text = mark + (LEAST + "files:\n  a: |\n    café\n    😀\n").replace("\n", ending);
         Path file = Files.write(folder.resolve("assay.yaml"), text.getBytes(charset));
@@ -158,13 +159,11 @@ final class DescriptionTest {
   }
 
   @Test
-  void anotherEncodingIsAcceptedOnlyInComments() throws IOException {
+  void anotherEncodingIsRefusedWithItsLine() throws IOException {
     Path file = Files.writeString(folder.resolve("assay.yaml"), LEAST + "# café", ISO_8859_1);
-    assertThat(Description.read(file).name).isEqualTo("a");
-    Files.writeString(file, LEAST + "version: echo café", ISO_8859_1);
     assertThatIllegalArgumentException()
         .isThrownBy(() -> Description.read(file))
-        .withMessageContaining(":5: the text is not valid UTF-8");
+        .withMessageContaining(file + ": line 5: the text is not valid UTF-8");
   }
 
   @Test

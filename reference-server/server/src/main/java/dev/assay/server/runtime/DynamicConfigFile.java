@@ -77,7 +77,7 @@ final class DynamicConfigFile implements AutoCloseable {
         file.resolveSibling(file.getFileName() + ".dynamic." + Long.toHexString(version));
     StringBuilder text = new StringBuilder();
     withOwnLine(servers).forEach((id, line) -> text.append("server." + id + "=" + line + "\n"));
-    replace(dynamic, text.toString().getBytes(StandardCharsets.UTF_8), file);
+    replace(dynamic, text.toString().getBytes(StandardCharsets.ISO_8859_1), file);
     byte[] before = Files.readAllBytes(file);
     // Latin-1 keeps the bytes of the other lines, whatever their encoding.
     List<String> settings =

@@ -1,12 +1,14 @@
 package dev.assay.server.runtime;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
@@ -64,18 +66,20 @@ public final class ImageTraining {
 
   /** Writes a configuration file, so that the code that reads one is trained too. */
   private static List<String> configuration(int node, Path folder) throws IOException {
-    List<String> lines = new ArrayList<>();
+    Properties settings = new Properties();
     for (int member = 1; member <= SERVERS; member++) {
       // Each server has its own loopback address, so there is no need to find free ports.
-      lines.add("server.%1$d=127.88.0.%1$d:2881:2882".formatted(member));
+      settings.setProperty("server." + member, "127.88.0." + member + ":2881:2882");
     }
-    lines.add("myid=" + node);
-    lines.add("dataDir=" + folder.resolve(Integer.toString(node)));
-    lines.add("clientPort=0");
-    lines.add("clientPortAddress=127.0.0.1");
-    lines.add("tickTime=1000");
+    settings.setProperty("myid", Integer.toString(node));
+    settings.setProperty("dataDir", folder.resolve(Integer.toString(node)).toString());
+    settings.setProperty("clientPort", "0");
+    settings.setProperty("clientPortAddress", "127.0.0.1");
+    settings.setProperty("tickTime", "1000");
     Path file = folder.resolve(node + ".cfg");
-    Files.write(file, lines);
+    try (OutputStream out = Files.newOutputStream(file)) {
+      settings.store(out, null);
+    }
     return List.of(file.toString());
   }
 }

@@ -10,6 +10,7 @@ import dev.assay.server.tree.StateMachine;
 import dev.assay.server.wire.ClientCodec;
 import dev.assay.server.wire.FourLetterWord;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -316,7 +317,8 @@ final class ServerConfigReader {
       return Optional.empty();
     }
     try {
-      String first = ZooCfgParser.text(file).lines().findFirst().orElse("");
+      String first =
+          Files.readString(file, StandardCharsets.ISO_8859_1).lines().findFirst().orElse("");
       return Optional.of(new Setting(file.toString(), "myid", first.strip()));
     } catch (IOException e) {
       throw new StartFailure(StartFailure.NO_INPUT, "cannot read " + file + ": " + e);

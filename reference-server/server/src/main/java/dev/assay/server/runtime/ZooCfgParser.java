@@ -1,9 +1,7 @@
 package dev.assay.server.runtime;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,14 +9,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Pattern;
 
 /**
- * Parses a configuration file as ZooKeeper does: Java's properties format, with its escapes, three
- * separators and continuation lines. ZooKeeper reads Latin-1; here a line that is valid UTF-8 is
- * read as UTF-8, so that non-ASCII folder names work.
+ * Parses a configuration file as ZooKeeper does: Java's properties format in Latin-1, with its
+ * escapes, three separators and continuation lines. Each setting is loaded separately, so that it
+ * keeps its order and line number.
  */
 final class ZooCfgParser {
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
+  /** Matches UTF-16, and a UTF-8 byte order mark that would hide the first setting. */
+  private static final Pattern MISREAD = Pattern.compile("\\x00|\\A\\xef\\xbb\\xbf[^#!\\r\\n]");
 
   /** Since 3.5, ZooKeeper moves the server lines to a separate file named by this key. */
   static final String DYNAMIC = "dynamicConfigFile";
@@ -42,29 +42,11 @@ final class ZooCfgParser {
     return all;
   }
 
-  /** The text of a file, without a byte order mark. */
-  static String text(Path file) throws IOException {
-    StringBuilder text = new StringBuilder();
-    for (String line : Files.readString(file, StandardCharsets.ISO_8859_1).split("(?<=\n)", -1)) {
-      text.append(utf8OrLatin1(line));
-    }
-    return text.toString().startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text.toString();
-  }
-
-  private static String utf8OrLatin1(String latin1) {
-    byte[] bytes = latin1.getBytes(StandardCharsets.ISO_8859_1);
-    try {
-      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException other) {
-      return latin1;
-    }
-  }
-
   private static List<String> lines(Path file) {
-    String why = "it is not valid text; save it as UTF-8";
+    String why = "it has zero bytes or a byte order mark; save it as Latin-1 (ISO 8859-1)";
     try {
-      String text = text(file);
-      if (text.indexOf('\0') < 0) {
+      String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+      if (!MISREAD.matcher(text).find()) {
         return text.lines().toList();
       }
     } catch (IOException e) {
@@ -105,7 +87,7 @@ final class ZooCfgParser {
   private static Setting setting(String origin, String text) {
     Properties one = new Properties();
     try {
-      one.load(new StringReader(text));
+      one.load(new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)));
     } catch (IOException | IllegalArgumentException e) {
       throw StartFailure.usage(
           "%s: %s: %s; write a backslash as \\\\".formatted(origin, text.strip(), e.getMessage()));

@@ -190,14 +190,21 @@ class ZooKeeperConfigTest {
   }
 
   @Test
-  void readsLatin1AndUtf8AndByteOrderMarks() throws IOException {
-    assertThat(load("# Gr\u00fc\u00dfe\ndataDir=/d", StandardCharsets.ISO_8859_1).warnings())
-        .isEmpty();
-    assertThat(load("\uFEFFdataDir=/\u6f22").dataDirectory()).isEqualTo(Path.of("/\u6f22"));
-    assertWrong(StartFailure.NO_INPUT, "dataDir=/d", StandardCharsets.UTF_16)
-        .hasMessageContaining("UTF-8");
-    Files.writeString(directory.resolve("myid"), "\uFEFF2\r\n");
+  void readsLatin1AndEscapesAsZooKeeperDoes() throws IOException {
+    assertThat(load("# Gr\u00fc\u00dfe \u6f22\r\ndataDir=/d\r\n").warnings()).isEmpty();
+    assertThat(load("dataDir=/\u00fc\\u6f22", StandardCharsets.ISO_8859_1).dataDirectory())
+        .isEqualTo(Path.of("/\u00fc\u6f22"));
+    assertThat(load("dataDir=/\u00fc").dataDirectory()).isEqualTo(Path.of("/\u00c3\u00bc"));
+    Files.writeString(directory.resolve("myid"), "2\r\n");
     assertThat(load("dataDir=" + directory + "\nserver.2=a:1:2").node()).isEqualTo(2);
+  }
+
+  @Test
+  void refusesAnEncodingThatWouldHideASetting() throws IOException {
+    assertWrong(StartFailure.NO_INPUT, "dataDir=/d", StandardCharsets.UTF_16)
+        .hasMessageContainingAll("zoo.cfg", "save it as Latin-1");
+    assertWrong(StartFailure.NO_INPUT, "\uFEFFdataDir=/d").hasMessageContaining("byte order mark");
+    assertThat(load("\uFEFF# comment\ndataDir=/d").dataDirectory()).isEqualTo(Path.of("/d"));
   }
 
   @Test
