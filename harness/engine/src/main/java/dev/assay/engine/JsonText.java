@@ -13,7 +13,8 @@ import java.util.Optional;
 
 /**
  * Writes records as one line of JSON, escaped as histories are. Components keep their order; an
- * empty {@link Optional} is left out. Jackson's data binding would slow the start of each command.
+ * empty {@link Optional} is left out. Jackson's data binding would double the time of a short
+ * {@code check --json}, so only its generator is used.
  */
 public final class JsonText {
   private JsonText() {}

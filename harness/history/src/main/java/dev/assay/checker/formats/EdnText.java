@@ -1,7 +1,7 @@
 package dev.assay.checker.formats;
 
-import dev.assay.checker.history.JsonLine;
 import dev.assay.checker.history.Nil;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,7 +93,24 @@ final class EdnText {
   }
 
   void quote(String text) {
-    JsonLine.quote(out, text, at -> isCoded(text.charAt(at)));
+    out.append('"');
+    for (int at = 0; at < text.length(); at++) {
+      char unit = text.charAt(at);
+      switch (unit) {
+        case '"', '\\' -> out.append('\\').append(unit);
+        case '\n' -> out.append("\\n");
+        case '\r' -> out.append("\\r");
+        case '\t' -> out.append("\\t");
+        default -> {
+          if (isCoded(unit)) {
+            out.append("\\u").append(HexFormat.of().toHexDigits(unit));
+          } else {
+            out.append(unit);
+          }
+        }
+      }
+    }
+    out.append('"');
   }
 
   private static boolean isCoded(char unit) {

@@ -76,7 +76,7 @@ public final class EntryJson {
 
   /** Any value that {@link Entry#value} may hold, as JSON text on one line. */
   public static String valueText(Object value) {
-    return new JsonLine().value(value).toString();
+    return JsonLine.of(value);
   }
 
   /** Parses a line; invalid JSON or a missing or mistyped field is a {@code HistoryException}. */

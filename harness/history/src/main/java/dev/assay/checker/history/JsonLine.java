@@ -1,120 +1,98 @@
 package dev.assay.checker.history;
 
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
-/**
- * Writes one line of JSON. Lone surrogates in a value are escaped, so that a malformed string from
- * a server survives UTF-8 encoding.
- */
-public final class JsonLine {
-  private final StringBuilder out = new StringBuilder(160);
+/** Writes a history's values as one line of JSON. Jackson's streaming API starts quickly. */
+final class JsonLine {
+  private static final JsonFactory FACTORY =
+      JsonFactory.builder()
+          .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+          .streamWriteConstraints(
+              StreamWriteConstraints.builder().maxNestingDepth(Integer.MAX_VALUE).build())
+          .build();
 
-  @Override
-  public String toString() {
-    return out.toString();
+  /** A surrogate pair is one code point, so only lone surrogates match. */
+  private static final Pattern ESCAPED =
+      Pattern.compile("\\\\[\\\\bf]|[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}&&[\\x00-\\x{ffff}]]");
+
+  private JsonLine() {}
+
+  static String of(Object value) {
+    StringWriter text = new StringWriter(160);
+    try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
+      write(out, value);
+    }
+    return escaped(text.toString());
   }
 
-  JsonLine value(@Nullable Object value) {
+  /**
+   * Gives numeric escapes to the characters of compact JSON that can control a terminal or change
+   * the text direction, and to lone surrogates, which would not survive UTF-8 encoding.
+   */
+  private static String escaped(String json) {
+    for (int at = 0; at < json.length(); at++) {
+      if (json.charAt(at) >= 0x7f || json.charAt(at) == '\\') {
+        return ESCAPED.matcher(json).replaceAll(it -> Matcher.quoteReplacement(escape(it.group())));
+      }
+    }
+    return json;
+  }
+
+  private static String escape(String found) {
+    return switch (found) {
+      case "\\\\" -> found;
+      case "\\b" -> escape("\b");
+      case "\\f" -> escape("\f");
+      default -> "\\u" + HexFormat.of().toHexDigits(found.charAt(0));
+    };
+  }
+
+  private static void write(JsonGenerator out, @Nullable Object value) {
     switch (value) {
       case null -> throw new IllegalArgumentException("a value cannot contain null; use Nil.NIL");
-      case String text -> quote(text);
-      case Long number -> out.append(number.longValue());
-      case Boolean truth -> out.append(truth.booleanValue());
-      case Double number when Double.isFinite(number) -> out.append(number.doubleValue());
-      case Nil _ -> out.append("null");
-      case List<?> list -> list(list);
-      case Map<?, ?> map -> map(map);
+      case String text -> out.writeString(text);
+      case Long number -> out.writeNumber(number.longValue());
+      case Boolean truth -> out.writeBoolean(truth);
+      case Double number when Double.isFinite(number) -> out.writeNumber(number.doubleValue());
+      case Nil _ -> out.writeNull();
+      case List<?> list -> {
+        out.writeStartArray();
+        list.forEach(element -> write(out, element));
+        out.writeEndArray();
+      }
+      case Map<?, ?> map -> {
+        out.writeStartObject();
+        map.forEach((key, each) -> write(out.writeName(name(key)), each));
+        out.writeEndObject();
+      }
       default ->
           throw new IllegalArgumentException(
               "a history cannot hold %s (%s)".formatted(value, value.getClass().getName()));
     }
-    return this;
-  }
-
-  private void list(List<?> list) {
-    out.append('[');
-    String separator = "";
-    for (Object element : list) {
-      out.append(separator);
-      value(element);
-      separator = ",";
-    }
-    out.append(']');
-  }
-
-  private void map(Map<?, ?> map) {
-    out.append('{');
-    String separator = "";
-    for (Map.Entry<?, ?> field : map.entrySet()) {
-      out.append(separator);
-      if (!(field.getKey() instanceof String name)) {
-        throw new IllegalArgumentException("a map's keys must be strings: " + field.getKey());
-      }
-      quote(wellFormed(name));
-      out.append(':');
-      value(field.getValue());
-      separator = ",";
-    }
-    out.append('}');
   }
 
   /** Replaces lone surrogates, which readers reject in a field name even if escaped. */
-  private static String wellFormed(String name) {
+  private static String name(@Nullable Object key) {
+    if (!(key instanceof String name)) {
+      throw new IllegalArgumentException("a map's keys must be strings: " + key);
+    }
     for (int at = 0; at < name.length(); at++) {
-      if (isHalfPair(name, at)) {
+      if (Character.isSurrogate(name.charAt(at))) {
         return new String(name.getBytes(StandardCharsets.UTF_16), StandardCharsets.UTF_16);
       }
     }
     return name;
-  }
-
-  private void quote(String text) {
-    quote(out, text, at -> isControl(text.charAt(at)) || isHalfPair(text, at));
-  }
-
-  /** Appends a string literal of JSON or EDN, with numeric escapes at the {@code coded} indexes. */
-  public static void quote(StringBuilder out, String text, IntPredicate coded) {
-    out.append('"');
-    for (int at = 0; at < text.length(); at++) {
-      char unit = text.charAt(at);
-      switch (unit) {
-        case '"' -> out.append("\\\"");
-        case '\\' -> out.append("\\\\");
-        case '\n' -> out.append("\\n");
-        case '\r' -> out.append("\\r");
-        case '\t' -> out.append("\\t");
-        default -> {
-          if (coded.test(at)) {
-            out.append("\\u").append(HexFormat.of().toHexDigits(unit));
-          } else {
-            out.append(unit);
-          }
-        }
-      }
-    }
-    out.append('"');
-  }
-
-  /** Whether the character can control a terminal or change the text direction. */
-  private static boolean isControl(char unit) {
-    return unit < ' '
-        || (unit >= 0x7f && unit <= 0x9f)
-        || Character.getType(unit) == Character.FORMAT
-        || unit == 0x2028
-        || unit == 0x2029;
-  }
-
-  private static boolean isHalfPair(String text, int at) {
-    char unit = text.charAt(at);
-    if (Character.isHighSurrogate(unit)) {
-      return at + 1 == text.length() || !Character.isLowSurrogate(text.charAt(at + 1));
-    }
-    return Character.isLowSurrogate(unit)
-        && (at == 0 || !Character.isHighSurrogate(text.charAt(at - 1)));
   }
 }

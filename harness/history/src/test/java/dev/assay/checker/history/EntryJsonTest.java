@@ -110,6 +110,12 @@ class EntryJsonTest {
   }
 
   @Test
+  void escapesControlCharactersAndLoneSurrogatesByNumber() {
+    assertThat(EntryJson.valueText("\b\f\n\033\177\u202e\u2028\udc00\ud800 \\b/é😀"))
+        .isEqualTo("\"\\u0008\\u000c\\n\\u001b\\u007f\\u202e\\u2028\\udc00\\ud800 \\\\b/é😀\"");
+  }
+
+  @Test
   void replacesHalfAPairInTheNameOfAField() {
     Entry read = EntryJson.parse(EntryJson.toLine(withValue(Map.of("a\ud800", 1L))));
     assertThat(read.value()).isEqualTo(Map.of("a\ufffd", 1L));

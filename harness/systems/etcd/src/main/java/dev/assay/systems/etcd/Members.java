@@ -22,6 +22,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Changes cluster membership through the JSON gateway of etcd's cluster service. */
 final class Members implements Membership {
@@ -32,8 +35,6 @@ final class Members implements Membership {
   /** A node with this file in its folder joins an existing cluster. */
   private static final String JOINS = "joins";
 
-  private static final Pattern MEMBER = Pattern.compile("\\{\"ID\":\"(\\d+)\"[^{}]*\\}");
-  private static final Pattern PEER_URL = Pattern.compile("\"peerURLs\":\\[\"([^\"]+)\"");
   private static final int OK = 200;
 
   /** The value of {@code initial-cluster-state} for a node without data. */
@@ -51,18 +52,20 @@ final class Members implements Membership {
 
   /** Member ids by peer URL. A linearizable read first brings the node's list up to date. */
   private static Map<String, String> ids(NodePlan asked) throws IOException, InterruptedException {
-    var _ = post(asked, "kv/range", "{\"key\":\"AA==\"}");
-    return parse(post(asked, "cluster/member/list", "{}"));
+    var _ = post(asked, "kv/range", Map.of("key", "AA=="));
+    return parse(post(asked, "cluster/member/list", Map.of()));
   }
 
-  static Map<String, String> parse(String json) {
+  static Map<String, String> parse(String json) throws IOException {
     Map<String, String> ids = new TreeMap<>();
-    Matcher member = MEMBER.matcher(json);
-    while (member.find()) {
-      Matcher url = PEER_URL.matcher(member.group());
-      if (url.find()) {
-        ids.put(url.group(1), member.group(1));
+    try {
+      for (JsonNode member : JsonMapper.shared().readTree(json).path("members")) {
+        member
+            .path("peerURLs")
+            .forEach(url -> ids.put(url.asString(), member.path("ID").asString()));
       }
+    } catch (JacksonException e) {
+      throw new IOException("the member list is malformed: " + e.getOriginalMessage(), e);
     }
     return ids;
   }
@@ -71,7 +74,7 @@ final class Members implements Membership {
   public void leave(NodePlan member, NodePlan asked) throws IOException, InterruptedException {
     String id = ids(asked).get(EtcdSystem.peerUrl(asked, member.name()));
     if (id != null) {
-      var _ = post(asked, "cluster/member/remove", "{\"ID\":\"" + id + "\"}");
+      var _ = post(asked, "cluster/member/remove", Map.of("ID", id));
     }
   }
 
@@ -84,12 +87,13 @@ final class Members implements Membership {
         LinkOption.NOFOLLOW_LINKS);
     String url = EtcdSystem.peerUrl(asked, member.name());
     if (!ids(asked).containsKey(url)) {
-      var _ = post(asked, "cluster/member/add", "{\"peerURLs\":[\"" + url + "\"]}");
+      var _ = post(asked, "cluster/member/add", Map.of("peerURLs", List.of(url)));
     }
   }
 
-  private static String post(NodePlan asked, String what, String body)
+  private static String post(NodePlan asked, String what, Map<String, ?> request)
       throws IOException, InterruptedException {
+    String body = JsonMapper.shared().writeValueAsString(request);
     Answer answer = send("http://127.0.0.1:" + asked.clientPort(), what, body, LIMIT);
     if (answer.status() != OK) {
       throw new IOException(asked.name() + ": " + what + ": " + answer.body());

@@ -14,6 +14,7 @@ import dev.assay.core.spi.SystemUnderTest.Image;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.spi.Violation;
 import dev.assay.systems.etcd.EtcdSystem.MemberStatus;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -215,6 +216,19 @@ final class EtcdSystemTest {
         "{\"header\":{\"member_id\":\"16251974313409191285\",\"raft_term\":\"7\"},"
             + leader
             + "\"raftTerm\":\"7\"}");
+  }
+
+  @Test
+  void membersAreFoundInAnyLayoutOfTheList() throws IOException {
+    String list =
+        """
+        {"header": {"member_id": "1"}, "members": [
+          {"ID": "16251974313409191285", "name": "{n1}", "peerURLs": ["http://n1:2380"]},
+          {"peerURLs": ["http://n2:2380"], "ID": "2"}]}
+        """;
+    assertThat(Members.parse(list))
+        .isEqualTo(Map.of("http://n1:2380", "16251974313409191285", "http://n2:2380", "2"));
+    assertThatThrownBy(() -> Members.parse("{\"members\":[")).isInstanceOf(IOException.class);
   }
 
   @Test
