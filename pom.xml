@@ -298,6 +298,11 @@
         <version>1.6.10</version>
       </dependency>
       <dependency>
+        <groupId>net.fornwall</groupId>
+        <artifactId>jelf</artifactId>
+        <version>0.12.0</version>
+      </dependency>
+      <dependency>
         <groupId>org.cryptomator</groupId>
         <artifactId>jfuse</artifactId>
         <version>${jfuse.version}</version>

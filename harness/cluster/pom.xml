@@ -31,6 +31,10 @@
       <artifactId>testcontainers</artifactId>
     </dependency>
     <dependency>
+      <groupId>net.fornwall</groupId>
+      <artifactId>jelf</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.cryptomator</groupId>
       <artifactId>jfuse</artifactId>
     </dependency>

@@ -4,6 +4,7 @@ import com.github.dockerjava.api.command.BuildImageResultCallback;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.BuildResponseItem;
 import dev.assay.cluster.EnvironmentException;
+import dev.assay.cluster.linux.ElfFiles;
 import dev.assay.cluster.linux.Program;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.spi.SystemUnderTest.Image;
@@ -12,8 +13,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +28,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.fornwall.jelf.ElfSegment;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.slf4j.Logger;
@@ -314,13 +314,6 @@ public final class ImageBuilder {
 
     /** Reads a program's ELF headers. */
     static final class ProgramFile {
-      private static final int MAGIC = 0x7f454c46;
-
-      /** The headers are at the start of the file. */
-      private static final int LOOKED_AT = 8 << 10;
-
-      private static final int LOADER = 3;
-
       private ProgramFile() {}
 
       /**
@@ -328,30 +321,11 @@ public final class ImageBuilder {
        * not. Throws {@code IOException} for a script, since an image has no shell.
        */
       static boolean needsLoader(Path program) throws IOException {
-        ByteBuffer file;
-        try (InputStream in = Files.newInputStream(program)) {
-          file = ByteBuffer.wrap(in.readNBytes(LOOKED_AT));
-        }
-        if (file.remaining() < 64 || file.getInt(0) != MAGIC) {
-          throw new IOException(
-              program + " is not an ELF executable, and the image has no shell to run a script");
-        }
-        boolean wide = file.get(4) == 2;
-        file.order(file.get(5) == 2 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN);
-        long first = wide ? file.getLong(32) : file.getInt(28);
-        int size = file.getShort(wide ? 54 : 42);
-        int count = file.getShort(wide ? 56 : 44);
-        for (int i = 0; i < count; i++) {
-          long header = first + (long) i * size;
-          if (header < 0 || header > file.limit() - Integer.BYTES) {
-            throw new IOException(
-                program + " cannot go into an image: Assay cannot find its ELF program headers");
-          }
-          if (file.getInt((int) header) == LOADER) {
-            return true;
-          }
-        }
-        return false;
+        return ElfFiles.read(program, elf -> !elf.segmentsOfType(ElfSegment.PT_INTERP).isEmpty())
+            .orElseThrow(() ->
+                new IOException(
+                    program
+                        + " is not an ELF executable, and the image has no shell to run a script"));
       }
     }
   }

@@ -41,7 +41,7 @@ final class HostConnection {
   /** The jars that the agent needs. Class folders occur only in tests. */
   private static final Pattern NEEDED =
       Pattern.compile(
-          "(assay-(cluster|core|checker|history)|jfuse|slf4j-api"
+          "(assay-(cluster|core|checker|history)|jelf|jfuse|slf4j-api"
               + "|jackson-(annotations|\\w+-3))-?.*jar|classes");
 
   /** The shell outlives the agent, and cleans up if the agent could not. */

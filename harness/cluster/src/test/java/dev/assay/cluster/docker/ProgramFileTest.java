@@ -12,6 +12,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -30,6 +31,7 @@ final class ProgramFileTest {
     ByteBuffer file = ByteBuffer.allocate(400).order(order);
     file.put(new byte[] {0x7f, 'E', 'L', 'F'});
     file.put((byte) (wide ? 2 : 1)).put((byte) (order == ByteOrder.BIG_ENDIAN ? 2 : 1));
+    file.put((byte) 1);
     int size = wide ? 56 : 32;
     int first = 64;
     if (wide) {
@@ -62,6 +64,17 @@ final class ProgramFileTest {
         .isInstanceOf(IOException.class)
         .hasMessageContaining("script")
         .hasMessageContaining("no shell");
+  }
+
+  @Test
+  void aTruncatedProgramIsRefused() throws IOException {
+    byte[] whole = Files.readAllBytes(program(true, ByteOrder.LITTLE_ENDIAN, LOAD));
+    for (int length : new int[] {0, 3, 20, 70}) {
+      Path cut = Files.write(folder.resolve("cut"), Arrays.copyOf(whole, length));
+      assertThatThrownBy(() -> ProgramFile.needsLoader(cut))
+          .isInstanceOf(IOException.class)
+          .hasMessageStartingWith(cut + " is not an ELF executable");
+    }
   }
 
   @Test

@@ -1,8 +1,8 @@
 package dev.assay.virtual.linux;
 
+import dev.assay.cluster.linux.ElfFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -10,6 +10,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import net.fornwall.jelf.ElfSegment;
 
 /**
  * Finds out whether a program or library may contain {@code rdrand} or {@code rdseed}. It looks for
@@ -17,11 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * only costs time.
  */
 public final class RandomInstructions {
-  private static final int ELF = 0x464c457f;
-  private static final int HEADER_BYTES = 64;
-  private static final int SEGMENT_BYTES = 56;
-  private static final int LOAD = 1;
-  private static final int EXECUTABLE = 1;
   private static final int CHUNK_BYTES = 1 << 20;
 
   /** How far behind the instruction the carry flag may be used. */
@@ -53,15 +49,12 @@ public final class RandomInstructions {
   }
 
   private static boolean scan(Path path) throws IOException {
+    List<ElfSegment> segments =
+        ElfFiles.read(path, elf -> elf.segmentsOfType(ElfSegment.PT_LOAD)).orElse(List.of());
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-      ByteBuffer header = Bytes.wrap(read(file, 0, HEADER_BYTES));
-      int segments = header.getInt(0) == ELF ? header.getChar(56) : 0;
-      for (long at = 0; at < segments; at++) {
-        ByteBuffer segment =
-            Bytes.wrap(read(file, header.getLong(32) + at * SEGMENT_BYTES, SEGMENT_BYTES));
-        boolean code = segment.getInt(0) == LOAD && (segment.getInt(4) & EXECUTABLE) != 0;
-        long end = code ? Math.min(file.length(), segment.getLong(8) + segment.getLong(32)) : 0;
-        for (long from = segment.getLong(8); from < end; from += CHUNK_BYTES - 2 * REACH) {
+      for (ElfSegment each : segments) {
+        long end = each.isExecutable() ? Math.min(file.length(), each.p_offset + each.p_filesz) : 0;
+        for (long from = each.p_offset; from < end; from += CHUNK_BYTES - 2 * REACH) {
           if (areIn(read(file, from, (int) Math.min(CHUNK_BYTES, end - from)))) {
             return true;
           }

@@ -21,6 +21,7 @@ class RandomInstructionsTest {
   /** An ELF file with one segment, which has these bytes at this offset. */
   private boolean areIn(String code, int at, int flags) throws IOException {
     ByteBuffer elf = Bytes.buffer(BYTES).putInt(0x464c457f).putLong(32, 64).putChar(56, (char) 1);
+    elf.put(4, new byte[] {2, 1, 1}).putChar(54, (char) 56);
     elf.putInt(64, 1).putInt(68, flags).putLong(96, BYTES).put(at, HexFormat.of().parseHex(code));
     Path file = Files.write(folder.resolve("program" + flags), Bytes.of(elf));
     return RandomInstructions.areIn(file.toString());
