@@ -23,6 +23,7 @@ import dev.assay.core.run.TimeRange;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.Runner.RunParts;
+import dev.assay.core.runner.RunnerOptions;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Client;
@@ -225,7 +226,11 @@ class FailoverInARunTest {
             new PlanInARunTest.Pings(),
             (_, node) -> store.client(node),
             history::add);
-    Runner runner = new Runner(parts, RunnerSettings.of(millis, 30_000, 20_000, 5_000), more);
+    Runner runner =
+        new Runner(
+            parts,
+            RunnerSettings.of(millis, 30_000, 20_000, 5_000),
+            RunnerOptions.NONE.testingFailover(more));
     CompletableFuture<RunCompletion> end = runner.start();
     assertThat(store.driver.runUntil(end::isDone, 600_000 * MILLI)).isTrue();
     return new Ran(kinds, runner.plan(), history);

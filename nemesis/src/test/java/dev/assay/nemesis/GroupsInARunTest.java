@@ -27,6 +27,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.Runner.RunParts;
+import dev.assay.core.runner.RunnerOptions;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Client;
@@ -162,7 +163,11 @@ class GroupsInARunTest {
             new PlanInARunTest.Pings(),
             (_, node) -> store.client(node),
             history::add);
-    Runner runner = new Runner(parts, RunnerSettings.of(30_000, 5_000, 5_000, 500), more);
+    Runner runner =
+        new Runner(
+            parts,
+            RunnerSettings.of(30_000, 5_000, 5_000, 500),
+            RunnerOptions.NONE.testingFailover(more));
     CompletableFuture<RunCompletion> end = runner.start();
     assertThat(driver.runUntil(end::isDone, 600_000 * MILLI)).isTrue();
     assertThat(end).isCompletedWithValue(new RunCompletion.Completed());

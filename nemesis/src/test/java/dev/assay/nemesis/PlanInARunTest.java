@@ -17,6 +17,7 @@ import dev.assay.core.run.Seed;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.Runner.RunParts;
+import dev.assay.core.runner.RunnerOptions;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Client;
@@ -119,7 +120,7 @@ class PlanInARunTest {
             (_, _) -> new Echo(driver),
             history::add);
     CompletableFuture<RunCompletion> end =
-        new Runner(parts, RunnerSettings.of(millis, 10_000), null).start();
+        new Runner(parts, RunnerSettings.of(millis, 10_000), RunnerOptions.NONE).start();
     assertThat(driver.runUntil(end::isDone, limit.toNanos() + 120 * SECOND)).isTrue();
     return history;
   }

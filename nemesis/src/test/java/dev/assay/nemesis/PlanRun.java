@@ -15,6 +15,7 @@ import dev.assay.core.plan.FaultTarget;
 import dev.assay.core.plan.Plan;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.runner.Runner;
+import dev.assay.core.runner.RunnerOptions;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Client;
@@ -70,7 +71,7 @@ final class PlanRun {
         new Runner(
             parts,
             RunnerSettings.of(LIMIT_MILLIS, 10_000).withSlowerNemesis(30_000_000_000L),
-            null);
+            RunnerOptions.NONE);
     var _ = runner.start();
     cancel = runner::cancel;
     assertThat(driver.runUntil(() -> !requests.isEmpty(), 10_000_000_000L)).isTrue();

@@ -14,6 +14,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.Runner.RunParts;
+import dev.assay.core.runner.RunnerOptions;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Cluster.NodeStatus;
@@ -56,7 +57,7 @@ class StepwisePlanTest {
             (_, _) -> new PlanInARunTest.Echo(driver),
             history::add);
     CompletableFuture<RunCompletion> end =
-        new Runner(parts, RunnerSettings.of(500, 30_000, 10_000, -1), null).start();
+        new Runner(parts, RunnerSettings.of(500, 30_000, 10_000, -1), RunnerOptions.NONE).start();
     assertThat(driver.runUntil(end::isDone, 120_000 * MILLI)).isTrue();
   }
 

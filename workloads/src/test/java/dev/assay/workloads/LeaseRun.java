@@ -9,6 +9,7 @@ import dev.assay.checker.lease.LockStates;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
+import dev.assay.core.runner.RunnerOptions;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Client;
@@ -132,7 +133,7 @@ final class LeaseRun {
             history::add);
     RunnerSettings settings =
         RunnerSettings.of(millis, graceMillis, RECOVERY_MILLIS, -1).withLease(lease, true);
-    CompletableFuture<RunCompletion> end = new Runner(parts, settings, null).start();
+    CompletableFuture<RunCompletion> end = new Runner(parts, settings, RunnerOptions.NONE).start();
     assertThat(driver.runUntil(end::isDone, 1_200 * leaseMillis * MILLI)).isTrue();
     assertThat(end.join()).isEqualTo(new RunCompletion.Completed());
     return history;

@@ -21,6 +21,7 @@ import dev.assay.core.runner.RealTimeDriver;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.Runner.RunParts;
+import dev.assay.core.runner.RunnerOptions;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Coordination;
@@ -120,7 +121,7 @@ class RealTimeRunTest {
             (_, node) -> workload.client(service.open(node), "run"),
             writer),
         RunnerSettings.of(millis, 5_000),
-        null);
+        RunnerOptions.NONE);
   }
 
   @Test

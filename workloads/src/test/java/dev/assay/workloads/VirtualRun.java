@@ -15,6 +15,7 @@ import dev.assay.core.run.RunSpec;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
 import dev.assay.core.runner.Runner.RunParts;
+import dev.assay.core.runner.RunnerOptions;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.runner.VirtualTimeDriver;
 import dev.assay.core.spi.Client;
@@ -79,7 +80,7 @@ final class VirtualRun {
             clients,
             history::add);
     CompletableFuture<RunCompletion> end =
-        new Runner(parts, RunnerSettings.of(MAIN_MILLIS, 5_000), null).start();
+        new Runner(parts, RunnerSettings.of(MAIN_MILLIS, 5_000), RunnerOptions.NONE).start();
     assertThat(driver.runUntil(end::isDone, driver.now() + MOST_NANOS)).isTrue();
     assertThat(end.join()).isEqualTo(new RunCompletion.Completed());
   }

@@ -5,16 +5,19 @@ import dev.assay.core.fault.PlannedFault;
 import dev.assay.core.plan.FailoverFaults;
 import dev.assay.core.plan.Fault;
 import dev.assay.core.plan.Plan;
+import dev.assay.core.plan.Stretch;
 import dev.assay.core.run.HistorySink;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.run.Seed;
 import dev.assay.core.runner.PaddingClient;
 import dev.assay.core.runner.Runner;
+import dev.assay.core.runner.RunnerOptions;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
 import dev.assay.core.spi.Driver;
 import dev.assay.core.spi.Workload;
+import dev.assay.core.view.ClusterView;
 import dev.assay.nemesis.ClusterNemesis;
 import dev.assay.nemesis.MinorityFaults;
 import dev.assay.nemesis.Shortlist;
@@ -58,6 +61,11 @@ public interface Stage extends AutoCloseable {
     return sink;
   }
 
+  /** The options that the runner needs on this stage. */
+  default RunnerOptions options() {
+    return RunnerOptions.NONE;
+  }
+
   /** Starts the runner and returns when it has ended. Throws if the run did not complete. */
   void execute(Runner runner) throws IOException, InterruptedException;
 
@@ -75,24 +83,29 @@ public interface Stage extends AutoCloseable {
     Duration limit = Duration.ofMillis(spec.timeLimitMillis());
     FailoverFaults failover =
         replay ? MinorityFaults.NONE : MinorityFaults.of(spec.faults(), spec.nodeNames(), limit);
+    RunnerOptions options = options().testingFailover(parts.steers() ? failover : null);
+    if (!replay && !spec.faultPolicy().swarm().isEmpty()) {
+      options = options.drawingFrom(view -> stretches(spec, view));
+    }
     Runner runner =
         new Runner(
             parts.of(spec, plan, optional(words, spec, plan), observing(sink)),
             parts.settings(),
-            parts.steers() ? failover : null);
-    List<String> kinds = spec.faultPolicy().swarm();
-    if (!replay && !kinds.isEmpty()) {
-      runner.drawFrom((number, slowRestarts) -> {
-        List<String> others = runner.nonVoters();
-        int voters = parts.cluster().nodes().size() - others.size();
-        // The simulator's seeds keep their stretches.
-        List<String> cutOff = parts.cluster().learnsVoters() ? others : List.of();
-        return new Stretches(kinds, voters, cutOff, new Seed(spec.seed()))
-            .draw(number, slowRestarts);
-      });
-    }
+            options);
     execute(runner);
     return runner.plan();
+  }
+
+  /** Draws each stretch for the nodes that vote at that time. */
+  private static Stretch.Source stretches(RunSpec spec, ClusterView view) {
+    return (number, slowRestarts) -> {
+      List<String> others = view.nonVoters();
+      int voters = view.cluster().nodes().size() - others.size();
+      // The simulator's seeds keep their stretches.
+      List<String> cutOff = view.cluster().learnsVoters() ? others : List.of();
+      return new Stretches(spec.faultPolicy().swarm(), voters, cutOff, new Seed(spec.seed()))
+          .draw(number, slowRestarts);
+    };
   }
 
   /**

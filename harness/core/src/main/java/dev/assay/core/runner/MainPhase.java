@@ -30,28 +30,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the interpreter the steps of the main phase, and decides when the phase ends. Stretches
+ * Runs the clients, gives the interpreter its steps, and decides when the phase ends. Stretches
  * come first, if there are any, and then the rest of the plan. After the time limit, the phase
  * continues for a bounded time until every kind of operation and fault has succeeded and failover
  * is tested. Confined to the driver.
  */
-final class MainPhase {
-  /** How often an extended main phase checks whether it has the required coverage. */
-  private static final long LOOK_NANOS = 50_000_000;
+final class MainPhase extends Phase {
+  /** How long the phase waits for clients that are {@link SlowToOpen}. */
+  static final long OPEN_NANOS = 30_000_000_000L;
 
   /** This much time spent on injecting and healing does not count against the grace period. */
   private static final long MOST_SLOW_FAULTS_NANOS = 180_000_000_000L;
 
-  private final Runner.RunParts run;
-  private final RunnerSettings settings;
-  private final Parts parts;
-  private final RunnerTasks turns;
-  private final Journal journal;
+  private final RunContext context;
+  private final RunnerOptions options;
   private final ClusterView view;
   private final StatusWatch watch;
   private final Plan plan;
@@ -59,13 +55,13 @@ final class MainPhase {
   private final Interpreter faults;
   private final TimeLimitExtension exercise;
   private final @Nullable FailoverProducer failover;
-  private Stretch.@Nullable Source source;
+  private final Stretch.@Nullable Source source;
   private @Nullable StretchProducer stretches;
 
   /** Null unless stretches are running, or about to. */
   private @Nullable Steering steering;
 
-  private @Nullable ClientStage clients;
+  private Optional<ClientStage> observers = Optional.empty();
   private @Nullable Residents residents;
 
   /** The steps that follow the stretches. */
@@ -74,45 +70,31 @@ final class MainPhase {
   /** The keys that need no final read. */
   private Predicate<String> swept = _ -> false;
 
-  private BooleanSupplier timeIsUp = () -> false;
   private long slowFaultsNanos;
-  private boolean backsOff;
   private boolean stepsLeft;
+  private boolean started;
   private boolean stopped;
 
-  /** The runner's components that the phase uses. */
-  record Parts(
-      RunnerTasks turns,
-      Journal journal,
-      ClusterView view,
-      StatusWatch watch,
-      WorkloadTracker tracker) {}
-
-  /** See {@link Runner#Runner} for {@code removals}. */
-  MainPhase(
-      Runner.RunParts run,
-      RunnerSettings settings,
-      Parts parts,
-      @Nullable FailoverFaults removals) {
-    this.run = run;
-    this.settings = settings;
-    this.parts = parts;
-    this.turns = parts.turns();
-    this.journal = parts.journal();
-    this.view = parts.view();
-    this.watch = parts.watch();
+  MainPhase(RunContext context) {
+    super(context);
+    this.context = context;
+    this.options = context.options();
+    this.view = context.view();
+    this.watch = context.watch();
+    this.source = options.stretches() == null ? null : options.stretches().apply(view);
     this.plan = Plan.of(run.plan());
     FaultGate gate = new FaultGate(turns, run.spec(), watch);
     this.faultTurns = new FaultTurns(turns, gate);
     this.faults =
         new Interpreter(
             view, run.nemesis().apply(view), journal, faultTurns, settings.nemesisNanos());
-    this.exercise = new TimeLimitExtension(run.workload().operations(), parts.tracker());
+    this.exercise = new TimeLimitExtension(run.workload().operations(), context.tracker());
     boolean testsFailover =
         !plan.isSchedule()
             && settings.failoverMillis() > 0
             && run.cluster().ours()
             && run.spec().concurrency() > 1;
+    FailoverFaults removals = options.removals();
     this.failover =
         removals != null && testsFailover
             ? new FailoverProducer(view, faults, gate, settings, removals, plan)
@@ -125,18 +107,6 @@ final class MainPhase {
 
   Interpreter faults() {
     return faults;
-  }
-
-  void drawFrom(Stretch.Source drawn) {
-    source = drawn;
-  }
-
-  void endStretchesWhen(BooleanSupplier test) {
-    timeIsUp = test;
-  }
-
-  void backOff() {
-    backsOff = true;
   }
 
   /** Whether the plan is a schedule. */
@@ -261,8 +231,38 @@ final class MainPhase {
     faults.run(steps, () -> stepsLeft = false);
   }
 
-  /** Creates the clients, which the caller starts. They run {@code done} when they have stopped. */
-  ClientStage open(Runnable done) {
+  @Override
+  void begin() {
+    boolean opensSlowly = clients != null && clients.opensSlowly();
+    ClientStage stage = open();
+    clients = stage;
+    stage.limitTo(options.choice(), this::accept);
+    if (opensSlowly) {
+      stage.openAll(OPEN_NANOS, this::startClients);
+    } else {
+      startClients();
+    }
+  }
+
+  private void startClients() {
+    if (!isActive() || started) {
+      return;
+    }
+    started = true;
+    journal.event("phase", "main");
+    observers = Observers.start(context.tracker(), run, turns, journal, settings.operationNanos());
+    Objects.requireNonNull(clients).start();
+    // The limit counts from the first operation; end the phase even if there never is one.
+    turns.after(
+        settings.timeLimitNanos() + mostOvertimeNanos() + settings.operationNanos(), this::stop);
+  }
+
+  /** Whether the clients have started, and the phase has not ended. */
+  boolean isRunning() {
+    return started && isActive();
+  }
+
+  private ClientStage open() {
     RunSpec spec = run.spec();
     Generator work = work(spec);
     List<Stretch> given = plan.stretches();
@@ -271,9 +271,8 @@ final class MainPhase {
       Generator paced =
           steers ? steered(work, given) : HoldsLeases.in(run.workload()) ? work : rated(work);
       view.follow(new ClientView(spec.concurrency(), settings.lease().nanos()));
-      residents = new Residents(run, settings, parts, paced, this::begun, done);
-      clients = residents.stage();
-      return clients;
+      residents = new Residents(context, paced, this::begun, this::finish);
+      return residents.stage();
     }
     var schedule =
         new Scheduler.Settings(
@@ -282,14 +281,28 @@ final class MainPhase {
         Generators.timeLimit(
             settings.timeLimitNanos() + mostOvertimeNanos(),
             steers ? steered(work, given) : rated(work));
-    ClientStage stage = new ClientStage(turns, run, schedule, limited, journal, this::begun, done);
-    clients = stage;
-    return stage;
+    return new ClientStage(turns, run, schedule, limited, journal, this::begun, this::finish);
   }
 
-  /** Present from {@link #open} on, if the clients are resident. */
+  /** Present from {@link #begin} on, if the clients are resident. */
   Optional<Residents> residents() {
     return Optional.ofNullable(residents);
+  }
+
+  /** Records the open operations of resident clients as unknown, and closes those clients. */
+  void abandonResidents(String why) {
+    residents().ifPresent(it -> it.stage().abandon(why));
+  }
+
+  /** Closes the observers and the resident clients, which outlast the phase. */
+  void closeLastingClients() {
+    observers.ifPresent(ClientStage::closeQuietly);
+    residents().ifPresent(it -> it.stage().closeQuietly());
+  }
+
+  /** A process number above all those that the phase has used. */
+  int unusedProcess() {
+    return clients == null ? 0 : clients.unusedProcess();
   }
 
   private Generator work(RunSpec spec) {
@@ -310,8 +323,8 @@ final class MainPhase {
     var calm = new CalmStretch(rest.stored(), run.spec().faultPolicy(), settings.timeLimitNanos());
     int firstId = plan.firstIdOfExecutions(run.cluster().nodes().size());
     StretchProducer producer = new StretchProducer(view, cues, calm, given, source, firstId);
-    cues.endWhen(() -> producer.isPastFirst() && timeIsUp.getAsBoolean());
-    if (backsOff) {
+    cues.endWhen(() -> producer.isPastFirst() && options.timeIsUp().getAsBoolean());
+    if (options.backsOff()) {
       cues.backOff();
       watch.spareStoppedNodes();
     }
@@ -439,6 +452,8 @@ final class MainPhase {
 
   /** Lets the open operations complete, if the phase is running. */
   void stop() {
+    // Clients that are still opening start now, so that they can end the phase.
+    startClients();
     if (clients != null && !stopped) {
       cancel();
       residents().ifPresentOrElse(Residents::endMain, clients::stop);

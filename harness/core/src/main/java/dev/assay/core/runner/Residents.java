@@ -71,19 +71,14 @@ final class Residents {
   }
 
   /** Runs {@code begun} after the first invocation, and {@code done} when the main phase ends. */
-  Residents(
-      Runner.RunParts run,
-      RunnerSettings settings,
-      MainPhase.Parts parts,
-      Generator work,
-      Runnable begun,
-      Runnable done) {
-    this.turns = parts.turns();
-    this.settings = settings;
+  Residents(RunContext context, Generator work, Runnable begun, Runnable done) {
+    Runner.RunParts run = context.parts();
+    this.turns = context.turns();
+    this.settings = context.settings();
     this.slots = Scheduler.Settings.ofResidents(run.spec().concurrency(), run.cluster().nodes());
     this.holdsLeases = HoldsLeases.in(run.workload());
     this.done = done;
-    this.stage = new ClientStage(turns, run, slots, work, parts.journal(), begun, this::endPhase);
+    this.stage = new ClientStage(turns, run, slots, work, context.journal(), begun, this::endPhase);
     turns.after(LOOK_NANOS, this::look);
   }
 

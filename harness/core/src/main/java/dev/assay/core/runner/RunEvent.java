@@ -4,7 +4,6 @@ import dev.assay.checker.history.Events;
 import dev.assay.core.run.RunSpec;
 import dev.assay.core.view.ClusterView;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** The first event of a history, which has all that a checker must know about its run. */
@@ -12,14 +11,14 @@ final class RunEvent {
   private RunEvent() {}
 
   static Map<String, Object> fields(
-      Runner.RunParts parts, RunnerSettings settings, ClusterView view, List<String> nonVoters) {
+      Runner.RunParts parts, RunnerSettings settings, ClusterView view) {
     RunSpec spec = parts.spec();
     Map<String, Object> value = new LinkedHashMap<>();
     value.put("workload", spec.workload());
     value.put("kinds", parts.workload().operations());
     value.put("faults", spec.faults());
     value.put("nodes", parts.cluster().nodes());
-    if (!parts.cluster().learnsVoters() && !nonVoters.isEmpty()) {
+    if (!parts.cluster().learnsVoters() && !view.nonVoters().isEmpty()) {
       value.put(Events.VOTERS, view.voters());
     }
     if (!parts.cluster().otherGroups().isEmpty()) {

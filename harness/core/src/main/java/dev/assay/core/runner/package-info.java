@@ -7,8 +7,9 @@
  * indexes and writes each entry at once: an invocation before it is sent, a completion when it is
  * seen. Recorded intervals can be wider than the real ones, never narrower.
  *
- * <p>A <em>stage</em> is a part of a run (set-up, main, final). Every wait has a <em>deadline</em>,
- * so that no unresponsive component hangs a run.
+ * <p>A run is a sequence of {@code Phase}s: set-up, main, healing, recovery and final. A {@code
+ * ClientStage} runs the clients of one. Every wait has a <em>deadline</em>, so that no unresponsive
+ * component hangs a run.
  *
  * <p>After an operation with the outcome {@code info}, the client gets a new process number and a
  * new session. Each session is pinned to one node, and a client never silently resends a request

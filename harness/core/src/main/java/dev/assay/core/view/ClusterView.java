@@ -130,6 +130,11 @@ public final class ClusterView {
     return voters;
   }
 
+  /** The nodes that do not vote at present. */
+  public List<String> nonVoters() {
+    return cluster.nodes().stream().filter(node -> !voters.contains(node)).toList();
+  }
+
   public ClientView clients() {
     return clients;
   }

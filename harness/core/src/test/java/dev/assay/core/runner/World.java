@@ -348,7 +348,7 @@ final class World {
     return new Runner(
         new RunParts(spec, plan, driver, cluster, _ -> nemesis, new RegisterWork(), factory, sink),
         settings,
-        null);
+        RunnerOptions.NONE);
   }
 
   /** Runs to the end, or fails after so much virtual time. */

@@ -23,6 +23,7 @@ import dev.assay.core.runner.HoldsLeases;
 import dev.assay.core.runner.RealTimeDriver;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
+import dev.assay.core.runner.RunnerOptions;
 import dev.assay.core.runner.RunnerSettings;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.Cluster;
@@ -33,7 +34,6 @@ import dev.assay.core.stall.OpenClients;
 import dev.assay.core.system.Abilities;
 import dev.assay.core.system.Clients;
 import dev.assay.core.system.SystemDefinition;
-import dev.assay.core.view.StateLog;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.InterruptedRunException;
 import dev.assay.engine.Interruption;
@@ -109,6 +109,7 @@ final class RealStage implements Stage {
   private final ClientLog clientLog;
   private @Nullable LogTimesRecorder logTimes;
   private final String scope;
+  private final AtomicBoolean earlyEndAsked = new AtomicBoolean();
 
   RealStage(RealBackend backend, Recording recording) throws IOException, InterruptedException {
     this.interruption = Interruption.watch(recording.listener());
@@ -237,13 +238,15 @@ final class RealStage implements Stage {
   }
 
   @Override
+  public RunnerOptions options() {
+    return RunnerOptions.NONE.endingStretchesWhen(earlyEndAsked::get).loggingStates();
+  }
+
+  @Override
   public void execute(Runner runner) throws IOException, InterruptedException {
-    AtomicBoolean asked = new AtomicBoolean();
-    listener.offerEarlyEnd(() -> asked.set(true));
-    runner.endStretchesWhen(asked::get);
-    StateLog states = runner.logStates();
+    listener.offerEarlyEnd(() -> earlyEndAsked.set(true));
     run(runner);
-    TracedEvent.write(states.changes(), files.states());
+    TracedEvent.write(runner.stateChanges(), files.states());
   }
 
   /** Continues a history that ends with a crash. */

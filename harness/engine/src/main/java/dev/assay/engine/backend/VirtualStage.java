@@ -17,10 +17,10 @@ import dev.assay.core.runner.Execution;
 import dev.assay.core.runner.OperationChoice;
 import dev.assay.core.runner.Runner;
 import dev.assay.core.runner.Runner.RunCompletion;
+import dev.assay.core.runner.RunnerOptions;
 import dev.assay.core.spi.Client;
 import dev.assay.core.spi.NodeGroups;
 import dev.assay.core.spi.Workload;
-import dev.assay.core.view.StateLog;
 import dev.assay.engine.CrashState;
 import dev.assay.engine.EarlyStop;
 import dev.assay.engine.InterruptedRunException;
@@ -72,6 +72,7 @@ final class VirtualStage implements Stage {
   private final @Nullable OperationChoice choice;
   private @Nullable String notStarted;
   private Runnable enough = () -> {};
+  private volatile boolean earlyEndAsked;
   private volatile long now;
 
   private VirtualStage(
@@ -223,30 +224,32 @@ final class VirtualStage implements Stage {
   }
 
   @Override
+  public RunnerOptions options() {
+    return RunnerOptions.NONE
+        .backingOff()
+        .sendingOnly(choice)
+        .endingStretchesWhen(this::isTimeUp)
+        .loggingStates();
+  }
+
+  @Override
   public void execute(Runner runner) throws IOException {
     enough = runner::enough;
     if (variation.enoughNanos() != ReplayOverrides.NEVER) {
       machine.timeline.at(variation.enoughNanos() + 1, enough);
     }
-    runner.backOff();
-    if (choice != null) {
-      runner.choose(choice);
-    }
     ReplayOverrides.Branch branch = variation.branch();
     if (branch != null) {
       machine.timeline.at(branch.nanos() + 1, () -> branchOff(runner, new Seed(branch.seed())));
     }
-    AtomicBoolean asked = new AtomicBoolean();
-    recording.listener().offerEarlyEnd(() -> asked.set(true));
-    runner.endStretchesWhen(() -> isTimeUp(asked.get()));
-    StateLog states = runner.logStates();
+    recording.listener().offerEarlyEnd(() -> earlyEndAsked = true);
     run(runner);
-    TracedEvent.write(states.changes(), recording.files().states());
+    TracedEvent.write(runner.stateChanges(), recording.files().states());
   }
 
   /** A request comes at any moment of real time, so a replay needs the virtual time of it. */
-  private boolean isTimeUp(boolean asked) {
-    if (asked && variation.timeUpNanos() == ReplayOverrides.NEVER) {
+  private boolean isTimeUp() {
+    if (earlyEndAsked && variation.timeUpNanos() == ReplayOverrides.NEVER) {
       variation = variation.timeUpAt(machine.timeline.now());
     }
     return machine.timeline.now() >= variation.timeUpNanos();
