@@ -32,14 +32,15 @@ import java.util.random.RandomGenerator;
  */
 public final class AccessWorkload extends BuiltInWorkload {
   public AccessWorkload() {
-    super("access", "enter", "write", "leave", "pry", "listen");
-    description =
+    var draft = new WorkloadDescriptor.Draft("access", "enter", "write", "leave", "pry", "listen");
+    draft.description =
         "Use ACL-protected znodes, and try to read other clients' znodes; checks that the "
             + "ACLs are enforced";
-    reads = List.of(AccessOperations.PRY, AccessOperations.LISTEN);
-    afterCrash =
+    draft.reads = List.of(AccessOperations.PRY, AccessOperations.LISTEN);
+    draft.afterCrash =
         (seed, keys, _) ->
             new AccessGenerator(new Dice(seed), 0, Map.of(), keys.reversed(), new TreeSet<>());
+    super(draft);
   }
 
   @Override

@@ -29,16 +29,17 @@ public final class AppendWorkload extends BuiltInWorkload {
   private static final Keys KEYS = new Keys("a", 150);
 
   public AppendWorkload() {
-    super("append", APPEND, READ);
-    description = "Append unique elements to lists by compare-and-set, and read the lists";
-    valueBytes = ELEMENT_BYTES;
-    calls = Calls.DATA;
-    independentKeys = true;
-    abilities = Set.of(Ability.STRETCHES);
-    keyRead = READ;
-    afterCrash = toLatestKeys("a0", (key, value) -> new Operation(APPEND, key, value));
-    needs = List.of("list", "append");
-    suiteFaults = List.of(FaultKind.KILL_LEADER, FaultKind.PARTITION, FaultKind.POWER_LOSS);
+    var draft = new WorkloadDescriptor.Draft("append", APPEND, READ);
+    draft.description = "Append unique elements to lists by compare-and-set, and read the lists";
+    draft.valueBytes = ELEMENT_BYTES;
+    draft.calls = Calls.DATA;
+    draft.independentKeys = true;
+    draft.abilities = Set.of(Ability.STRETCHES);
+    draft.keyRead = READ;
+    draft.afterCrash = toLatestKeys("a0", (key, value) -> new Operation(APPEND, key, value));
+    draft.needs = List.of("list", "append");
+    draft.suiteFaults = List.of(FaultKind.KILL_LEADER, FaultKind.PARTITION, FaultKind.POWER_LOSS);
+    super(draft);
   }
 
   @Override

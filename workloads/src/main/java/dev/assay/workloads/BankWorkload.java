@@ -54,14 +54,15 @@ public final class BankWorkload extends BuiltInWorkload {
   private static final Keys KEYS = new Keys("bank", 300);
 
   public BankWorkload() {
-    super("bank", OPEN, TRANSFER, READ);
-    description =
+    var draft = new WorkloadDescriptor.Draft("bank", OPEN, TRANSFER, READ);
+    draft.description =
         "Transfer money in transactions, and read all accounts; the total must not change";
-    calls = Calls.BANK;
-    needs = List.of("balances", OPEN, TRANSFER);
+    draft.calls = Calls.BANK;
+    draft.needs = List.of("balances", OPEN, TRANSFER);
     // A transfer would fail in a bank that the crash has kept from opening.
-    afterCrash =
+    draft.afterCrash =
         toLatestKeys("", (_, id) -> new Operation(OPEN, "bank" + id, BankGenerator.opening(id)));
+    super(draft);
   }
 
   @Override

@@ -42,15 +42,16 @@ public final class BarrierWorkload extends BuiltInWorkload {
   private static final String PARTIES_ERROR = "listing the participants returned";
 
   public BarrierWorkload() {
-    super("barrier", ENTER, PASS, LEAVE, EXIT);
-    description =
+    var draft = new WorkloadDescriptor.Draft("barrier", ENTER, PASS, LEAVE, EXIT);
+    draft.description =
         "Enter and leave a barrier in groups, again and again; clients wait for their group "
             + "at both steps";
-    suiteFaults = List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER, FaultKind.PAUSE);
-    afterCrash =
+    draft.suiteFaults = List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER, FaultKind.PAUSE);
+    draft.afterCrash =
         (seed, _, first) ->
             new BarrierGenerator(
                 new Dice(seed), (int) first, Map.of(), Map.of(), ClientPauses.NONE);
+    super(draft);
   }
 
   @Override

@@ -18,6 +18,7 @@ import dev.assay.core.system.Clients;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -28,9 +29,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A workload with the properties that only Assay's own have. A subclass sets the fields in its
- * constructor. Its checks are those that the checker's registry has under its name, unless it
- * overrides {@link #checkers}.
+ * A workload with the properties that only Assay's own have. A subclass passes them to the
+ * constructor, as a {@link WorkloadDescriptor}. Its checks are those that the checker's registry
+ * has under its name, unless it overrides {@link #checkers}.
  */
 public abstract class BuiltInWorkload
     implements Clients.TreeWorkload, WorkloadTracker.Source, HoldsLeases, Cloneable {
@@ -52,48 +53,16 @@ public abstract class BuiltInWorkload
   /** The extra of workloads whose clients can hold their locks for the length of a lease. */
   public static final String LEASES = "leases";
 
-  private final String name;
+  final WorkloadDescriptor descriptor;
+
+  // What a run selects. These change only in a new copy, before it is returned.
+  private List<String> operations;
+  private List<String> features;
+  private List<String> extras;
+  private List<String> chosen = List.of();
   private LeaseClaims lease = LeaseClaims.NONE;
   private long recoveryNanos;
-  private List<String> operations;
   private @Nullable NodePaths ringPaths;
-  String description = "";
-  Calls calls = Calls.NONE;
-  List<String> needs = List.of();
-
-  /** The operations among {@link #needs} that the workload does without if a client lacks them. */
-  List<String> optional = List.of();
-
-  /** The parts of the workload that a run may {@linkplain #without do without}. */
-  List<String> features = List.of();
-
-  /** See {@link #extras()}. */
-  List<String> extras = List.of();
-
-  private List<String> chosen = List.of();
-
-  List<FaultKind> suiteFaults = List.of();
-  Set<Ability> abilities = Set.of();
-  @Nullable String keyRead;
-  @Nullable Writes afterCrash;
-
-  /** The operations that change nothing, if that is not just {@code read}. */
-  @Nullable List<String> reads;
-
-  /** The size to which its values may be padded; 0 unless they are opaque to the server. */
-  int valueBytes;
-
-  /** See {@link #priority()}. */
-  int priority;
-
-  /** Whether it checks a weaker guarantee on another workload's operations. */
-  boolean relaxed;
-
-  /** The API that it needs, if only clients that name it as a special workload have that. */
-  @Nullable String specialApi;
-
-  /** Whether different ensembles of a ring may own its znodes. */
-  boolean independentKeys;
 
   /** How operations become the calls of a client without a tree (docs/reference/operations.md). */
   public enum Calls {
@@ -127,19 +96,21 @@ public abstract class BuiltInWorkload
     }
   }
 
-  BuiltInWorkload(String name, String... operations) {
-    this.name = name;
-    this.operations = List.of(operations);
+  BuiltInWorkload(WorkloadDescriptor.Draft draft) {
+    this.descriptor = draft.build();
+    this.operations = descriptor.operations();
+    this.features = descriptor.features();
+    this.extras = descriptor.extras();
   }
 
   @Override
   public String name() {
-    return name;
+    return descriptor.name();
   }
 
   @Override
   public String description() {
-    return description;
+    return descriptor.description();
   }
 
   @Override
@@ -149,7 +120,7 @@ public abstract class BuiltInWorkload
 
   @Override
   public List<String> needs() {
-    return needs;
+    return descriptor.needs();
   }
 
   @Override
@@ -159,7 +130,7 @@ public abstract class BuiltInWorkload
 
   @Override
   public List<Checker> checkers() {
-    return WorkloadCheckers.ofData(name).orElseThrow();
+    return WorkloadCheckers.ofData(name()).orElseThrow();
   }
 
   @Override
@@ -169,22 +140,22 @@ public abstract class BuiltInWorkload
 
   @Override
   public Set<Ability> abilities() {
-    return Collections.unmodifiableSet(abilities);
+    return descriptor.abilities();
   }
 
   @Override
   public Optional<String> keyRead() {
-    return Optional.ofNullable(keyRead);
+    return Optional.ofNullable(descriptor.keyRead());
   }
 
   @Override
   public List<String> reads() {
-    return reads == null ? Clients.TreeWorkload.super.reads() : reads;
+    return Objects.requireNonNullElseGet(descriptor.reads(), Clients.TreeWorkload.super::reads);
   }
 
   @Override
   public Optional<Writes> afterCrash() {
-    return Optional.ofNullable(afterCrash);
+    return Optional.ofNullable(descriptor.afterCrash());
   }
 
   /** The generator, which runs the state empty now and then if that extra is on. */
@@ -206,7 +177,7 @@ public abstract class BuiltInWorkload
   }
 
   public Calls calls() {
-    return calls;
+    return descriptor.calls();
   }
 
   /**
@@ -216,7 +187,7 @@ public abstract class BuiltInWorkload
    * isolated node. Watchers and members must resume after they lose their connections.
    */
   public List<FaultKind> suiteFaults() {
-    return suiteFaults;
+    return descriptor.suiteFaults();
   }
 
   @Override
@@ -234,7 +205,7 @@ public abstract class BuiltInWorkload
   /** A copy for a ring; its znodes are below {@code key} if they must share an owner. */
   public BuiltInWorkload onRing(String key) {
     BuiltInWorkload copy = copy();
-    copy.ringPaths = independentKeys ? NodePaths.beside(key) : NodePaths.below(key);
+    copy.ringPaths = descriptor.independentKeys() ? NodePaths.beside(key) : NodePaths.below(key);
     return copy;
   }
 
@@ -243,6 +214,7 @@ public abstract class BuiltInWorkload
    * tree declares none, and performs all.
    */
   public BuiltInWorkload forClient(Supplier<Set<String>> declared) {
+    List<String> optional = descriptor.optional();
     Set<String> known = optional.isEmpty() ? Set.of() : declared.get();
     if (known.containsAll(optional) || !lacking(known).isEmpty()) {
       return this;
@@ -255,8 +227,8 @@ public abstract class BuiltInWorkload
 
   /** The size to which a run may pad a workload's values. {@code ofClients} may block. */
   public static int largestValue(Workload workload, IntSupplier ofClients) {
-    return workload instanceof BuiltInWorkload ours && ours.valueBytes > 0
-        ? Math.clamp(ofClients.getAsInt(), 0, ours.valueBytes)
+    return workload instanceof BuiltInWorkload ours && ours.descriptor.valueBytes() > 0
+        ? Math.clamp(ofClients.getAsInt(), 0, ours.descriptor.valueBytes())
         : 0;
   }
 
@@ -306,7 +278,7 @@ public abstract class BuiltInWorkload
 
   /** Throws {@link IllegalArgumentException} unless it {@link #holdsLeases}. */
   Pace pace() {
-    Arguments.refuse(!holdsLeases(), "the workload " + name + " needs a claimed lease");
+    Arguments.refuse(!holdsLeases(), "the workload " + name() + " needs a claimed lease");
     return new Pace(lease, recoveryNanos);
   }
 
@@ -324,7 +296,7 @@ public abstract class BuiltInWorkload
 
   /** A search prefers the workload with the highest, which shows the most kinds of anomaly. */
   public int priority() {
-    return priority;
+    return descriptor.priority();
   }
 
   /** This workload without some features. It ignores those that it does not have. */
@@ -339,7 +311,9 @@ public abstract class BuiltInWorkload
 
   /** The operations that a client must also declare to run this workload. */
   List<String> lacking(Set<String> declared) {
-    return needs.stream().filter(f -> !declared.contains(f) && !optional.contains(f)).toList();
+    return needs().stream()
+        .filter(f -> !declared.contains(f) && !descriptor.optional().contains(f))
+        .toList();
   }
 
   private BuiltInWorkload copy() {
@@ -352,7 +326,7 @@ public abstract class BuiltInWorkload
 
   /** Executes one operation on a tree. A workload with state per client overrides the client. */
   void execute(Operation operation, Conversation conversation) {
-    throw new IllegalArgumentException(name + " does not run on a tree");
+    throw new IllegalArgumentException(name() + " does not run on a tree");
   }
 
   static String key(Operation operation) {

@@ -34,13 +34,16 @@ public final class CacheWorkload extends BuiltInWorkload {
   private static final List<String> KEYS = List.of("c0", "c1", "c2");
 
   public CacheWorkload() {
-    super("cache", CONFIGURE, VIEW);
-    description = "Change keys that every client follows with a watch or a cache; needs a lease";
-    calls = Calls.VIEWS;
-    needs = operations();
-    extras = List.of(LEASES);
-    reads = List.of(VIEW);
-    suiteFaults = List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.RESET, FaultKind.ROLLING_RESTART);
+    var draft = new WorkloadDescriptor.Draft("cache", CONFIGURE, VIEW);
+    draft.description =
+        "Change keys that every client follows with a watch or a cache; needs a lease";
+    draft.calls = Calls.VIEWS;
+    draft.needs = draft.operations;
+    draft.extras = List.of(LEASES);
+    draft.reads = List.of(VIEW);
+    draft.suiteFaults =
+        List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.RESET, FaultKind.ROLLING_RESTART);
+    super(draft);
   }
 
   @Override

@@ -24,12 +24,15 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigWorkload extends BuiltInWorkload {
 
   public ConfigWorkload() {
-    super("config", "write", "observe");
-    description =
+    var draft = new WorkloadDescriptor.Draft("config", "write", "observe");
+    draft.description =
         "Change keys that all clients watch; a client reads a key again when its watch fires";
-    suiteFaults = List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.RESET, FaultKind.ROLLING_RESTART);
-    reads = List.of(WatchWorkload.OBSERVE);
-    afterCrash = toLatestKeys("k0", (key, value) -> new Operation(WatchWorkload.WRITE, key, value));
+    draft.suiteFaults =
+        List.of(FaultKind.ISOLATE_CLIENTS, FaultKind.RESET, FaultKind.ROLLING_RESTART);
+    draft.reads = List.of(WatchWorkload.OBSERVE);
+    draft.afterCrash =
+        toLatestKeys("k0", (key, value) -> new Operation(WatchWorkload.WRITE, key, value));
+    super(draft);
   }
 
   @Override

@@ -25,15 +25,16 @@ public final class CounterWorkload extends BuiltInWorkload {
   private static final double READS = 0.3;
 
   public CounterWorkload() {
-    super("counter", INCREASE, READ);
-    description = "Increment counters by compare-and-set, and read them";
-    calls = Calls.DATA;
-    independentKeys = true;
-    abilities = Set.of(Ability.STRETCHES);
-    keyRead = READ;
-    afterCrash = toLatestKeys("c0", (key, _) -> new Operation(INCREASE, key, null));
-    needs = List.of("count", "increase");
-    suiteFaults = List.of(FaultKind.RESET, FaultKind.KILL_LEADER, FaultKind.LOSS);
+    var draft = new WorkloadDescriptor.Draft("counter", INCREASE, READ);
+    draft.description = "Increment counters by compare-and-set, and read them";
+    draft.calls = Calls.DATA;
+    draft.independentKeys = true;
+    draft.abilities = Set.of(Ability.STRETCHES);
+    draft.keyRead = READ;
+    draft.afterCrash = toLatestKeys("c0", (key, _) -> new Operation(INCREASE, key, null));
+    draft.needs = List.of("count", "increase");
+    draft.suiteFaults = List.of(FaultKind.RESET, FaultKind.KILL_LEADER, FaultKind.LOSS);
+    super(draft);
   }
 
   @Override

@@ -39,13 +39,14 @@ public final class DiscoveryWorkload extends BuiltInWorkload {
   private static final String DISCOVER = "discover";
 
   public DiscoveryWorkload() {
-    super("discovery", ANNOUNCE, ALIVE, WITHDRAW, DISCOVER);
-    description = "Announce members that end with their lease, and list them; needs a lease";
-    calls = Calls.VIEWS;
-    needs = operations();
-    extras = List.of(LEASES);
-    reads = List.of(ALIVE, DISCOVER);
-    suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
+    var draft = new WorkloadDescriptor.Draft("discovery", ANNOUNCE, ALIVE, WITHDRAW, DISCOVER);
+    draft.description = "Announce members that end with their lease, and list them; needs a lease";
+    draft.calls = Calls.VIEWS;
+    draft.needs = draft.operations;
+    draft.extras = List.of(LEASES);
+    draft.reads = List.of(ALIVE, DISCOVER);
+    draft.suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
+    super(draft);
   }
 
   @Override

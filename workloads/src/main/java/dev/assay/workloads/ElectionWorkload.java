@@ -52,23 +52,24 @@ public final class ElectionWorkload extends BuiltInWorkload {
   private static final int CLIENTS_PER_ELECTION = 4;
 
   public ElectionWorkload() {
-    super("election", CAMPAIGN, LEAD, PUBLISH, RESIGN);
-    description =
+    var draft = new WorkloadDescriptor.Draft("election", CAMPAIGN, LEAD, PUBLISH, RESIGN);
+    draft.description =
         "Elect leaders with ephemeral sequential znodes; each leader tags its writes with its"
             + " epoch (term)";
-    calls = Calls.LOCKS;
-    extras = List.of(LEASES);
-    afterCrash =
+    draft.calls = Calls.LOCKS;
+    draft.extras = List.of(LEASES);
+    draft.afterCrash =
         (seed, _, first) ->
             new ElectionGenerator(new Dice(seed), 1, first, Map.of(), ClientPauses.NONE);
-    needs = List.of("campaign", "lead", "alive", "fence", "resign");
-    optional = List.of("fence");
-    suiteFaults =
+    draft.needs = List.of("campaign", "lead", "alive", "fence", "resign");
+    draft.optional = List.of("fence");
+    draft.suiteFaults =
         List.of(
             FaultKind.PAUSE_LEADER,
             FaultKind.ISOLATE_CLIENTS,
             FaultKind.PARTITION_ONE,
             FaultKind.CLOCK_JUMP);
+    super(draft);
   }
 
   @Override

@@ -36,11 +36,12 @@ public final class EphemeralWorkload extends BuiltInWorkload {
   private static final String PREFIX = "o";
 
   public EphemeralWorkload() {
-    super("ephemeral", OWN, TOUCH, LEAVE, DIE, MOVE, LIST);
-    description = "Create ephemeral znodes, and end the sessions that own them";
-    reads = List.of(TOUCH, DIE, MOVE, LIST);
-    afterCrash = toLatestKeys("", (_, number) -> new Operation(OWN, null, number));
-    priority = 1;
+    var draft = new WorkloadDescriptor.Draft("ephemeral", OWN, TOUCH, LEAVE, DIE, MOVE, LIST);
+    draft.description = "Create ephemeral znodes, and end the sessions that own them";
+    draft.reads = List.of(TOUCH, DIE, MOVE, LIST);
+    draft.afterCrash = toLatestKeys("", (_, number) -> new Operation(OWN, null, number));
+    draft.priority = 1;
+    super(draft);
   }
 
   @Override

@@ -30,13 +30,17 @@ public final class EtcdLockWorkload extends BuiltInWorkload {
   private static final long GENERATION = 100;
 
   public EtcdLockWorkload() {
-    super("etcd-lock", LockWorkload.ACQUIRE, LockWorkload.WORK, LockWorkload.RELEASE);
-    description = "Like lock-fenced, but clients wait for the locks of etcd's own lock service";
-    specialApi = "etcd's lock service";
-    suiteFaults = List.of(FaultKind.PAUSE, FaultKind.PARTITION_LEADER, FaultKind.KILL_LEADER);
-    afterCrash = (seed, _, first) -> generator(seed, 1, first);
-    priority = 2;
-    extras = List.of(LEASES);
+    var draft =
+        new WorkloadDescriptor.Draft(
+            "etcd-lock", LockWorkload.ACQUIRE, LockWorkload.WORK, LockWorkload.RELEASE);
+    draft.description =
+        "Like lock-fenced, but clients wait for the locks of etcd's own lock service";
+    draft.specialApi = "etcd's lock service";
+    draft.suiteFaults = List.of(FaultKind.PAUSE, FaultKind.PARTITION_LEADER, FaultKind.KILL_LEADER);
+    draft.afterCrash = (seed, _, first) -> generator(seed, 1, first);
+    draft.priority = 2;
+    draft.extras = List.of(LEASES);
+    super(draft);
   }
 
   @Override

@@ -54,39 +54,41 @@ public class LockWorkload extends BuiltInWorkload {
   private final boolean fenced;
 
   public LockWorkload() {
-    this("lock", false);
-    description = "Acquire and release locks; checks mutual exclusion";
-    needs = List.of("acquire", "alive", RELEASE);
-    suiteFaults =
+    var draft = new WorkloadDescriptor.Draft("lock", ACQUIRE, WORK, "release");
+    draft.description = "Acquire and release locks; checks mutual exclusion";
+    draft.needs = List.of("acquire", "alive", RELEASE);
+    draft.suiteFaults =
         List.of(
             FaultKind.PAUSE,
             FaultKind.ISOLATE_CLIENTS,
             FaultKind.PARTITION_LEADER,
             FaultKind.CLOCK_JUMP);
+    this(draft, false);
   }
 
-  private LockWorkload(String name, boolean fenced) {
-    super(name, ACQUIRE, WORK, "release");
+  private LockWorkload(WorkloadDescriptor.Draft draft, boolean fenced) {
+    draft.calls = Calls.LOCKS;
+    draft.extras = List.of(LEASES);
+    draft.afterCrash = (seed, _, first) -> new LockGenerator(new Dice(seed), 1, first, Map.of());
+    super(draft);
     this.fenced = fenced;
-    calls = Calls.LOCKS;
-    extras = List.of(LEASES);
-    afterCrash = (seed, _, first) -> new LockGenerator(new Dice(seed), 1, first, Map.of());
   }
 
   /** The workload {@code lock-fenced}. */
   public static final class Fenced extends LockWorkload {
     public Fenced() {
-      super("lock-fenced", true);
-      description =
+      var draft = new WorkloadDescriptor.Draft("lock-fenced", ACQUIRE, WORK, "release");
+      draft.description =
           "Like lock, but a lock's holder also writes to a resource that rejects old fencing "
               + "tokens";
-      needs = List.of("acquire", "alive", "release", "fence");
-      suiteFaults =
+      draft.needs = List.of("acquire", "alive", "release", "fence");
+      draft.suiteFaults =
           List.of(
               FaultKind.PAUSE,
               FaultKind.PARTITION_LEADER,
               FaultKind.KILL_LEADER,
               FaultKind.CLOCK_DRIFT);
+      super(draft, true);
     }
   }
 

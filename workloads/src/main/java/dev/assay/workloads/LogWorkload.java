@@ -44,34 +44,36 @@ public abstract class LogWorkload extends BuiltInWorkload {
 
   private final String sending;
 
-  private LogWorkload(String name, String sending, String call) {
-    super(name, sending, POLL);
-    this.sending = sending;
-    valueBytes = MESSAGE_BYTES;
-    calls = Calls.LOG;
-    needs = List.of(ASSIGN, POLL, call);
-    reads = List.of(ASSIGN, POLL);
-    afterCrash =
+  private LogWorkload(WorkloadDescriptor.Draft draft, String sending, String call) {
+    draft.valueBytes = MESSAGE_BYTES;
+    draft.calls = Calls.LOG;
+    draft.needs = List.of(ASSIGN, POLL, call);
+    draft.reads = List.of(ASSIGN, POLL);
+    draft.afterCrash =
         toLatestKeys(
             "",
             (_, value) ->
                 new Operation(sending, null, List.of(List.of(SEND, value % LOGS, value))));
+    super(draft);
+    this.sending = sending;
   }
 
   /** The workload {@code kafka}. */
   public static final class Plain extends LogWorkload {
     public Plain() {
-      super("kafka", SEND, SEND);
-      description =
+      var draft = new WorkloadDescriptor.Draft("kafka", SEND, POLL);
+      draft.description =
           "Send messages to Kafka-style logs and poll them, and poll everything at the end";
+      super(draft, SEND, SEND);
     }
   }
 
   /** The workload {@code kafka-txn}. */
   public static final class Transactional extends LogWorkload {
     public Transactional() {
-      super(TRANSACTIONAL, TXN, "txn-log");
-      description = "Like kafka, but in transactions, some of which abort";
+      var draft = new WorkloadDescriptor.Draft(TRANSACTIONAL, TXN, POLL);
+      draft.description = "Like kafka, but in transactions, some of which abort";
+      super(draft, TXN, "txn-log");
     }
   }
 

@@ -35,12 +35,14 @@ public final class MembershipWorkload extends BuiltInWorkload {
   static final String GONE = "the member is gone";
 
   public MembershipWorkload() {
-    super("membership", JOIN, QUIT, "leave", "die", MEMBERS);
-    description = "Join groups by creating ephemeral znodes, leave the groups, and end sessions";
-    suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
-    reads = List.of(DIE, MEMBERS);
-    extras = List.of(EMPTYING);
-    afterCrash = toLatestKeys("g0", (group, number) -> new Operation(JOIN, group, number));
+    var draft = new WorkloadDescriptor.Draft("membership", JOIN, QUIT, "leave", "die", MEMBERS);
+    draft.description =
+        "Join groups by creating ephemeral znodes, leave the groups, and end sessions";
+    draft.suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
+    draft.reads = List.of(DIE, MEMBERS);
+    draft.extras = List.of(EMPTYING);
+    draft.afterCrash = toLatestKeys("g0", (group, number) -> new Operation(JOIN, group, number));
+    super(draft);
   }
 
   @Override

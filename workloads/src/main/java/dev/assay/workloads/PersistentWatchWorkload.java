@@ -39,13 +39,16 @@ public final class PersistentWatchWorkload extends BuiltInWorkload {
   private static final String RECONNECT = "reconnect";
 
   public PersistentWatchWorkload() {
-    super("watch-persistent", CREATE, SET, DELETE, ADD_WATCH, REMOVE_WATCH);
-    description =
+    var draft =
+        new WorkloadDescriptor.Draft(
+            "watch-persistent", CREATE, SET, DELETE, ADD_WATCH, REMOVE_WATCH);
+    draft.description =
         "Set and remove persistent, recursive and one-shot watches while all clients change znodes";
-    specialApi = "ZooKeeper's persistent watches, which came with release 3.6";
-    reads = List.of(ADD_WATCH, REMOVE_WATCH, RECONNECT);
-    afterCrash = (seed, _, _) -> new TreeGenerator(new Dice(seed));
-    priority = 2;
+    draft.specialApi = "ZooKeeper's persistent watches, which came with release 3.6";
+    draft.reads = List.of(ADD_WATCH, REMOVE_WATCH, RECONNECT);
+    draft.afterCrash = (seed, _, _) -> new TreeGenerator(new Dice(seed));
+    draft.priority = 2;
+    super(draft);
   }
 
   @Override

@@ -49,27 +49,29 @@ public class QueueWorkload extends BuiltInWorkload {
   private static final Keys KEYS = new Keys("q", 600);
 
   public QueueWorkload() {
-    this("queue");
-    description = "Pass unique elements through FIFO queues, and drain them at the end";
-    suiteFaults = List.of(FaultKind.RESET, FaultKind.KILL_ALL, FaultKind.PARTITION_LEADER);
+    var draft = new WorkloadDescriptor.Draft("queue", ENQUEUE, DEQUEUE);
+    draft.description = "Pass unique elements through FIFO queues, and drain them at the end";
+    draft.suiteFaults = List.of(FaultKind.RESET, FaultKind.KILL_ALL, FaultKind.PARTITION_LEADER);
+    this(draft);
   }
 
-  private QueueWorkload(String name) {
-    super(name, ENQUEUE, DEQUEUE);
-    valueBytes = MESSAGE_BYTES;
-    calls = Calls.DATA;
-    needs = List.of("dequeue", "enqueue");
-    extras = List.of(EMPTYING);
-    afterCrash = toLatestKeys("q0", (key, value) -> new Operation(ENQUEUE, key, value));
+  private QueueWorkload(WorkloadDescriptor.Draft draft) {
+    draft.valueBytes = MESSAGE_BYTES;
+    draft.calls = Calls.DATA;
+    draft.needs = List.of("dequeue", "enqueue");
+    draft.extras = List.of(EMPTYING);
+    draft.afterCrash = toLatestKeys("q0", (key, value) -> new Operation(ENQUEUE, key, value));
+    super(draft);
   }
 
   /** The workload {@code total-queue}. */
   public static final class Total extends QueueWorkload {
     public Total() {
-      super("total-queue");
-      description =
+      var draft = new WorkloadDescriptor.Draft("total-queue", ENQUEUE, DEQUEUE);
+      draft.description =
           "Like queue, but for queues that deliver each element at least once and in any order";
-      relaxed = true;
+      draft.relaxed = true;
+      super(draft);
     }
   }
 
@@ -95,7 +97,7 @@ public class QueueWorkload extends BuiltInWorkload {
 
   @Override
   public WorkloadTracker tracker() {
-    return relaxed ? new QueueConvergence() : WorkloadTracker.NONE;
+    return descriptor.relaxed() ? new QueueConvergence() : WorkloadTracker.NONE;
   }
 
   @Override

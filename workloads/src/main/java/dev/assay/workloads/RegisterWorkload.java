@@ -54,32 +54,36 @@ public class RegisterWorkload extends BuiltInWorkload {
   private final boolean linearizable;
 
   public RegisterWorkload() {
-    this("register", true, "read", "write", "cas");
-    priority = 3;
-    optional = List.of("cas");
-    description = "Read, write and compare-and-set registers; checks linearizability (the default)";
+    var draft = new WorkloadDescriptor.Draft("register", "read", "write", "cas");
+    draft.priority = 3;
+    draft.optional = List.of("cas");
+    draft.description =
+        "Read, write and compare-and-set registers; checks linearizability (the default)";
+    this(draft, true);
   }
 
-  private RegisterWorkload(String name, boolean linearizable, String... operations) {
-    super(name, operations);
+  private RegisterWorkload(WorkloadDescriptor.Draft draft, boolean linearizable) {
+    draft.needs = draft.operations;
+    draft.valueBytes = Padding.MAX_BYTES;
+    draft.calls = Calls.DATA;
+    draft.independentKeys = true;
+    draft.abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
+    draft.keyRead = "read";
+    draft.extras = List.of(DELETES);
+    super(draft);
     this.linearizable = linearizable;
-    needs = List.of(operations);
-    valueBytes = Padding.MAX_BYTES;
-    calls = Calls.DATA;
-    independentKeys = true;
-    abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
-    keyRead = "read";
-    extras = List.of(DELETES);
   }
 
   /** The workload {@code register-local}. */
   public static final class Local extends RegisterWorkload {
     public Local() {
-      super("register-local", false, "read", "write");
-      description =
+      var draft = new WorkloadDescriptor.Draft("register-local", "read", "write");
+      draft.description =
           "Like register, but a node may answer a read from its local copy; checks sequential "
               + "consistency";
-      suiteFaults = List.of(FaultKind.PARTITION_ONEWAY, FaultKind.PARTITION_ONE, FaultKind.DELAY);
+      draft.suiteFaults =
+          List.of(FaultKind.PARTITION_ONEWAY, FaultKind.PARTITION_ONE, FaultKind.DELAY);
+      super(draft, false);
     }
   }
 

@@ -48,13 +48,15 @@ public final class ReplicaWorkload extends BuiltInWorkload {
   static final String CREATED = "created";
 
   public ReplicaWorkload() {
-    super("replicas", CHANGE, LOOK);
-    extras = List.of(EMPTYING);
-    afterCrash = (seed, _, first) -> new ReplicaGenerator(new Dice(seed), first, new TreeSet<>());
-    reads = List.of(LOOK);
-    description =
+    var draft = new WorkloadDescriptor.Draft("replicas", CHANGE, LOOK);
+    draft.extras = List.of(EMPTYING);
+    draft.afterCrash =
+        (seed, _, first) -> new ReplicaGenerator(new Dice(seed), first, new TreeSet<>());
+    draft.reads = List.of(LOOK);
+    draft.description =
         "Apply every kind of write to a small znode tree, and compare the nodes' copies of it"
             + " at the end";
+    super(draft);
   }
 
   @Override

@@ -49,31 +49,34 @@ public final class RevisionWorkload extends BuiltInWorkload {
   private static final Operation READ_ALL = range("", 0);
 
   public RevisionWorkload() {
-    super("revisions", "put", "delete", "txn-if", "get");
-    description = "Change and read keys that have revisions, and watch them from any revision";
-    calls = Calls.REVISIONS;
-    needs = List.of("put", "delete", "txn-if", "range", "watch", "unwatch", "progress", "messages");
-    abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
-    keyRead = "get";
-    reads = List.of("get", "range");
-    extras = List.of(EMPTYING);
-    priority = 4;
-    features =
+    var draft = new WorkloadDescriptor.Draft("revisions", "put", "delete", "txn-if", "get");
+    draft.description =
+        "Change and read keys that have revisions, and watch them from any revision";
+    draft.calls = Calls.REVISIONS;
+    draft.needs =
+        List.of("put", "delete", "txn-if", "range", "watch", "unwatch", "progress", "messages");
+    draft.abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
+    draft.keyRead = "get";
+    draft.reads = List.of("get", "range");
+    draft.extras = List.of(EMPTYING);
+    draft.priority = 4;
+    draft.features =
         Stream.concat(
                 Stream.of(OLD_READS, TXN_READS, LARGE_VALUES), RevisionWatchers.FEATURES.stream())
             .toList();
+    super(draft);
   }
 
   @Override
   public WorkloadTracker tracker() {
-    return new RevisionWatchers(features);
+    return new RevisionWatchers(features());
   }
 
   @Override
   public Generator main(Seed seed, int concurrency) {
     return emptying(
         it -> it.f().equals("delete"),
-        new Mix(new Dice(seed), features, 0, LARGE_BYTES, new Known(0, Map.of())));
+        new Mix(new Dice(seed), features(), 0, LARGE_BYTES, new Known(0, Map.of())));
   }
 
   /** The second round of reads follows all of the first, so a node that lags shows it. */

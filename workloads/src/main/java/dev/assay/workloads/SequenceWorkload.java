@@ -39,12 +39,13 @@ public final class SequenceWorkload extends BuiltInWorkload {
   private static final long FINAL_KEYS = 100_000;
 
   public SequenceWorkload() {
-    super("sequence", NEXT, DROP);
-    description =
+    var draft = new WorkloadDescriptor.Draft("sequence", NEXT, DROP);
+    draft.description =
         "Create sequential znodes; checks that the numbers in their names are unique and "
             + "increasing";
-    extras = List.of(EMPTYING);
-    afterCrash = toLatestKeys("q0", (key, value) -> new Operation(NEXT, key, value));
+    draft.extras = List.of(EMPTYING);
+    draft.afterCrash = toLatestKeys("q0", (key, value) -> new Operation(NEXT, key, value));
+    super(draft);
   }
 
   /** Uses any free process, and derives unique data from the process and the key's number. */

@@ -27,12 +27,13 @@ public final class SessionWorkload extends BuiltInWorkload {
   private static final List<String> KEYS = List.of("k0", "k1", "k2", "k3");
 
   public SessionWorkload() {
-    super("session", "init", "burst");
-    description =
+    var draft = new WorkloadDescriptor.Draft("session", "init", "burst");
+    draft.description =
         "Pipeline requests in sessions that move between nodes; checks that each session's "
             + "requests stay in order";
-    independentKeys = true;
-    afterCrash = (seed, _, first) -> new BurstGenerator(new Dice(seed), KEYS, first);
+    draft.independentKeys = true;
+    draft.afterCrash = (seed, _, first) -> new BurstGenerator(new Dice(seed), KEYS, first);
+    super(draft);
   }
 
   /** Creates the keys first: creating one on demand takes two requests, which cannot pipeline. */

@@ -32,28 +32,31 @@ public class SetWorkload extends BuiltInWorkload {
   private static final String NAMES_ERROR = "listing the children returned";
 
   public SetWorkload() {
-    this("set");
-    description =
+    var draft = new WorkloadDescriptor.Draft("set", "add", "read");
+    draft.description =
         "Add unique elements to a set, and read the whole set at the end; finds lost writes";
+    draft.abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
+    this(draft);
   }
 
-  private SetWorkload(String name) {
-    super(name, "add", "read");
-    valueBytes = ELEMENT_BYTES;
-    calls = Calls.DATA;
-    abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
-    needs = List.of("elements", "add");
+  private SetWorkload(WorkloadDescriptor.Draft draft) {
+    draft.valueBytes = ELEMENT_BYTES;
+    draft.calls = Calls.DATA;
+    draft.needs = List.of("elements", "add");
+    super(draft);
   }
 
   /** The workload {@code set-full}. */
   public static final class Full extends SetWorkload {
     public Full() {
-      super("set-full");
-      description = "Like set, but for eventually consistent stores, whose reads may be stale";
-      relaxed = true;
+      var draft = new WorkloadDescriptor.Draft("set-full", "add", "read");
+      draft.description =
+          "Like set, but for eventually consistent stores, whose reads may be stale";
+      draft.relaxed = true;
       // Only with its own writes does a recovery wait for the tracker.
-      abilities = Set.of(Ability.STRETCHES);
-      afterCrash = toLatestKeys("", (_, element) -> new Operation("add", null, element));
+      draft.abilities = Set.of(Ability.STRETCHES);
+      draft.afterCrash = toLatestKeys("", (_, element) -> new Operation("add", null, element));
+      super(draft);
     }
   }
 
@@ -69,7 +72,7 @@ public class SetWorkload extends BuiltInWorkload {
 
   @Override
   public WorkloadTracker tracker() {
-    return relaxed ? new SetConvergence() : WorkloadTracker.NONE;
+    return descriptor.relaxed() ? new SetConvergence() : WorkloadTracker.NONE;
   }
 
   @Override
@@ -82,7 +85,7 @@ public class SetWorkload extends BuiltInWorkload {
         add(element, conversation);
       }
       case "read" -> {
-        if (relaxed) {
+        if (descriptor.relaxed()) {
           read(conversation);
         } else {
           conversation.sync(conversation.paths.root(), () -> read(conversation));

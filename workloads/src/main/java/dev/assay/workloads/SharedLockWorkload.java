@@ -15,11 +15,11 @@ public abstract class SharedLockWorkload extends BuiltInWorkload {
   /** Enough for two holders and two waiters. */
   private static final int CLIENTS_PER_LOCK = 4;
 
-  private SharedLockWorkload(String name) {
-    super(name, LockWorkload.ACQUIRE, LockWorkload.WORK, LockWorkload.RELEASE);
-    calls = Calls.SHARED_LOCKS;
-    extras = List.of(LEASES);
-    suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
+  private SharedLockWorkload(WorkloadDescriptor.Draft draft) {
+    draft.calls = Calls.SHARED_LOCKS;
+    draft.extras = List.of(LEASES);
+    draft.suiteFaults = List.of(FaultKind.PAUSE, FaultKind.ISOLATE_CLIENTS, FaultKind.KILL_LEADER);
+    super(draft);
   }
 
   private static int locks(int concurrency) {
@@ -29,9 +29,12 @@ public abstract class SharedLockWorkload extends BuiltInWorkload {
   /** The workload {@code semaphore}. Each has permits for half of its clients. */
   public static final class Semaphore extends SharedLockWorkload {
     public Semaphore() {
-      super("semaphore");
-      description = "Acquire and release the permits of semaphores; needs a lease";
-      needs = List.of("acquire-permit", "alive", LockWorkload.RELEASE);
+      var draft =
+          new WorkloadDescriptor.Draft(
+              "semaphore", LockWorkload.ACQUIRE, LockWorkload.WORK, LockWorkload.RELEASE);
+      draft.description = "Acquire and release the permits of semaphores; needs a lease";
+      draft.needs = List.of("acquire-permit", "alive", LockWorkload.RELEASE);
+      super(draft);
     }
 
     @Override
@@ -49,9 +52,12 @@ public abstract class SharedLockWorkload extends BuiltInWorkload {
   /** The workload {@code rw-lock}. */
   public static final class ReadWrite extends SharedLockWorkload {
     public ReadWrite() {
-      super("rw-lock");
-      description = "Acquire and release read/write locks; needs a lease";
-      needs = List.of("acquire-read", "acquire-write", "alive", LockWorkload.RELEASE);
+      var draft =
+          new WorkloadDescriptor.Draft(
+              "rw-lock", LockWorkload.ACQUIRE, LockWorkload.WORK, LockWorkload.RELEASE);
+      draft.description = "Acquire and release read/write locks; needs a lease";
+      draft.needs = List.of("acquire-read", "acquire-write", "alive", LockWorkload.RELEASE);
+      super(draft);
     }
 
     @Override

@@ -30,32 +30,34 @@ public abstract class TransactionWorkload extends BuiltInWorkload {
 
   private final String change;
 
-  private TransactionWorkload(String name, String change, String call) {
-    super(name, TXN);
-    this.change = change;
-    calls = Calls.TRANSACTIONS;
-    abilities = Set.of(Ability.STRETCHES);
-    needs = List.of(call);
-    afterCrash =
+  private TransactionWorkload(WorkloadDescriptor.Draft draft, String change, String call) {
+    draft.calls = Calls.TRANSACTIONS;
+    draft.abilities = Set.of(Ability.STRETCHES);
+    draft.needs = List.of(call);
+    draft.afterCrash =
         toLatestKeys(
             "k0",
             (key, value) ->
                 new Operation(TXN, key, List.of(read(key), List.of(change, key, value))));
+    super(draft);
+    this.change = change;
   }
 
   /** The workload {@code list-append}. */
   public static final class ListAppend extends TransactionWorkload {
     public ListAppend() {
-      super("list-append", "append", "txn-lists");
-      description = "Transactions that append to lists and read them, as in Elle";
+      var draft = new WorkloadDescriptor.Draft("list-append", TXN);
+      draft.description = "Transactions that append to lists and read them, as in Elle";
+      super(draft, "append", "txn-lists");
     }
   }
 
   /** The workload {@code rw-register}. */
   public static final class RwRegister extends TransactionWorkload {
     public RwRegister() {
-      super("rw-register", "w", "txn-registers");
-      description = "Transactions that read and write registers, as in Elle";
+      var draft = new WorkloadDescriptor.Draft("rw-register", TXN);
+      draft.description = "Transactions that read and write registers, as in Elle";
+      super(draft, "w", "txn-registers");
     }
   }
 

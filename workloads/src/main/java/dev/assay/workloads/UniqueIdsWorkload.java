@@ -20,12 +20,13 @@ public final class UniqueIdsWorkload extends BuiltInWorkload {
   private static final int FINAL_IDS = 32;
 
   public UniqueIdsWorkload() {
-    super("unique-ids", GENERATE.f());
-    description = "Generate ids, of which no two may be equal";
-    calls = Calls.IDS;
-    needs = List.of(GENERATE.f());
-    abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
-    suiteFaults = List.of(FaultKind.KILL_ALL, FaultKind.KILL_LEADER, FaultKind.CLOCK_JUMP);
+    var draft = new WorkloadDescriptor.Draft("unique-ids", GENERATE.f());
+    draft.description = "Generate ids, of which no two may be equal";
+    draft.calls = Calls.IDS;
+    draft.needs = List.of(GENERATE.f());
+    draft.abilities = EnumSet.of(Ability.STRETCHES, Ability.CRASH_STATES);
+    draft.suiteFaults = List.of(FaultKind.KILL_ALL, FaultKind.KILL_LEADER, FaultKind.CLOCK_JUMP);
+    super(draft);
   }
 
   @Override

@@ -44,12 +44,14 @@ public final class WatchWorkload extends BuiltInWorkload {
   private static final int FINAL_KEYS = 5;
 
   public WatchWorkload() {
-    super("watch", WRITE, OBSERVE, ADD, LIST);
-    description = "Change znodes while other sessions watch them; checks the watch notifications";
-    reads = List.of(OBSERVE, LIST);
-    afterCrash =
+    var draft = new WorkloadDescriptor.Draft("watch", WRITE, OBSERVE, ADD, LIST);
+    draft.description =
+        "Change znodes while other sessions watch them; checks the watch notifications";
+    draft.reads = List.of(OBSERVE, LIST);
+    draft.afterCrash =
         toLatestKeys(
             "k0", (key, value) -> new Operation(key.startsWith("k") ? WRITE : ADD, key, value));
+    super(draft);
   }
 
   @Override

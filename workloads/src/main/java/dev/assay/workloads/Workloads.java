@@ -47,53 +47,56 @@ public final class Workloads {
   /** The workloads that a suite or a simulation runs on the reference server by default; sorted. */
   public static List<String> names() {
     return where(each ->
-        each.calls != Calls.TRANSACTIONS
-            && !each.calls.isDeclared()
-            && !each.relaxed
-            && each.specialApi == null);
+        each.calls() != Calls.TRANSACTIONS
+            && !each.calls().isDeclared()
+            && !each.descriptor.relaxed()
+            && each.descriptor.specialApi() == null);
   }
 
   /** The workloads that use one service's own API. */
   public static List<String> special() {
-    return where(each -> each.specialApi != null);
+    return where(each -> each.descriptor.specialApi() != null);
   }
 
   /** The {@link #special} workloads but those that a client offers, each with the reason. */
   public static Map<String, String> specialExcept(Set<String> offered) {
     Map<String, String> reasons = new TreeMap<>();
-    special().forEach(name -> reasons.put(name, "the workload needs " + named(name).specialApi));
+    special()
+        .forEach(
+            name -> reasons.put(name, "the workload needs " + named(name).descriptor.specialApi()));
     reasons.keySet().removeAll(offered);
     return reasons;
   }
 
   /** The workloads that need a client with transactions. */
   public static List<String> transactional() {
-    return where(each -> each.calls == Calls.TRANSACTIONS);
+    return where(each -> each.calls() == Calls.TRANSACTIONS);
   }
 
   /** The workloads that a suite adds to the {@link #names} if a system supports them. */
   public static List<String> additional() {
     return Stream.concat(
-            where(each -> each.calls.isDeclared() && each.calls != Calls.REVISIONS).stream(),
+            where(each -> each.calls().isDeclared() && each.calls() != Calls.REVISIONS).stream(),
             special().stream())
         .toList();
   }
 
   /** The workloads that only a client which declares their operations can run. */
   public static List<BuiltInWorkload> declared() {
-    return builtIn().stream().filter(each -> each.calls.isDeclared()).toList();
+    return builtIn().stream().filter(each -> each.calls().isDeclared()).toList();
   }
 
   /** All but the relaxed workloads, which run only when they are named. */
   public static List<String> strict() {
-    return Stream.of(names(), special(), transactional(), where(each -> each.calls.isDeclared()))
+    return Stream.of(names(), special(), transactional(), where(each -> each.calls().isDeclared()))
         .flatMap(List::stream)
         .toList();
   }
 
   /** The names that {@link #named} knows. */
   public static List<String> all() {
-    return Stream.concat(strict().stream(), where(each -> each.relaxed).stream()).toList();
+    return Stream.concat(strict().stream(), where(each -> each.descriptor.relaxed()).stream())
+        .toList();
   }
 
   private static List<String> where(Predicate<BuiltInWorkload> which) {
@@ -102,24 +105,20 @@ public final class Workloads {
 
   /** Throws {@link IllegalArgumentException} unless the reference server can run it. */
   public static String simulated(String name) {
-    Arguments.refuse(
-        named(name).calls == Calls.TRANSACTIONS,
-        "the workload " + name + " needs transactions that the reference server lacks");
-    Arguments.refuse(
-        named(name).calls == Calls.LOG,
-        "the workload " + name + " needs logs that the reference server lacks");
-    Arguments.refuse(
-        named(name).calls == Calls.REVISIONS,
-        "the workload " + name + " needs revisions that the reference server lacks");
-    Arguments.refuse(
-        named(name).calls == Calls.IDS,
-        "the workload " + name + " needs a generator of ids that the reference server lacks");
-    Arguments.refuse(
-        named(name).calls.needsLease(),
-        "the workload " + name + " needs a client program or a plugin that has its operations");
-    Arguments.refuse(
-        named(name) instanceof EtcdLockWorkload,
-        "the workload " + name + " needs a lock service that the reference server lacks");
+    BuiltInWorkload workload = named(name);
+    String need =
+        switch (workload.calls()) {
+          case TRANSACTIONS -> "transactions that the reference server lacks";
+          case LOG -> "logs that the reference server lacks";
+          case REVISIONS -> "revisions that the reference server lacks";
+          case IDS -> "a generator of ids that the reference server lacks";
+          case SHARED_LOCKS, VIEWS -> "a client program or a plugin that has its operations";
+          case NONE, UNCHANGED, DATA, LOCKS, BANK ->
+              workload instanceof EtcdLockWorkload
+                  ? "a lock service that the reference server lacks"
+                  : "";
+        };
+    Arguments.refuse(!need.isEmpty(), "the workload " + name + " needs " + need);
     return name;
   }
 
@@ -132,7 +131,7 @@ public final class Workloads {
           each instanceof BuiltInWorkload known
               ? known.lacking(operations)
               : each.needs().stream().filter(f -> !operations.contains(f)).toList();
-      if (each instanceof BuiltInWorkload ours && ours.calls == Calls.NONE) {
+      if (each instanceof BuiltInWorkload ours && ours.calls() == Calls.NONE) {
         unsupported.put(
             each.name(),
             "the workload needs a ZooKeeper-style tree of znodes" + counterpart(each.name()));
