@@ -33,6 +33,11 @@ abstract class Moves {
     return shuffled.subList(0, 1 + random.nextInt(choices.size()));
   }
 
+  /** True in one of {@code n} draws. */
+  final boolean oneIn(int n) {
+    return random.nextInt(n) == 0;
+  }
+
   /** Whether something with these {@link Odds} happens. */
   final boolean happens(int percent) {
     return random.nextInt(100) < percent;

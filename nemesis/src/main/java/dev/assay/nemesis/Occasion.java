@@ -11,45 +11,45 @@ import java.util.function.Function;
 /**
  * The table from which every {@link Walk} is built. A row sets an operation of the cluster off, the
  * walk strikes at one of its events, and the row's check exposes the damage. A row without events
- * brings its own faults. {@link Operations} describes each row.
+ * brings its own faults. {@link OccasionSteps} describes each row.
  */
 @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
 public enum Occasion {
   // weight in a random walk, events, set-up, check
-  WRITE(22, 6, Operations::write, _ -> {}),
-  ELECTION(22, 12, Operations::election, _ -> {}),
-  OPEN_ELECTION(5, 12, Operations::openElection, _ -> {}),
-  RESTART(5, 12, Operations::restart, _ -> {}),
-  CATCH_UP(5, 12, Operations::catchUp, _ -> {}),
-  MAINTENANCE(12, 12, Operations::maintenance, _ -> {}),
-  REMOVAL(0, 9, Operations::removal, Operations::withoutMember),
-  JOIN(0, 16, Operations::join, Operations::relyOnMember),
-  SNAPSHOT(0, 24, Operations::snapshot, Operations::rereadSnapshot),
+  WRITE(22, 6, OccasionSteps::write, _ -> {}),
+  ELECTION(22, 12, OccasionSteps::election, _ -> {}),
+  OPEN_ELECTION(5, 12, OccasionSteps::openElection, _ -> {}),
+  RESTART(5, 12, OccasionSteps::restart, _ -> {}),
+  CATCH_UP(5, 12, OccasionSteps::catchUp, _ -> {}),
+  MAINTENANCE(12, 12, OccasionSteps::maintenance, _ -> {}),
+  REMOVAL(0, 9, OccasionSteps::removal, OccasionSteps::withoutMember),
+  JOIN(0, 16, OccasionSteps::join, OccasionSteps::relyOnMember),
+  SNAPSHOT(0, 24, OccasionSteps::snapshot, OccasionSteps::rereadSnapshot),
 
   // weight in a random walk, faults
-  TURN(40, Operations::turn),
-  BLACKOUT(10, Operations::blackout),
-  LOST_DISK(5, Operations::lostDisk),
-  NON_VOTERS(3, Operations::nonVoters),
-  LOST_REPLY(3, Operations::lostReply),
-  DEAD_CONNECTION(2, Operations::deadConnection),
-  LATE_REQUEST(2, Operations::lateRequest),
-  IDLE_TIME(1, Operations::idleTime),
-  FIRST_ELECTION(0, Operations::firstElection),
-  PLAIN_CHANGE(0, Operations::plainChange),
-  EACH_FOLLOWER(0, Operations::relyOnEachFollower),
-  TOUR(0, Operations::tour),
-  LONE_WRITES(0, Operations::loneWrites),
-  LONE_ACTION(0, Operations::loneAction),
-  LONE_BACKLOG(0, Operations::loneBacklog);
+  TURN(40, OccasionSteps::turn),
+  BLACKOUT(10, OccasionSteps::blackout),
+  LOST_DISK(5, OccasionSteps::lostDisk),
+  NON_VOTERS(3, OccasionSteps::nonVoters),
+  LOST_REPLY(3, OccasionSteps::lostReply),
+  DEAD_CONNECTION(2, OccasionSteps::deadConnection),
+  LATE_REQUEST(2, OccasionSteps::lateRequest),
+  IDLE_TIME(1, OccasionSteps::idleTime),
+  FIRST_ELECTION(0, OccasionSteps::firstElection),
+  PLAIN_CHANGE(0, OccasionSteps::plainChange),
+  EACH_FOLLOWER(0, OccasionSteps::relyOnEachFollower),
+  TOUR(0, OccasionSteps::tour),
+  LONE_WRITES(0, OccasionSteps::loneWrites),
+  LONE_ACTION(0, OccasionSteps::loneAction),
+  LONE_BACKLOG(0, OccasionSteps::loneBacklog);
 
   /** An election or a catch-up has about this many events. */
   static final int EVENTS = 12;
 
   final int weight;
   final int events;
-  final Function<Operations, Operation> setUp;
-  final Consumer<Operations> check;
+  final Function<OccasionSteps, Operation> setUp;
+  final Consumer<OccasionSteps> check;
 
   /**
    * An operation that has been set off.
@@ -61,14 +61,17 @@ public enum Occasion {
   record Operation(Role subject, List<Cue> end, int strikes) {}
 
   Occasion(
-      int weight, int events, Function<Operations, Operation> setUp, Consumer<Operations> check) {
+      int weight,
+      int events,
+      Function<OccasionSteps, Operation> setUp,
+      Consumer<OccasionSteps> check) {
     this.weight = weight;
     this.events = events;
     this.setUp = setUp;
     this.check = check;
   }
 
-  Occasion(int weight, Consumer<Operations> faults) {
+  Occasion(int weight, Consumer<OccasionSteps> faults) {
     this(weight, 0, _ -> new Operation(Role.LEADER, List.of(), 0), faults);
   }
 

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 final class Walk extends Moves {
   private final Walks walks;
   private final Turns turns;
-  private final Operations operations;
+  private final OccasionSteps occasions;
   private final List<Deviation> deviations;
 
   /** The deviations that are still in effect. */
@@ -54,7 +54,7 @@ final class Walk extends Moves {
     super(steps, random);
     this.walks = walks;
     this.turns = new Turns(steps, walks, random);
-    this.operations = new Operations(steps, walks, turns, random);
+    this.occasions = new OccasionSteps(steps, walks, turns, random);
     this.deviations = subset(Deviation.possible(steps));
   }
 
@@ -122,7 +122,7 @@ final class Walk extends Moves {
   }
 
   private void take(Occasion row, Style style) {
-    Operation operation = row.setUp.apply(operations);
+    Operation operation = row.setUp.apply(occasions);
     for (int left = operation.strikes(); left > 0; left--) {
       awaitEvent(row, operation.end());
       switch (style) {
@@ -136,7 +136,7 @@ final class Walk extends Moves {
       steps.await(percentOfElection(10), A_LEADER, writes(1), any(ALL_READ, LEADER_READ));
       steps.await(IDLE_CLIENTS);
     }
-    row.check.accept(operations);
+    row.check.accept(occasions);
   }
 
   /**

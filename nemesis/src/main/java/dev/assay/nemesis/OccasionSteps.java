@@ -46,7 +46,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** The set-ups, checks and faults of the rows of {@link Occasion}, for one stretch. */
-final class Operations extends Moves {
+final class OccasionSteps extends Moves {
   private static final List<Cue> SERVICE = List.of(A_LEADER, percentOfElection(15), writes(1));
   private static final List<Cue> CHANGE = List.of(CHANGED, writes(1));
   private static final Role LONE = new Role("n1");
@@ -70,7 +70,16 @@ final class Operations extends Moves {
   /** The fault that has removed a member. Healing it begins the join. */
   private List<Integer> change = List.of();
 
-  Operations(StretchBuilder steps, Walks walks, Turns turns, RandomGenerator random) {
+  /** What disturbs the removal of a member. */
+  private enum Trouble {
+    /** A follower is out already, which may be that member. */
+    FOLLOWER_OUT,
+    /** The walk strikes at one of the removal's events. */
+    STRIKE,
+    NONE
+  }
+
+  OccasionSteps(StretchBuilder steps, Walks walks, Turns turns, RandomGenerator random) {
     super(steps, random);
     this.walks = walks;
     this.server = walks.server();
@@ -83,7 +92,7 @@ final class Operations extends Moves {
 
   /** A write, sometimes by a bare quorum. */
   Operation write() {
-    if (!turns.isAnyOut() && random.nextInt(3) == 0) {
+    if (!turns.isAnyOut() && oneIn(3)) {
       turns.only(any(F1, F2));
     }
     steps.await(A_LEADER);
@@ -136,41 +145,41 @@ final class Operations extends Moves {
   }
 
   /**
-   * Asks a node to remove a member. In a third of the draws, the trouble is a follower that is out
-   * already, which may be that member. No fault outlasts the removal, since a request that it has
+   * Asks a node to remove a member. No fault outlasts the removal, since a request that it has
    * delayed could remove the new member.
    */
   Operation removal() {
     steps.await(keysPerLeader(2), A_LEADER, writes(any(1, 2, 5)), SLOW_LINKS, load);
-    int trouble = random.nextInt(3);
-    Role member = trouble == 0 ? any(F2, F2, LEADER, F1) : any(LEADER, LEADER, F1, F2);
-    boolean memberOut = trouble == 0 && member.equals(F2);
+    Trouble trouble = any(Trouble.FOLLOWER_OUT, Trouble.STRIKE, Trouble.NONE);
+    boolean followerOut = trouble == Trouble.FOLLOWER_OUT;
+    Role member = followerOut ? any(F2, F2, LEADER, F1) : any(LEADER, LEADER, F1, F2);
+    boolean memberOut = followerOut && member.equals(F2);
     Map<String, Object> parameters = new TreeMap<>(Map.of(FaultAction.DURING_JOIN, true));
-    parameters.put(FaultAction.LINGER, walks.exact() && random.nextInt(3) == 0);
-    parameters.put(FaultAction.DURING_LEAVE, trouble < 2 && !memberOut);
+    parameters.put(FaultAction.LINGER, walks.exact() && oneIn(3));
+    parameters.put(FaultAction.DURING_LEAVE, trouble != Trouble.NONE && !memberOut);
     parameters.values().removeIf(Boolean.FALSE::equals);
-    if (trouble == 0) {
+    if (followerOut) {
       turns.only(F2);
       steps.await(writes(1), percentOfElection(any(5, 150)), load);
     }
-    change = steps.change(member, trouble == 0 ? LEADER : any(LEADER, F1, F2, member), parameters);
-    if (trouble == 0) {
+    change = steps.change(member, followerOut ? LEADER : any(LEADER, F1, F2, member), parameters);
+    if (followerOut) {
       steps.await(memberOut ? writes(2) : percentOfElection(any(30, 150)), unansweredWrites(2));
       turns.reunite();
     }
-    return new Operation(MEMBER, CHANGE, trouble == 1 ? 1 : 0);
+    return new Operation(MEMBER, CHANGE, trouble == Trouble.STRIKE ? 1 : 0);
   }
 
   /** The smaller cluster works. A member that lingers learns of its removal, or campaigns. */
   void withoutMember() {
     steps.await(CHANGED, A_LEADER, writes(any(1, 3)), percentOfElection(any(5, 5, 150)), ALL_READ);
-    if (compactsSoon() && random.nextInt(8) == 0) {
+    if (compactsSoon() && oneIn(8)) {
       // The new member then needs a snapshot.
       steps.await(keysPerLeader(6));
       outrunLogs();
       steps.await(keysPerLeader(2), IDLE_CLIENTS, SLOW_LINKS);
     }
-    if (random.nextInt(4) == 0) {
+    if (oneIn(4)) {
       // The others must remember the change, and elect a leader among themselves.
       restart(any(List.of(LEADER), server.all()));
       steps.await(A_LEADER, LEADER_READ, writes(1));
@@ -180,7 +189,7 @@ final class Operations extends Moves {
 
   /** The removed member joins again, sometimes while a voter is cut off. */
   Operation join() {
-    List<Integer> out = random.nextInt(6) == 0 ? steps.takeOut(Way.CUT, List.of(VOTER)) : List.of();
+    List<Integer> out = oneIn(6) ? steps.takeOut(Way.CUT, List.of(VOTER)) : List.of();
     steps.heal(change);
     if (!out.isEmpty()) {
       steps.await(percentOfElection(any(50, 200)), unansweredWrites(2));
@@ -201,7 +210,7 @@ final class Operations extends Moves {
       steps.await(SETTLED, IDLE_CLIENTS);
     }
     replaceLeader();
-    if (random.nextInt(3) == 0) {
+    if (oneIn(3)) {
       // If the majority has stalled, the cluster now gets its recovery time, and must not again.
       steps.await(SETTLED, IDLE_CLIENTS);
       replaceLeader();
@@ -230,7 +239,7 @@ final class Operations extends Moves {
     Way way = steps.prefer(wanted, List.of(behind));
     List<Integer> absent = steps.remove(way, behind);
     steps.await(A_LEADER, writes(1));
-    if (random.nextInt(3) > 0) {
+    if (!oneIn(3)) {
       // A leader may keep its log for a follower that it knows to be behind.
       steps.heal(steps.remove(Way.KILL, LEADER));
       steps.await(A_LEADER, writes(1));
@@ -343,7 +352,7 @@ final class Operations extends Moves {
     Map<String, Object> age = older ? Map.of(Parameters.AGE_MILLIS, any(100L, 500L)) : Map.of();
     List<Integer> down = steps.inject(kind, List.of(victim), age);
     steps.await(ONLY_READS);
-    if (random.nextInt(3) == 0) {
+    if (oneIn(3)) {
       // The node restarts once more while it catches up.
       steps.heal(down);
       steps.await(messages(1 + random.nextInt(Occasion.EVENTS)));
@@ -367,7 +376,7 @@ final class Operations extends Moves {
         Stream.concat(Stream.of(LEADER), server.nonVoters().stream().map(Role::new)).toList();
     steps.await(keysPerLeader(3), writes(2));
     List<Integer> cut = steps.inject(FaultKind.PARTITION, side, Map.of());
-    if (random.nextInt(3) > 0) {
+    if (!oneIn(3)) {
       steps.await(unansweredWrites(3), percentOfElection(10));
     }
     steps.await(ONLY_READS, A_LEADER, LEADER_READ, writes(1), writes(1), percentOfElection(20));
@@ -386,14 +395,14 @@ final class Operations extends Moves {
     Cue event = watch(2 + random.nextInt(2 * server.nodes()));
     steps.await(keysPerLeader(0), A_LEADER, writes(1), any(WRITE_BURST, IDLE_CLIENTS));
     steps.await(event, writes(2), EVENT, IDLE_CLIENTS, PATIENT);
-    if (random.nextInt(8) == 0) {
+    if (oneIn(8)) {
       // The retry may arrive while the first request is still being replicated.
       steps.heal(steps.reset(any(LEADER, ACTOR), List.of()));
     }
     List<Integer> left = new ArrayList<>();
     if (steps.canRemoveAny(Way.PAUSE) && random.nextInt(8) < 5) {
       left.addAll(stallAndRetry());
-    } else if (steps.canRemoveAny(steps.crash(false)) && random.nextInt(3) == 0) {
+    } else if (steps.canRemoveAny(steps.crash(false)) && oneIn(3)) {
       steps.heal(steps.remove(steps.crash(false), server.all()));
       steps.await(A_LEADER, LEADER_READ, writes(2));
     } else {
@@ -452,7 +461,7 @@ final class Operations extends Moves {
     steps.await(EVENT);
     List<Integer> dead = steps.sever(ACTOR, PEER);
     turns.reunite();
-    if (random.nextInt(4) > 0) {
+    if (!oneIn(4)) {
       steps.await(percentOfElection(any(0, 30)));
       turns.only(OTHER);
     }
@@ -473,7 +482,7 @@ final class Operations extends Moves {
     List<Integer> held =
         steps.weaken(FaultKind.LATE_REQUEST, any(List.of(LEADER), server.all()), Map.of());
     steps.await(IDLE_CLIENTS, PATIENT, ANSWERS);
-    if (random.nextInt(3) == 0) {
+    if (oneIn(3)) {
       // A crash would end the connection.
       List<Integer> former = steps.remove(any(Way.CUT, Way.PAUSE), LEADER);
       steps.await(A_LEADER, writes(1));
@@ -553,7 +562,7 @@ final class Operations extends Moves {
   /** An action costs much less than a restart, so the node crashes only if it is still at work. */
   void loneAction() {
     steps.await(A_LEADER, IDLE_CLIENTS, writes(1 + random.nextInt(any(2, 4, 8, 40))));
-    steps.await(random.nextInt(5) > 0 ? percentOfElection(2) : USUAL_MIX);
+    steps.await(!oneIn(5) ? percentOfElection(2) : USUAL_MIX);
     steps.act(any(repeated, steps.someAction()), LONE);
     Cue call = Cue.watchDisks(1 + random.nextInt(any(Occasion.EVENTS, 2 * Occasion.EVENTS)));
     steps.await(call, ACTED, percentOfElection(40), Cue.ONLY_AT_EVENT);
