@@ -20,6 +20,13 @@ final class ZooCfgParser {
   /** Matches UTF-16, and a UTF-8 byte order mark that would hide the first setting. */
   private static final Pattern MISREAD = Pattern.compile("\\x00|\\A\\xef\\xbb\\xbf[^#!\\r\\n]");
 
+  /**
+   * A setting with a character of UTF-8, which as Latin-1 could name another, empty data directory.
+   * A line with a byte order mark is a comment.
+   */
+  private static final Pattern UTF_8 =
+      Pattern.compile("(?s)\\A(?!\\xef\\xbb\\xbf).*[\\xc2-\\xf4][\\x80-\\xbf]");
+
   /** Since 3.5, ZooKeeper moves the server lines to a separate file named by this key. */
   static final String DYNAMIC = "dynamicConfigFile";
 
@@ -85,6 +92,10 @@ final class ZooCfgParser {
   }
 
   private static Setting setting(String origin, String text) {
+    if (UTF_8.matcher(text).find()) {
+      throw StartFailure.usage(
+          origin + ": the line is UTF-8, not Latin-1; write non-ASCII characters as \\uXXXX");
+    }
     Properties one = new Properties();
     try {
       one.load(new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1)));

@@ -194,13 +194,13 @@ class ZooKeeperConfigTest {
     assertThat(load("# Gr\u00fc\u00dfe \u6f22\r\ndataDir=/d\r\n").warnings()).isEmpty();
     assertThat(load("dataDir=/\u00fc\\u6f22", StandardCharsets.ISO_8859_1).dataDirectory())
         .isEqualTo(Path.of("/\u00fc\u6f22"));
-    assertThat(load("dataDir=/\u00fc").dataDirectory()).isEqualTo(Path.of("/\u00c3\u00bc"));
     Files.writeString(directory.resolve("myid"), "2\r\n");
     assertThat(load("dataDir=" + directory + "\nserver.2=a:1:2").node()).isEqualTo(2);
   }
 
   @Test
-  void refusesAnEncodingThatWouldHideASetting() throws IOException {
+  void refusesAnEncodingThatWouldHideOrChangeASetting() throws IOException {
+    assertWrong(StartFailure.USAGE, "dataDir=/\u00fc").hasMessageContainingAll("line 1", "UTF-8");
     assertWrong(StartFailure.NO_INPUT, "dataDir=/d", StandardCharsets.UTF_16)
         .hasMessageContainingAll("zoo.cfg", "save it as Latin-1");
     assertWrong(StartFailure.NO_INPUT, "\uFEFFdataDir=/d").hasMessageContaining("byte order mark");
