@@ -259,7 +259,7 @@
       <dependency>
         <groupId>org.pcollections</groupId>
         <artifactId>pcollections</artifactId>
-        <version>5.0.0</version>
+        <version>6.0.0</version>
       </dependency>
       <dependency>
         <groupId>tools.jackson.core</groupId>

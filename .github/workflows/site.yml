@@ -21,7 +21,7 @@ jobs:
           persist-credentials: false
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends mkdocs mkdocs-material
       - run: mkdocs build
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/site
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5

@@ -18,7 +18,7 @@ jobs:
         with:
           fetch-depth: 0 # The quick tier lints the files that have changed since the last release.
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
