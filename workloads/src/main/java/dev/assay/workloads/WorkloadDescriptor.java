@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param optional those of the {@code needs} that the workload does without if a client lacks them
  * @param specialApi the API that it needs, if only clients that name it as a special workload have
  *     that
- * @param reads the operations that change nothing, if that is not just {@code read}
+ * @param reads the operations that change nothing, if that is not just the one named "read"
  * @param valueBytes the size to which its values may be padded; 0 unless they are opaque to the
  *     server
  * @param independentKeys whether different ensembles of a ring may own its znodes
