@@ -66,8 +66,9 @@ final class RoutedSession implements Link.Listener {
   /** Events received after the view ended: they may stem from a move, not a real change. */
   private final List<Runnable> heldEvents = new ArrayList<>();
 
+  private State state = State.NEW;
+  private Dispatch dispatch = Dispatch.ADVANCING;
   private @Nullable Link active;
-  private boolean renewing;
   private long lastSeen;
   private int sent;
   private long bytes;
@@ -78,12 +79,24 @@ final class RoutedSession implements Link.Listener {
   private int silentTicks;
   private boolean pinged;
   private TopWatch topWatch = TopWatch.NONE;
-  private boolean connecting;
-  private boolean open;
-  private boolean busy;
   private boolean watching;
   private boolean heard;
-  private boolean closed;
+
+  private enum State {
+    NEW,
+    OPENING,
+    OPEN,
+    CLOSED
+  }
+
+  /** Whether the waiting requests may go on. */
+  private enum Dispatch {
+    ADVANCING,
+    /** One request needs a link, a check or several ensembles first. */
+    BLOCKED,
+    /** The links switch to a newer view, and watch events are held too. */
+    RENEWING
+  }
 
   /** Whether the client watches the children of the root. */
   private enum TopWatch {
@@ -108,12 +121,14 @@ final class RoutedSession implements Link.Listener {
   }
 
   boolean admitsRequest(int length) {
-    return !closed && flow.admitRequests(bytes + length);
+    return state != State.CLOSED && flow.admitRequests(bytes + length);
   }
 
   @Override
   public boolean admits(int length) {
-    return closed ? length <= MemoryPool.ALLOWANCE : flow.admitResponses(responseBytes() + length);
+    return state == State.CLOSED
+        ? length <= MemoryPool.ALLOWANCE
+        : flow.admitResponses(responseBytes() + length);
   }
 
   private long responseBytes() {
@@ -132,11 +147,11 @@ final class RoutedSession implements Link.Listener {
 
   void received(byte[] frame) {
     heard = true;
-    if (closed) {
+    if (state == State.CLOSED) {
       return;
     }
-    if (!connecting) {
-      connecting = true;
+    if (state == State.NEW) {
+      state = State.OPENING;
       connect(frame);
     } else {
       Asked asked = Asked.read(frame);
@@ -162,7 +177,7 @@ final class RoutedSession implements Link.Listener {
     transport.after(
         OPENING_MILLIS,
         () -> {
-          if (!open) {
+          if (state == State.OPENING) {
             close("timed out opening the session");
           }
         });
@@ -176,7 +191,10 @@ final class RoutedSession implements Link.Listener {
     outbox.write(
         codec.encode(
             new ClientReply.Connected(login.session(), login.timeoutMillis(), login.password())));
-    open = true;
+    if (state == State.CLOSED) {
+      return;
+    }
+    state = State.OPEN;
     links.positions().resume(lastSeen);
     tickEvery(Math.max(1, login.timeoutMillis() / TICKS));
     advance();
@@ -187,7 +205,7 @@ final class RoutedSession implements Link.Listener {
     transport.after(
         millis,
         () -> {
-          if (!closed) {
+          if (state != State.CLOSED) {
             tick();
             tickEvery(millis);
           }
@@ -213,7 +231,7 @@ final class RoutedSession implements Link.Listener {
 
   private void advance() {
     boolean goesOn = true;
-    while (goesOn && open && !busy && !closed) {
+    while (goesOn && state == State.OPEN && dispatch == Dispatch.ADVANCING) {
       if (links.all().stream().anyMatch(Link::outdated)) {
         renew();
         return;
@@ -228,7 +246,7 @@ final class RoutedSession implements Link.Listener {
     return switch (routing.route(next, links.view())) {
       case Route.To(Ensemble ensemble) -> advance(next, ensemble);
       case Route.Everywhere _ when sent == 0 -> {
-        busy = true;
+        dispatch = Dispatch.BLOCKED;
         everywhere(waiting.remove());
         yield false;
       }
@@ -254,13 +272,13 @@ final class RoutedSession implements Link.Listener {
       return false;
     }
     if (link.isEmpty()) {
-      busy = true;
+      dispatch = Dispatch.BLOCKED;
       then(links.to(owner), _ -> goOn());
       return false;
     }
     waiting.remove();
     if (checksRoot) {
-      busy = true;
+      dispatch = Dispatch.BLOCKED;
       then(
           RootAcl.refusal(next, links.first()::ask), refusal -> checked(next, link.get(), refusal));
       return false;
@@ -280,7 +298,7 @@ final class RoutedSession implements Link.Listener {
   }
 
   private void goOn() {
-    busy = false;
+    dispatch = Dispatch.ADVANCING;
     proceed();
   }
 
@@ -366,8 +384,7 @@ final class RoutedSession implements Link.Listener {
     if (sent > 0) {
       return;
     }
-    busy = true;
-    renewing = true;
+    dispatch = Dispatch.RENEWING;
     View before = links.view();
     then(
         links.renewed(),
@@ -381,7 +398,7 @@ final class RoutedSession implements Link.Listener {
           }
           turnedAway.reversed().forEach(waiting::addFirst);
           turnedAway.clear();
-          renewing = false;
+          dispatch = Dispatch.BLOCKED;
           heldEvents.forEach(Runnable::run);
           heldEvents.clear();
           goOn();
@@ -480,14 +497,14 @@ final class RoutedSession implements Link.Listener {
 
   @Override
   public void notified(Link link, byte[] frame) {
-    if (closed) {
+    if (state == State.CLOSED) {
       return;
     }
     Notification notification = Notification.of(frame);
     if (routing.outdates(notification, links.view())) {
       link.outdated(true);
       advance();
-    } else if (!renewing && !link.outdated()) {
+    } else if (dispatch != Dispatch.RENEWING && !link.outdated()) {
       tell(link, notification, frame);
     } else if (heldEvents.size() < MAX_HELD_EVENTS) {
       keptBytes += frame.length;
@@ -523,7 +540,7 @@ final class RoutedSession implements Link.Listener {
 
   /** Ends the session with a last frame to the client. */
   private void end(byte[] lastWords) {
-    closed = true;
+    state = State.CLOSED;
     flow.close();
     links.close();
     client.sendLast(lastWords);
@@ -533,14 +550,14 @@ final class RoutedSession implements Link.Listener {
     var _ =
         future
             .thenAccept(result -> {
-              if (!closed) {
+              if (state != State.CLOSED) {
                 next.accept(result);
               }
             })
             .exceptionally(failure -> {
               Throwable cause = failure.getCause() == null ? failure : failure.getCause();
               String why = String.valueOf(cause.getMessage());
-              if (!closed) {
+              if (state != State.CLOSED) {
                 routing.warn(why, transport);
               }
               close(why);
@@ -550,7 +567,7 @@ final class RoutedSession implements Link.Listener {
 
   /** Accounts for the client's memory, and reads from each side only while there is room. */
   private void readOn() {
-    if (closed) {
+    if (state == State.CLOSED) {
       return;
     }
     if (pinged && !outbox.congested()) {
@@ -558,19 +575,21 @@ final class RoutedSession implements Link.Listener {
       outbox.write(Frames.reply(PING, 0));
     }
     flow.holds(bytes + client.receiving(), responseBytes());
+    boolean open = state == State.OPEN;
     client.read(open && flow.mayRead(waiting.size() + sent, bytes, outbox.congested()));
     links.read(client.writable());
   }
 
   /** Closes the connection; the client reconnects, here or at another router. */
   void close(String why) {
-    if (!closed) {
-      closed = true;
+    if (state != State.CLOSED) {
+      boolean leavesWatches = state == State.OPEN && watching;
+      state = State.CLOSED;
       flow.close();
       waiting.clear();
       links.read(true);
       LOG.debug("closing {}: {}", client, why);
-      if (open && watching) {
+      if (leavesWatches) {
         links.leave();
       } else {
         links.close();
