@@ -80,7 +80,7 @@ final class BlockedClients {
         nodes.absent(slot.node);
       } else if (open != null
           && !slot.spared
-          && !slot.resident
+          && slot.job != ClientSlot.Job.RESIDENT
           && (view.isLed() || !view.reportsRoles())
           && nowNanos > deadline(slot, open, changedNanos, patienceNanos)) {
         blocked.add(open.op());

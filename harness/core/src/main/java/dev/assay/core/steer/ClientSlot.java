@@ -16,8 +16,7 @@ final class ClientSlot {
   }
 
   final String node;
-  final boolean reader;
-  final boolean resident;
+  final Job job;
 
   /** Whether it is its node's first client. */
   final boolean first;
@@ -59,8 +58,11 @@ final class ClientSlot {
 
   ClientSlot(String node, Job job, boolean first) {
     this.node = node;
-    this.reader = job == Job.READER;
-    this.resident = job == Job.RESIDENT;
+    this.job = job;
     this.first = first;
+  }
+
+  boolean isReader() {
+    return job == Job.READER;
   }
 }

@@ -189,7 +189,7 @@ public final class ClientSteering implements Generator {
     }
     return !keyed
         || slots.stream()
-            .filter(slot -> !slot.reader)
+            .filter(slot -> !slot.isReader())
             .allMatch(slot ->
                 slot.started
                     && !nodes.owesAnswer(slot.node)
@@ -229,7 +229,7 @@ public final class ClientSteering implements Generator {
     free.removeIf(process -> pauses(slots.get(process % slots.size()), now));
     Collections.rotate(free, random.nextInt(slots.size()));
     // Readers come first, so that a long tail includes the leader's.
-    free.sort(Comparator.comparing(process -> !slots.get(process % slots.size()).reader));
+    free.sort(Comparator.comparing(process -> !slots.get(process % slots.size()).isReader()));
     for (int process : free) {
       Context own = new Context(now, List.of(process), context.slots(), context.nodes());
       Operation operation = choose(slots.get(process % slots.size()), own);
@@ -267,45 +267,53 @@ public final class ClientSteering implements Generator {
       return fromWorkload(context, true);
     }
     if (!nodes.serves(slot.node)) {
-      return slot.resident ? inTurn(context) : rereads.probe(slot);
+      return slot.job == Job.RESIDENT ? inTurn(context) : rereads.probe(slot);
     }
     rereads.caughtUp(slot);
     if (!view.isLed()) {
       // Only a write can show that there is a leader.
-      return slot.reader ? null : fromWorkload(context, true);
+      return slot.isReader() ? null : fromWorkload(context, true);
     }
     return mixed(slot, context);
   }
 
   private @Nullable Operation mixed(ClientSlot slot, Context context) {
     long now = context.nowNanos();
-    // A follower gets a quarter of an election to learn who leads.
-    boolean informed = now - slot.absentNanos > elections.pace().nanos() / 4;
-    boolean takesQuota = slot.node.equals(view.leader()) || (wanted.isForwarded() && informed);
+    boolean takesQuota =
+        slot.node.equals(view.leader()) || (wanted.isForwarded() && hadTimeToLearn(slot, now));
     boolean quiet = mix == Mix.IDLE || mix == Mix.READONLY;
-    if (quiet && wanted.missing() > 0 && !slot.reader && takesQuota) {
+    if (quiet && wanted.missing() > 0 && !slot.isReader() && takesQuota) {
       return openForQuota() < wanted.missing() ? fromWorkload(context, true) : null;
     }
-    // A follower that does not know its leader yet may drop requests, so its reader goes first.
-    boolean known =
-        nodes.isBlind()
-            || !view.reportsRoles()
-            || view.claims(slot.node)
-            || (nodes.answers(slot.first || !keyed ? view.leader() : slot.node) && informed);
-    boolean called =
+    boolean owesAnswer =
         nodes.owesAnswer(slot.node) && slots.indexOf(slot) >= slots.size() - context.nodes().size();
-    if (mix == Mix.IDLE || !(known || (called && rollCall && nodes.redirects()))) {
+    boolean inRollCall = owesAnswer && rollCall && nodes.redirects();
+    if (mix == Mix.IDLE || !(knowsLeader(slot, now) || inRollCall)) {
       return null;
     }
     if (rereads.arePossible()
-        && (!slot.started || (called && pacing.takeTurn(now)))
+        && (!slot.started || (owesAnswer && pacing.takeTurn(now)))
         && mix == Mix.USUAL) {
       // Starts the client now rather than at the moment when it is needed.
       return rereads.latest();
     }
-    return (slot.reader && mix != Mix.BURST) || mix == Mix.READONLY
+    return (slot.isReader() && mix != Mix.BURST) || mix == Mix.READONLY
         ? rereads.next(slot, mix == Mix.READONLY, now)
         : usual(slot, context);
+  }
+
+  /** A follower gets a quarter of an election to learn who leads. */
+  private boolean hadTimeToLearn(ClientSlot slot, long nowNanos) {
+    return nowNanos - slot.absentNanos > elections.pace().nanos() / 4;
+  }
+
+  /** A follower that does not know its leader yet may drop requests, so its reader goes first. */
+  private boolean knowsLeader(ClientSlot slot, long nowNanos) {
+    return nodes.isBlind()
+        || !view.reportsRoles()
+        || view.claims(slot.node)
+        || (nodes.answers(slot.first || !keyed ? view.leader() : slot.node)
+            && hadTimeToLearn(slot, nowNanos));
   }
 
   private long openForQuota() {

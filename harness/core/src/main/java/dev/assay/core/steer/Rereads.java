@@ -76,7 +76,7 @@ final class Rereads {
     }
     List<String> recent = unread.recent();
     boolean wanted =
-        slot.reader && (!nodes.answers(slot.node) || (onlyReads && view.claims(slot.node)));
+        slot.isReader() && (!nodes.answers(slot.node) || (onlyReads && view.claims(slot.node)));
     return wanted && pacing.takeTurn(nowNanos)
         ? new Operation(keyRead, recent.get(random.nextInt(recent.size())), null)
         : null;

@@ -63,7 +63,7 @@ final class WantedWrites {
 
   /** Whether this client sends one of the tail's writes. The last two are left to the writers. */
   boolean takeTail(ClientSlot slot, String leader) {
-    boolean taken = tail > (slot.reader ? 2 : 0) && (forwarded || slot.node.equals(leader));
+    boolean taken = tail > (slot.isReader() ? 2 : 0) && (forwarded || slot.node.equals(leader));
     tail -= taken ? 1 : 0;
     return taken;
   }
