@@ -86,7 +86,5 @@ final class CheckDotTest {
   void anUnwritableFileIsAnOutputError() throws IOException {
     assertThat(check(folder.resolve("none/failure.dot"), WRITE + READ))
         .isEqualTo(ExitCode.NO_OUTPUT);
-    assertThat(Main.execute("check", "--follow", "--model", "register", "--dot", "x", "none"))
-        .isEqualTo(ExitCode.USAGE);
   }
 }

@@ -160,7 +160,9 @@ class OwnServerIT {
   void aUsageErrorIsReportedInOneLine() throws IOException, InterruptedException {
     assertWrong(plugin("--workload", "set"), ExitCode.USAGE, "workloads: register, register-local");
     assertWrong(
-        plugin("--stop-early", "--workload", "register-local"), ExitCode.USAGE, "register and set");
+        plugin("--stop-early", "--workload", "register-local"),
+        ExitCode.USAGE,
+        "workloads register, set, ");
     assertWrong(
         AssayProcess.run(place(), "run", "--cluster", "sim", "--stop-early"),
         ExitCode.USAGE,

@@ -52,11 +52,6 @@ import dev.assay.checker.revision.RevisionChecker;
 import dev.assay.checker.sequence.SequenceChecker;
 import dev.assay.checker.session.SessionOrderChecker;
 import dev.assay.checker.set.SetChecker;
-import dev.assay.checker.stream.StreamingChecker;
-import dev.assay.checker.stream.StreamingHints;
-import dev.assay.checker.stream.StreamingLinearSet;
-import dev.assay.checker.stream.StreamingRegister;
-import dev.assay.checker.stream.StreamingSet;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.txn.TxnChecker;
 import dev.assay.checker.watch.WatchChecker;
@@ -69,7 +64,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -87,23 +81,31 @@ public final class CheckRegistry {
     registerModel("register").alsoWorkload();
     registerModel("cas-register");
     model("multi-register", it -> NonVacuous.ofTransactions(linearizable(registers(it))))
-        .initial(FirstValue::ofRegisters, "{}");
-    model("mutex", _ -> linearizable(new MutexModel(MutexModel.Kind.PLAIN)));
-    model("owned-mutex", _ -> linearizable(new MutexModel(MutexModel.Kind.OWNED)));
-    model("reentrant-mutex", _ -> linearizable(new MutexModel(MutexModel.Kind.REENTRANT)));
-    model("fenced-mutex", _ -> linearizable(new MutexModel(MutexModel.Kind.FENCED)));
+        .initial(FirstValue::ofRegisters, "{}")
+        .prefixClosed();
+    mutex("mutex", MutexModel.Kind.PLAIN);
+    mutex("owned-mutex", MutexModel.Kind.OWNED);
+    mutex("reentrant-mutex", MutexModel.Kind.REENTRANT);
+    mutex("fenced-mutex", MutexModel.Kind.FENCED);
     model("set", _ -> new NonVacuous(linearizable(new SetModel()), UnreadSets::in))
         .operations("add read")
         .inRuns(_ -> new SetChecker())
-        .streaming(CheckRegistry::streamingSet);
+        .prefixClosed();
     model("queue", _ -> NonVacuous.ofQueues(new DrainOrderChecker("linearizable", queue(true))))
         .operations(OF_QUEUES)
-        .inRuns(_ -> new QueueChecker());
-    model("unordered-queue", _ -> NonVacuous.ofQueues(queue(false))).operations(OF_QUEUES);
+        .inRuns(_ -> new QueueChecker())
+        .prefixClosed();
+    model("unordered-queue", _ -> NonVacuous.ofQueues(queue(false)))
+        .operations(OF_QUEUES)
+        .prefixClosed();
     model("counter", it -> NonVacuous.needing("read", linearizable(counter(it))))
         .operations("add increase read")
         .initial(FirstValue::ofCounter, "0")
-        .inRuns(_ -> new CounterChecker());
+        .inRuns(_ -> new CounterChecker())
+        .prefixClosed();
+  }
+
+  static {
     model("set-full", it -> new SetFullChecker(false, it.failOnStale()))
         .operations("add broadcast read")
         .inRuns(it -> new SetFullChecker(true, it.failOnStale()));
@@ -114,11 +116,11 @@ public final class CheckRegistry {
     model(
             "unique-ids",
             _ -> new UnrelatedOperations(new UniqueIdsChecker(), Set.of("generate"), false))
-        .alsoWorkload();
-    model("kv", _ -> NonVacuous.needing("get", linearizable(new KeyValueModel())));
+        .alsoWorkload()
+        .prefixClosed();
+    model("kv", _ -> NonVacuous.needing("get", linearizable(new KeyValueModel()))).prefixClosed();
     model("kafka", _ -> new KafkaChecker()).alsoWorkload();
-    model("znodes", _ -> linearizable(new ZnodeModel()))
-        .streaming((_, _, bytes) -> new StreamingHints<>(new ZnodeModel(), bytes));
+    model("znodes", _ -> linearizable(new ZnodeModel())).prefixClosed();
   }
 
   static {
@@ -128,7 +130,7 @@ public final class CheckRegistry {
         .initial(FirstValue::ofTransactions, "{}")
         .ofTransactions();
     workload("access", () -> List.of(new AccessChecker()));
-    workload("append", () -> List.of(new AppendChecker()));
+    workload("append", () -> List.of(new AppendChecker())).prefixClosed();
     workload("bank", () -> List.of(new BankChecker()));
     workload("barrier", () -> List.of(new BarrierChecker()));
     workload("cache", () -> List.of(new CacheChecker()));
@@ -146,7 +148,7 @@ public final class CheckRegistry {
     workload("revisions", () -> List.of(new RevisionChecker()));
     locks("rw-lock", () -> List.of(new MutualExclusionChecker()));
     locks("semaphore", () -> List.of(MutualExclusionChecker.ofSemaphores()));
-    workload("sequence", () -> List.of(new SequenceChecker()));
+    workload("sequence", () -> List.of(new SequenceChecker())).prefixClosed();
     workload("session", () -> List.of(new SessionOrderChecker()));
     workload("watch", () -> List.of(new WatchChecker()));
     workload("watch-persistent", () -> List.of(new PersistentWatchChecker()));
@@ -186,8 +188,10 @@ public final class CheckRegistry {
     return check;
   }
 
-  private static void workload(String name, Supplier<List<Checker>> checkers) {
-    ALL.put(name, new NamedCheck(false, _ -> checkers.get()).alsoWorkload());
+  private static NamedCheck workload(String name, Supplier<List<Checker>> checkers) {
+    NamedCheck check = new NamedCheck(false, _ -> checkers.get()).alsoWorkload();
+    ALL.put(name, check);
+    return check;
   }
 
   private static void locks(String name, Supplier<List<Checker>> ofSafety) {
@@ -198,18 +202,15 @@ public final class CheckRegistry {
   private static NamedCheck registerModel(String name) {
     return model(name, it -> linearizable(register(it)))
         .initial(FirstValue::ofRegister, "null")
-        .streaming((it, _, bytes) -> new StreamingRegister(it.failedOps(), it.nilReads(), bytes));
+        .prefixClosed();
+  }
+
+  private static void mutex(String name, MutexModel.Kind kind) {
+    model(name, _ -> linearizable(new MutexModel(kind))).prefixClosed();
   }
 
   private static Checker queue(boolean fifo) {
     return linearizable(new QueueModel(fifo));
-  }
-
-  private static StreamingChecker streamingSet(ModelSettings settings, boolean ofRun, long bytes) {
-    UnaryOperator<Entry> hide = settings.nilIsEmpty() ? entry -> entry : SetModel::ignoringNil;
-    return ofRun
-        ? new StreamingSet(bytes).hiding(hide)
-        : new StreamingLinearSet(bytes).hiding(hide);
   }
 
   private static RegisterModel register(ModelSettings settings) {

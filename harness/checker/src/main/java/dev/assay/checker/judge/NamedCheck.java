@@ -9,7 +9,6 @@ import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.judge.UnknownInitialValue.FirstValue;
 import dev.assay.checker.model.Dequeues;
 import dev.assay.checker.model.SetModel;
-import dev.assay.checker.stream.StreamingChecker;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.List;
@@ -29,16 +28,11 @@ public final class NamedCheck {
   private final Function<ModelSettings, List<Checker>> checkers;
   private boolean workload;
   private boolean transactional;
+  private boolean prefixClosed;
   private Set<String> operations = Set.of();
   private @Nullable Function<ModelSettings, Checker> inRuns;
-  private @Nullable Follower streaming;
   private FirstValue.@Nullable Reader firstValue;
   private String defaultInitial = "";
-
-  /** Creates a checker whose verdict is unknown if it needs more than about this much memory. */
-  public interface Follower {
-    StreamingChecker create(ModelSettings settings, boolean ofRun, long mostBytes);
-  }
 
   NamedCheck(boolean model, Function<ModelSettings, List<Checker>> checkers) {
     this.model = model;
@@ -74,8 +68,9 @@ public final class NamedCheck {
     return this;
   }
 
-  NamedCheck streaming(Follower checker) {
-    streaming = checker;
+  /** Declares that the check {@link #isPrefixClosed}, by the model's rules and the workload's. */
+  NamedCheck prefixClosed() {
+    prefixClosed = true;
     return this;
   }
 
@@ -99,8 +94,19 @@ public final class NamedCheck {
     return inRuns != null;
   }
 
-  public boolean streams() {
-    return streaming != null;
+  /**
+   * Whether no prefix of a valid history is invalid, so that a {@link PrefixCheck} raises no false
+   * alarm. This rules out a checker that demands a final read or progress, that lets a read precede
+   * the write which it shows, or that accepts a later line as an excuse, such as a fault, or the
+   * completion of an open operation.
+   */
+  public boolean isPrefixClosed() {
+    return prefixClosed;
+  }
+
+  /** Whether operations of these kinds may include {@link UnrelatedOperations}. */
+  boolean mayFindUnrelated(Set<String> kinds) {
+    return !operations.isEmpty() && !operations.containsAll(kinds);
   }
 
   /** Throws {@code IllegalArgumentException} if the initial value does not suit the check. */
@@ -149,11 +155,6 @@ public final class NamedCheck {
             firstValue,
             defaultInitial,
             meaning == Meaning.ASSAY));
-  }
-
-  /** Checks growing histories, if the check {@link #streams}. */
-  public Follower follower() {
-    return Objects.requireNonNull(streaming);
   }
 
   private Checker ignoring(ModelSettings settings, Checker checker) {

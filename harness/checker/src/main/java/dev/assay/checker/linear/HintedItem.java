@@ -14,12 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param hinted whether it has a numeric hint
  * @param hint that number, unsigned; the maximum if there is none
  */
-public record HintedItem<C>(
+record HintedItem<C>(
     int place, long start, long end, C call, boolean readOnly, boolean hinted, long hint) {
 
   /** The item for an operation; null if the model ignores the operation. */
-  public static <C> @Nullable HintedItem<C> of(
-      Model<?, C> model, int place, OperationRecord operation) {
+  static <C> @Nullable HintedItem<C> of(Model<?, C> model, int place, OperationRecord operation) {
     C call = model.interpret(operation);
     if (call == null) {
       return null;
@@ -55,7 +54,7 @@ public record HintedItem<C>(
   }
 
   /** Orders by hint, then writes before reads, then by invocation. */
-  public static int compare(HintedItem<?> a, HintedItem<?> b) {
+  static int compare(HintedItem<?> a, HintedItem<?> b) {
     int byHint = Long.compareUnsigned(a.hint, b.hint);
     int byKind = byHint == 0 ? Boolean.compare(a.readOnly, b.readOnly) : byHint;
     return byKind == 0 ? Long.compare(a.start, b.start) : byKind;

@@ -39,7 +39,7 @@ public final class OrderChecker<S, C> implements Checker {
   public static final String SEQUENTIAL = "sequential";
 
   /** The reason for the unknown verdict on a history with no operation to order. */
-  public static final String NOTHING_SAID =
+  static final String NOTHING_SAID =
       "Nothing to check: no operation is known to have changed or read a value.";
 
   /** Detail of an invalid result: the number of keys with a violation. */
@@ -217,11 +217,6 @@ public final class OrderChecker<S, C> implements Checker {
       details.put(WITNESS, tally.witnesses);
     }
     return Guarantee.valid(name, explained(name, tally.keys, tally.placed), details);
-  }
-
-  /** The reason text of a linearizable history. */
-  public static String explained(long keys, long operations) {
-    return explained("linearizable", keys, operations);
   }
 
   private static String explained(String guarantee, long keys, long operations) {

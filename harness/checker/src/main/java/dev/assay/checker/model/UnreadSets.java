@@ -26,6 +26,8 @@ public final class UnreadSets {
 
   private final Map<String, Span> sets = new TreeMap<>();
 
+  private UnreadSets() {}
+
   /** Why a history of sets cannot be valid; empty if every set was read. */
   public static Optional<String> in(List<OperationRecord> operations) {
     UnreadSets sets = new UnreadSets();
@@ -33,8 +35,8 @@ public final class UnreadSets {
     return sets.reason();
   }
 
-  /** Records an operation, open or completed. Order and repetition do not matter. */
-  public void accept(OperationRecord operation) {
+  /** Records an operation, open or completed. */
+  private void accept(OperationRecord operation) {
     Entry invoke = operation.invoke();
     boolean add = invoke.f().equals("add");
     boolean read = !add && operation.ok();
@@ -45,7 +47,7 @@ public final class UnreadSets {
   }
 
   /** Names the first unread set; empty if there is none. */
-  public Optional<String> reason() {
+  private Optional<String> reason() {
     return sets.entrySet().stream()
         .filter(set -> set.getValue().unread())
         .findFirst()

@@ -12,7 +12,6 @@ import dev.assay.checker.model.NilReads;
 import dev.assay.checker.model.RegisterModel;
 import dev.assay.checker.play.HistoryTable;
 import dev.assay.checker.set.SetChecker;
-import dev.assay.checker.stream.StreamingRegister;
 import dev.assay.checker.verdict.Earliest;
 import dev.assay.checker.verdict.Guarantee;
 import java.util.ArrayList;
@@ -71,16 +70,6 @@ class EarliestExamplesTest {
         .contains("w2 and w1 overlap", "Either r3 or r4 may be the wrong one.")
         .doesNotContain("newer");
     assertThat(shown.details()).containsEntry("ambiguous", true);
-  }
-
-  @Test
-  void theStreamingCheckCallsNeitherOfTwoOverlappingWritesOlder() {
-    var stream = new StreamingRegister(FailedOps.CONSTRAIN, NilReads.ABSENT, 1 << 20);
-    // The open read keeps both values in memory.
-    HistoryTable.of("9 - invoke read k\n" + OVERLAPPING_WRITES).forEach(stream::accept);
-    assertThat(String.join(" ", stream.finish().story()))
-        .contains("Either of the two may be the wrong one.")
-        .doesNotContain("older");
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.assay.cli.check;
 import dev.assay.checker.Checker;
 import dev.assay.checker.formats.HistoryFiles;
 import dev.assay.checker.formats.HistoryFormat;
-import dev.assay.checker.formats.Independent;
 import dev.assay.checker.formats.Meaning;
 import dev.assay.checker.formats.RecordedHistory;
 import dev.assay.checker.history.Entry;
@@ -26,7 +25,6 @@ import dev.assay.cli.output.Subcommand;
 import dev.assay.cli.output.VerdictText;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.PastedCommand;
-import dev.assay.engine.FollowedCheck;
 import dev.assay.engine.Interruption;
 import dev.assay.engine.JsonText;
 import dev.assay.engine.NoInputException;
@@ -52,8 +50,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -104,10 +102,10 @@ public final class CheckCommand extends Subcommand.WithJson {
       long millis,
       String reason,
       List<Map<String, Object>> counterexample,
-      Optional<List<Part>> guarantees,
-      Optional<List<String>> notices,
+      List<Part> guarantees,
+      List<String> notices,
       Optional<String> assumed,
-      Optional<List<String>> hints,
+      List<String> hints,
       Optional<Keys> keys) {}
 
   /** The keys of an invalid history, unless exactly one is invalid and all others are valid. */
@@ -181,20 +179,23 @@ public final class CheckCommand extends Subcommand.WithJson {
   @Override
   public Integer call() {
     HistoryFormat form = format(format);
+    options.followed = follow;
     validate(form);
-    if (follow) {
-      return follow(form);
-    }
     if (files.size() > 1 && (report != null || witness != null)) {
       String option = report != null ? "--report" : "--witness";
       throw new UsageException(option + " needs a single history, but you gave " + files.size());
     }
+    return follow ? follow(form) : checkAll((file, used) -> check(file, used, form));
+  }
+
+  /** Applies a check to each history, and returns the exit code. */
+  private int checkAll(BiFunction<Path, CheckOptions, Judgement> check) {
     List<Integer> codes = new ArrayList<>();
     FailureGraph failure = FailureGraph.NONE;
     for (Path file : files) {
       try {
         CheckOptions used = optionsFor(file);
-        Judgement judgement = check(used.history(file), used, form);
+        Judgement judgement = check.apply(used.history(file), used);
         codes.add(ExitCode.of(judgement.verdict()));
         failure = failure.isEmpty() ? judgement.graph() : failure;
       } catch (NoInputException | UsageException unreadable) {
@@ -240,36 +241,23 @@ public final class CheckCommand extends Subcommand.WithJson {
   }
 
   private int follow(HistoryFormat form) {
-    UsageException.refuse(
-        dot != null || report != null || witness != null,
-        "--follow cannot be combined with --dot, --report or --witness: those options need the"
-            + " whole history, which --follow does not keep in memory");
     if (files.size() > 1 || (form != HistoryFormat.AUTO && form != HistoryFormat.JSONL)) {
       throw new UsageException("--follow needs a single file in the format jsonl");
     }
-    CheckOptions used = optionsFor(files.getFirst());
-    Path file = used.history(files.getFirst());
-    Consumer<String> progress = json ? _ -> {} : CheckCommand::notice;
-    Consumer<String> notices = CheckCommand::notice;
-    Supplier<Guarantee> whole = () -> whole(file, used);
-    var source =
-        new FollowedCheck.Source(
-            idle, used.splitsKeys(), used::streaming, whole, notices, progress);
-    FollowedCheck check = new FollowedCheck(file, source);
     try (Interruption interruption = Interruption.watch()) {
-      interruption.then(check::stop);
-      FollowedCheck.Result result = check.run();
-      List<Entry> start = HistoryStart.of(file, form).entries().stream().limit(1).toList();
-      print(file, result, used.assumed(start, Optional.empty()));
-      return check.stopped() ? ExitCode.INTERRUPTED : ExitCode.of(result.guarantee().verdict());
+      int code = checkAll((file, used) -> follow(file, used, interruption));
+      return interruption.asked() ? ExitCode.INTERRUPTED : code;
     }
   }
 
-  private Guarantee whole(Path file, CheckOptions used) {
-    RecordedHistory recorded = read(file, used, HistoryFormat.JSONL, UnaryOperator.identity());
-    List<Entry> entries = recorded.history().entries();
-    Checker data = used.checkers(entries, recorded.meaning()).getFirst();
-    return data.check(entries, options.limits()).getFirst();
+  private Judgement follow(Path file, CheckOptions used, Interruption interruption) {
+    Stopwatch watch = new Stopwatch();
+    Consumer<String> progress = json ? _ -> {} : CheckCommand::notice;
+    FollowedCheck.Result result =
+        new FollowedCheck(used, interruption::asked, progress).follow(file, idle);
+    Judgement judgement = result.violation().orElseGet(() -> judge(file, used, result.recorded()));
+    publish(file, used, result.recorded(), judgement, watch.millis());
+    return judgement;
   }
 
   private Judgement check(Path file, CheckOptions used, HistoryFormat form) {
@@ -282,8 +270,15 @@ public final class CheckCommand extends Subcommand.WithJson {
       progress.checking(recorded.history().entries().size(), options.limits());
       judgement = judge(file, used, recorded);
     }
+    publish(file, used, recorded, judgement, watch.millis());
+    return judgement;
+  }
+
+  /** Prints the result, and writes the files that the options ask for. */
+  private void publish(
+      Path file, CheckOptions used, RecordedHistory recorded, Judgement judgement, long millis) {
     List<Entry> entries = recorded.history().entries();
-    Checked checked = summary(file, used, recorded, judgement, watch.millis());
+    Checked checked = summary(file, used, recorded, judgement, millis);
     recorded.history().notices().forEach(notice -> notice(file + ": " + notice));
     printEither(checked, () -> print(checked, judgement, entries, used));
     if (report != null) {
@@ -292,7 +287,6 @@ public final class CheckCommand extends Subcommand.WithJson {
     if (witness != null) {
       writeWitness(witness, judgement);
     }
-    return judgement;
   }
 
   private Judgement judge(Path file, CheckOptions used, RecordedHistory recorded) {
@@ -310,15 +304,11 @@ public final class CheckCommand extends Subcommand.WithJson {
       Path file, CheckOptions used, HistoryFormat form, UnaryOperator<InputStream> watched) {
     try (InputStream in = new BufferedInputStream(watched.apply(Files.newInputStream(file)))) {
       RecordedHistory recorded = HistoryFiles.recorded(in, form);
-      // A lone log is read as porcupine reads it, but a store's history.txt is Jepsen's.
-      boolean jepsens = used.ofFolder() && recorded.meaning() == Meaning.PORCUPINE;
       History history = recorded.history();
       if (used.ofFolder() && used.subject().equals("kafka")) {
         history = PollResults.completed(history, file);
       }
-      return new RecordedHistory(
-          used.splitsKeys() ? Independent.split(history) : history,
-          jepsens ? Meaning.JEPSEN : recorded.meaning());
+      return used.interpreted(new RecordedHistory(history, recorded.meaning()));
     } catch (IOException | RuntimeException unreadable) {
       throw NoInputException.of(file, unreadable);
     }
@@ -345,35 +335,11 @@ public final class CheckCommand extends Subcommand.WithJson {
         millis,
         judgement.reason(),
         evidence,
-        Optional.of(parts),
-        Optional.of(recorded.history().notices()),
+        parts,
+        recorded.history().notices(),
         used.assumed(entries, Remarks.assumed(model, entries, meaning, used.settings(meaning))),
-        Optional.of(Remarks.hints(model, entries)),
+        Remarks.hints(model, entries),
         Keys.of(judgement));
-  }
-
-  private void print(Path file, FollowedCheck.Result result, Optional<String> assumed) {
-    Guarantee guarantee = result.guarantee();
-    Checked checked =
-        new Checked(
-            file,
-            guarantee.verdict().word(),
-            result.operations(),
-            result.indeterminate(),
-            result.millis(),
-            guarantee.reason(),
-            guarantee.evidence().stream().map(EntryJson::toMap).toList(),
-            Optional.empty(),
-            Optional.empty(),
-            assumed,
-            Optional.empty(),
-            Optional.empty());
-    printJson(checked);
-    if (!json) {
-      headline(checked, 0, checked.verdict(), TerminalText.line(checked.reason()));
-      guarantee.story().forEach(each -> System.out.println("    " + TerminalText.line(each)));
-      assumed.ifPresent(each -> System.out.println("    assumed " + shown(each)));
-    }
   }
 
   /** Lists every guarantee of a workload, but only the counterexample of a model. */
@@ -396,7 +362,7 @@ public final class CheckCommand extends Subcommand.WithJson {
         .ifPresent(keys -> System.out.println("    " + keys.text(options.limits().allKeys())));
     judgement.outageWarning().ifPresent(text -> System.out.println("  " + text));
     checked.assumed().ifPresent(each -> System.out.println("    assumed " + shown(each)));
-    checked.hints().orElseThrow().forEach(each -> System.out.println("    hint: " + shown(each)));
+    checked.hints().forEach(each -> System.out.println("    hint: " + shown(each)));
   }
 
   private static void headline(Checked checked, long failed, String verdict, String reason) {
@@ -423,8 +389,8 @@ public final class CheckCommand extends Subcommand.WithJson {
       Path page, Checked checked, Judgement judgement, List<Entry> entries, String subject) {
     Map<String, String> remarks = new LinkedHashMap<>();
     remarks.put("Assumed", shown(checked.assumed().orElse("")));
-    remarks.put("Hint", shown(String.join("; ", checked.hints().orElseThrow())));
-    remarks.put("Notice", shown(String.join("; ", checked.notices().orElseThrow())));
+    remarks.put("Hint", shown(String.join("; ", checked.hints())));
+    remarks.put("Notice", shown(String.join("; ", checked.notices())));
     remarks.values().removeIf(String::isEmpty);
     List<String> words =
         Objects.requireNonNull(spec).root().commandLine().getParseResult().originalArgs();

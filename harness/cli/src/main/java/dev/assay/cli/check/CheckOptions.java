@@ -3,8 +3,9 @@ package dev.assay.cli.check;
 import dev.assay.checker.Checker;
 import dev.assay.checker.Limits;
 import dev.assay.checker.bank.BankChecker;
-import dev.assay.checker.formats.HistoryFormat;
+import dev.assay.checker.formats.Independent;
 import dev.assay.checker.formats.Meaning;
+import dev.assay.checker.formats.RecordedHistory;
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.HistoryException;
@@ -14,12 +15,12 @@ import dev.assay.checker.judge.CheckRegistry;
 import dev.assay.checker.judge.ModelCheckers;
 import dev.assay.checker.judge.ModelSettings;
 import dev.assay.checker.judge.NamedCheck;
+import dev.assay.checker.judge.PrefixCheck;
 import dev.assay.checker.judge.WorkloadCheckers;
 import dev.assay.checker.kafka.KafkaChecker;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.recorded.ClockDoubt;
-import dev.assay.checker.stream.StreamingChecker;
 import dev.assay.checker.txn.Consistency;
 import dev.assay.engine.UsageException;
 import dev.assay.engine.workload.WorkloadCatalog;
@@ -105,6 +106,9 @@ final class CheckOptions implements Cloneable {
 
   @Option(names = "--no-counterexample")
   boolean noCounterexample;
+
+  /** Whether the history is checked while it grows. */
+  boolean followed;
 
   /** The settings that {@link #completedBy} added, in words. */
   private String fromFolder = "";
@@ -265,6 +269,10 @@ final class CheckOptions implements Cloneable {
         isolatedLogWrites && !subject().matches("kafka(-txn)?"),
         "--isolated-log-writes works only with --model kafka or --workload kafka-txn");
     checkers(List.of(), Meaning.ASSAY);
+    if (followed && !is(NamedCheck::isPrefixClosed)) {
+      String names = String.join(", ", CheckRegistry.names(NamedCheck::isPrefixClosed));
+      throw new UsageException("--follow works only with %s, not %s".formatted(names, subject()));
+    }
   }
 
   private boolean is(Predicate<NamedCheck> property) {
@@ -317,13 +325,15 @@ final class CheckOptions implements Cloneable {
 
   /**
    * Independent of whether --model or --workload named the check. The workload's rules need its own
-   * operations and final phase, and its counters start at 0.
+   * operations and final phase, and its counters start at 0. A followed history cannot change its
+   * rules at the final phase, since its prefixes have been checked by then.
    */
   private boolean workloadRules(List<Entry> history) {
     Object recorded = Events.run(history).get("workload");
     boolean ofThisWorkload =
         recorded == null
-            ? !Events.run(history).isEmpty() || Events.finalPhase(history) < Long.MAX_VALUE
+            ? !Events.run(history).isEmpty()
+                || (!followed && Events.finalPhase(history) < Long.MAX_VALUE)
             : recorded.equals(subject());
     return word(RULES, "--rules", rules)
         .orElse(ofThisWorkload && (initial == null || initial.equals("0")));
@@ -343,17 +353,20 @@ final class CheckOptions implements Cloneable {
         : Optional.empty();
   }
 
-  /** The checker for {@code --follow}, given the history's first line, if it has one yet. */
-  StreamingChecker streaming(List<Entry> start) {
-    UsageException.refuse(initial != null, "--initial cannot be combined with --follow");
-    requireSupport(true, "--follow", NamedCheck::streams);
-    Meaning meaning =
-        start.isEmpty() ? Meaning.ASSAY : Meaning.of(start.getFirst(), HistoryFormat.JSONL);
-    long bytes = Math.min(memory, Runtime.getRuntime().maxMemory() / 2);
-    return CheckRegistry.named(subject())
-        .orElseThrow()
-        .follower()
-        .create(settings(meaning), workloadRules(start), bytes);
+  /** The check for a prefix of a followed history, which has Assay's conventions. */
+  PrefixCheck ofPrefix(List<Entry> prefix) {
+    List<Checker> data =
+        ofData(prefix, Meaning.ASSAY).stream().<Checker>map(ClockDoubt::new).toList();
+    return new PrefixCheck(CheckRegistry.named(subject()).orElseThrow(), data, limits());
+  }
+
+  /** The history as these options read it: with a folder's conventions, and split by key. */
+  RecordedHistory interpreted(RecordedHistory recorded) {
+    // A lone log is read as porcupine reads it, but a store's history.txt is Jepsen's.
+    boolean jepsens = ofFolder() && recorded.meaning() == Meaning.PORCUPINE;
+    return new RecordedHistory(
+        splitsKeys() ? Independent.split(recorded.history()) : recorded.history(),
+        jepsens ? Meaning.JEPSEN : recorded.meaning());
   }
 
   /** Whether a model interprets the history, so that its assumptions are worth reporting. */

@@ -198,7 +198,7 @@ public final class RunCommand extends Subcommand.WithNodeData {
     if (!EarlyStop.workloads().contains(workload)) {
       throw new UsageException(
           "--stop-early works only with the workloads %s, not %s"
-              .formatted(String.join(" and ", EarlyStop.workloads()), workload));
+              .formatted(String.join(", ", EarlyStop.workloads()), workload));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.assay.cli.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.assay.checker.history.Events;
 import dev.assay.cli.Main;
 import dev.assay.cli.output.ExitCode;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A history is judged while it grows, through the command line. */
+/** A history is checked while it grows, through the command line. */
 final class FollowedCheckTest {
   @TempDir private Path folder;
   private Path history = Path.of("");
@@ -52,14 +53,18 @@ final class FollowedCheckTest {
     return future.get(30, TimeUnit.SECONDS);
   }
 
+  private static void assertWaits(CompletableFuture<Integer> code) {
+    assertThatThrownBy(() -> code.get(300, TimeUnit.MILLISECONDS))
+        .isInstanceOf(TimeoutException.class);
+  }
+
   @Test
   void waitsForTheRestOfALineAndForTheEnd() throws Exception {
     CompletableFuture<Integer> code = follow("--model", "register");
     append(did("write", "1"));
     String read = did("read", "1");
     append(read.substring(0, 30));
-    assertThatThrownBy(() -> code.get(300, TimeUnit.MILLISECONDS))
-        .isInstanceOf(TimeoutException.class);
+    assertWaits(code);
     append(read.substring(30) + line("event", "end", "null"));
     assertThat(result(code)).isEqualTo(ExitCode.VALID);
   }
@@ -70,6 +75,46 @@ final class FollowedCheckTest {
     append(did("write", "1") + did("write", "2"));
     append(did("read", "1"));
     assertThat(result(code)).isEqualTo(ExitCode.INVALID);
+  }
+
+  @Test
+  void followsAQueueAndWritesItsReport() throws Exception {
+    Path page = folder.resolve("report.html");
+    CompletableFuture<Integer> code = follow("--workload", "queue", "--report", page.toString());
+    append(did("enqueue", "1") + did("enqueue", "2"));
+    assertWaits(code);
+    append(line("invoke", "dequeue", "null") + line("ok", "dequeue", "2"));
+    assertThat(result(code)).isEqualTo(ExitCode.INVALID);
+    assertThat(page).isNotEmptyFile();
+  }
+
+  @Test
+  void anOpenWriteMayExplainARead() throws Exception {
+    append(of("invoke", 1, "write", "2") + did("read", "1") + did("read", "2"));
+    CompletableFuture<Integer> code = follow("--model", "register", "--initial", "1");
+    assertWaits(code);
+    append(of("ok", 1, "write", "2") + line("event", "end", "null"));
+    assertThat(result(code)).isEqualTo(ExitCode.VALID);
+  }
+
+  @Test
+  void waitsForTheKeyOfAnOpenDequeue() throws Exception {
+    append(did("enqueue", "[7,1]") + did("enqueue", "[7,2]") + of("invoke", 1, "dequeue", "null"));
+    append(line("invoke", "dequeue", "null") + line("ok", "dequeue", "[7,2]"));
+    CompletableFuture<Integer> code = follow("--model", "queue", "--independent");
+    assertWaits(code);
+    append(of("ok", 1, "dequeue", "[7,1]") + line("event", "end", "null"));
+    assertThat(result(code)).isEqualTo(ExitCode.VALID);
+  }
+
+  @Test
+  void waitsForACompletionThatMayReplaceItsArgument() throws Exception {
+    append(line("event", Events.RECORDED, "{\"meaning\":\"jepsen\"}") + did("write", "1"));
+    append(of("invoke", 1, "write", "2") + did("read", "3"));
+    CompletableFuture<Integer> code = follow("--model", "register");
+    assertWaits(code);
+    append(of("ok", 1, "write", "3") + line("event", "end", "null"));
+    assertThat(result(code)).isEqualTo(ExitCode.VALID);
   }
 
   @Test
@@ -119,7 +164,7 @@ final class FollowedCheckTest {
   }
 
   @Test
-  void aTreeIsCheckedAsAWholeIfItsHintsDoNotSuffice() throws Exception {
+  void aTreeNeedsNoHints() throws Exception {
     append(unknownChanges(2) + line("event", "end", "null"));
     assertThat(result(follow("--model", "znodes"))).isEqualTo(ExitCode.VALID);
   }
@@ -133,15 +178,15 @@ final class FollowedCheckTest {
 
   @Test
   void anUnsupportedUseOfFollowIsAUsageError() throws Exception {
-    assertThat(result(follow("--model", "kv"))).isEqualTo(ExitCode.USAGE);
-    assertThat(result(follow("--workload", "queue"))).isEqualTo(ExitCode.USAGE);
+    assertThat(result(follow("--model", "set-full"))).isEqualTo(ExitCode.USAGE);
+    assertThat(result(follow("--workload", "lock"))).isEqualTo(ExitCode.USAGE);
     assertThat(result(follow("--model", "set", "--format", "edn"))).isEqualTo(ExitCode.USAGE);
     assertThat(result(follow("--model", "set", history.toString()))).isEqualTo(ExitCode.USAGE);
   }
 
   @Test
   void aMalformedHistoryIsAnInputError() throws Exception {
-    append(line("ok", "read", "1"));
+    append(did("write", "1") + line("ok", "read", "1"));
     assertThat(result(follow("--model", "register"))).isEqualTo(ExitCode.NO_INPUT);
     append("nonsense\n");
     assertThat(result(follow("--model", "set"))).isEqualTo(ExitCode.NO_INPUT);

@@ -221,7 +221,7 @@ final class RealStage implements Stage {
     boolean repeats = Plan.of(test.faults().plan()).hasOnlyStretches();
     boolean early =
         (listener.stopEarly() || repeats) && EarlyStop.workloads().contains(spec.workload());
-    HistorySink checked = early ? new EarlyStop(spec.workload(), this::stopEarly) : _ -> {};
+    HistorySink checked = early ? EarlyStop.inRealTime(spec.workload(), this::stopEarly) : _ -> {};
     Set<String> reported = new HashSet<>();
     HistorySink noted = new AssertionNotes(test, sink);
     return entry -> {

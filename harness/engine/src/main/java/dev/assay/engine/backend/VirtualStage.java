@@ -203,7 +203,7 @@ final class VirtualStage implements Stage {
     HistorySink noted = new AssertionNotes(recording.test(), sink);
     String workload = recording.test().spec().workload();
     boolean early = recording.listener().stopEarly() && EarlyStop.workloads().contains(workload);
-    HistorySink checked = early ? new EarlyStop(workload, this::stopEarly) : _ -> {};
+    HistorySink checked = early ? EarlyStop.onVirtualTime(workload, this::stopEarly) : _ -> {};
     return entry -> {
       noted.append(entry);
       checked.append(entry);

@@ -61,7 +61,7 @@ public final class HistoryFiles {
   /** As {@link #recorded(Path, HistoryFormat)}; the stream must support marks and stays open. */
   public static RecordedHistory recorded(InputStream in, HistoryFormat format) throws IOException {
     Begun begun = begin(in, format);
-    return RecordedHistory.of(begun.source(), begun.format());
+    return RecordedHistory.of(History.read(begun.source()), begun.format());
   }
 
   /**

@@ -85,7 +85,13 @@ public final class Independent {
     return entry.type() == EntryType.INVOKE && entry.actor() instanceof Actor.Client;
   }
 
-  private static boolean isNothing(Entry entry) {
+  /** Whether an entry names its key, in its key field or as the first part of a pair. */
+  public static boolean hasKey(Entry entry) {
+    return entry.key() != null || isPair(entry);
+  }
+
+  /** Whether an entry has no value, or nil. */
+  public static boolean isNothing(Entry entry) {
     return entry.value() == null || entry.value() == Nil.NIL;
   }
 

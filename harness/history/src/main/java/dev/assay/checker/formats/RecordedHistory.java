@@ -2,14 +2,12 @@ package dev.assay.checker.formats;
 
 import dev.assay.checker.history.Actor;
 import dev.assay.checker.history.Entry;
-import dev.assay.checker.history.EntrySource;
 import dev.assay.checker.history.EntryType;
 import dev.assay.checker.history.Events;
 import dev.assay.checker.history.History;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.ReadHistory;
 import dev.assay.checker.history.TimeOrder;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -35,9 +33,8 @@ public record RecordedHistory(History history, Meaning meaning) {
 
   private static final int MOST_NAMED = 5;
 
-  /** Reads and normalizes a whole source. */
-  static RecordedHistory of(EntrySource source, HistoryFormat format) throws IOException {
-    History read = History.read(source);
+  /** Normalizes a history that was read in this format. */
+  public static RecordedHistory of(History read, HistoryFormat format) {
     List<String> notices = new ArrayList<>(read.notices());
     List<Entry> entries = withNumbers(read.entries(), notices);
     entries = withInvocations(entries, notices);

@@ -31,6 +31,6 @@ public record History(List<Entry> entries, List<String> notices) {
     for (Entry entry = source.next(); entry != null; entry = source.next()) {
       entries.add(entry);
     }
-    return new History(entries.history, source.notices());
+    return new History(entries.entries(), source.notices());
   }
 }

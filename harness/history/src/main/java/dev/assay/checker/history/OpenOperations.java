@@ -1,6 +1,5 @@
 package dev.assay.checker.history;
 
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -14,10 +13,10 @@ public final class OpenOperations {
   private long invoked;
 
   /** An invocation and its number among all invocations, from 0. */
-  public record Open(Entry invoke, long number) {}
+  record Open(Entry invoke, long number) {}
 
   /** {@code inconsistent} receives each line that contradicts earlier ones, and may throw. */
-  public OpenOperations(BiConsumer<Entry, String> inconsistent) {
+  OpenOperations(BiConsumer<Entry, String> inconsistent) {
     this.inconsistent = inconsistent;
   }
 
@@ -27,7 +26,7 @@ public final class OpenOperations {
   }
 
   /** Checks that indexes increase; call it first for every line. */
-  public void advance(Entry entry) {
+  void advance(Entry entry) {
     if (entry.index() <= lastIndex) {
       inconsistent.accept(
           entry, "this entry follows index %d, but indexes must increase".formatted(lastIndex));
@@ -35,7 +34,7 @@ public final class OpenOperations {
     lastIndex = entry.index();
   }
 
-  public void invoke(Entry entry) {
+  void invoke(Entry entry) {
     Open before = open.put(identity(entry), new Open(entry, invoked++));
     if (before != null) {
       inconsistent.accept(
@@ -46,7 +45,7 @@ public final class OpenOperations {
   }
 
   /** Closes and returns the operation that this line completes; null if none is open. */
-  public @Nullable Open complete(Entry entry) {
+  @Nullable Open complete(Entry entry) {
     Open begun = open.remove(identity(entry));
     if (begun == null) {
       // In Jepsen's format both lines of a nemesis operation are "info".
@@ -63,13 +62,5 @@ public final class OpenOperations {
               .formatted(entry.f(), entry.actor(), invoke.f(), invoke.actor(), invoke.index()));
     }
     return begun;
-  }
-
-  public Collection<Open> open() {
-    return open.values();
-  }
-
-  public long invoked() {
-    return invoked;
   }
 }

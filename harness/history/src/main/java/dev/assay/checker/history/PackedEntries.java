@@ -25,6 +25,9 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
   private static final int FULL_PAGE = 1 << 20;
   private static final EntryType[] TYPES = EntryType.values();
 
+  /** The estimated memory of a constant and its place in the tables, apart from its characters. */
+  private static final int CONSTANT_BYTES = 100;
+
   private static final int TYPE = 7;
   private static final int OP = 1 << 3;
   private static final int KEY = 1 << 4;
@@ -58,6 +61,7 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
   private int used;
   private byte[] row = new byte[256];
   private int length;
+  private long bytesHeld;
 
   @SuppressWarnings("UnusedVariable") // Keeps the compiler from removing the loads of prefetch.
   private int prefetched;
@@ -108,6 +112,7 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
     if (length > page.length - used) {
       page = new byte[Math.max(length, Math.clamp(2L * page.length, FIRST_PAGE, FULL_PAGE))];
       pages.add(page);
+      bytesHeld += page.length;
       used = 0;
     }
     places.add(pages.size() - 1);
@@ -142,6 +147,7 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
       known = constants.size();
       numbers.put(constant, known);
       constants.add(constant);
+      bytesHeld += CONSTANT_BYTES + (constant instanceof String text ? text.length() : 0);
     }
     return known;
   }
@@ -253,6 +259,11 @@ final class PackedEntries extends AbstractList<Entry> implements RandomAccess {
   @Override
   public int size() {
     return places.size() / 2;
+  }
+
+  /** The approximate memory of the pages and the constants. */
+  long bytes() {
+    return bytesHeld;
   }
 
   private List<Object> list(byte[] bytes, int from, int count) {

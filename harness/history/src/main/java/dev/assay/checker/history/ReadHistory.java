@@ -70,14 +70,32 @@ public final class ReadHistory extends AbstractList<Entry> implements RandomAcce
     return packer.history;
   }
 
-  /** Fills a packed history. */
-  static final class Packer {
-    private final PackedEntries rows = new PackedEntries();
-    final ReadHistory history = new ReadHistory(rows);
+  /** Fills a packed history. Used by one thread at a time. */
+  public static final class Packer {
+    /** An entry's place in the pages, and its share of the indexes of operations. */
+    private static final int INDEX_BYTES = 16;
 
-    void add(Entry entry) {
+    /** An event is also kept unpacked. */
+    private static final int EVENT_BYTES = 400;
+
+    private final PackedEntries rows = new PackedEntries();
+    private final ReadHistory history = new ReadHistory(rows);
+
+    public void add(Entry entry) {
       rows.append(entry);
       history.index(entry);
+    }
+
+    /** The history so far. It is a view, which must not be in use while an entry is added. */
+    public ReadHistory entries() {
+      return history;
+    }
+
+    /** The approximate memory that the history takes. */
+    public long bytes() {
+      return rows.bytes()
+          + (long) INDEX_BYTES * rows.size()
+          + (long) EVENT_BYTES * history.besideOperations.size();
     }
   }
 

@@ -31,8 +31,7 @@ record VirtualOracle(
       Failure original, ExactRuns runs, Wanted wanted, Consumer<String> progress) {
     long shown = original.evidence().stream().mapToLong(Entry::index).max().orElse(Long.MAX_VALUE);
     String workload = original.candidate().spec().workload();
-    boolean first =
-        EarlyStop.indexIn(original.history(), workload, wanted.guarantee()).orElse(-1) >= shown;
+    boolean first = EarlyStop.stopsFor(original.history(), workload, wanted.guarantee(), shown);
     return new VirtualOracle(runs, wanted, it -> first && !it.equals(original.variant()), progress);
   }
 

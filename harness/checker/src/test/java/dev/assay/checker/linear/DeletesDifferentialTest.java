@@ -1,4 +1,4 @@
-package dev.assay.checker.stream;
+package dev.assay.checker.linear;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,11 +7,11 @@ import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Nil;
 import dev.assay.checker.history.OperationRecord;
 import dev.assay.checker.history.Operations;
-import dev.assay.checker.linear.OrderChecker;
 import dev.assay.checker.model.FailedOps;
 import dev.assay.checker.model.NilReads;
 import dev.assay.checker.model.RegisterModel;
 import dev.assay.checker.play.Histories;
+import dev.assay.checker.play.RandomRegister;
 import dev.assay.checker.verdict.AnomalyNames;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Registers with deletes: the whole and the streaming checker against all orders. */
+/** Registers with deletes: the checker against all orders. */
 class DeletesDifferentialTest {
   private static final long SEED = 20_270_103;
   private static final Limits LIMITS = new Limits(600_000, 64 << 20);
@@ -32,13 +32,13 @@ class DeletesDifferentialTest {
   private final Map<String, Integer> counts = new TreeMap<>();
 
   @Test
-  void bothCheckersAgreeWithAllOrders() {
+  void theCheckerAgreesWithAllOrders() {
     compare(2_000);
   }
 
   @Test
   @Tag("judges")
-  void bothCheckersAgreeWithAllOrdersOnManyHistories() {
+  void theCheckerAgreesWithAllOrdersOnManyHistories() {
     compare(Histories.count(40_000));
   }
 
@@ -54,33 +54,23 @@ class DeletesDifferentialTest {
               0.4);
       compare(SEED + round, RandomRegister.history(SEED + round, shape));
     }
-    assertThat(counts.get("whole VALID")).as("%s", counts).isGreaterThan(rounds / 4);
-    assertThat(counts.get("whole revived-key")).as("%s", counts).isGreaterThan(rounds / 100);
-    assertThat(counts.get("stream revived-key")).as("%s", counts).isGreaterThan(rounds / 100);
-    assertThat(counts.get("stream UNKNOWN")).as("%s", counts).isLessThan(rounds / 2);
+    assertThat(counts.get("VALID")).as("%s", counts).isGreaterThan(rounds / 4);
+    assertThat(counts.get("revived-key")).as("%s", counts).isGreaterThan(rounds / 100);
   }
 
   private void compare(long seed, List<Entry> history) {
     String where = "seed %d: %s".formatted(seed, history);
     boolean legal = hasOrder(Nil.NIL, Operations.ofClients(history));
-    Guarantee whole =
+    Guarantee result =
         OrderChecker.linearizable(new RegisterModel(FailedOps.CONSTRAIN, NilReads.ABSENT))
             .check(history, LIMITS)
             .getFirst();
-    assertThat(whole.verdict() != Verdict.INVALID).as(where).isEqualTo(legal);
-    StreamingRegister checker =
-        new StreamingRegister(FailedOps.CONSTRAIN, NilReads.ABSENT, 1 << 30);
-    history.stream().takeWhile(_ -> checker.violation().isEmpty()).forEach(checker::accept);
-    Guarantee streamed = checker.violation().orElseGet(checker::finish);
-    assertThat(streamed.verdict()).as(where).isNotEqualTo(legal ? Verdict.INVALID : Verdict.VALID);
-    Map.of("whole ", whole, "stream ", streamed)
-        .forEach((name, result) -> {
-          counts.merge(name + result.verdict().name(), 1, Integer::sum);
-          if (result.anomaly().equals(AnomalyNames.REVIVED_KEY)) {
-            counts.merge(name + result.anomaly(), 1, Integer::sum);
-            assertThat(result.evidence()).as(where).anyMatch(it -> it.f().equals("delete"));
-          }
-        });
+    assertThat(result.verdict() != Verdict.INVALID).as(where).isEqualTo(legal);
+    counts.merge(result.verdict().name(), 1, Integer::sum);
+    if (result.anomaly().equals(AnomalyNames.REVIVED_KEY)) {
+      counts.merge(result.anomaly(), 1, Integer::sum);
+      assertThat(result.evidence()).as(where).anyMatch(it -> it.f().equals("delete"));
+    }
   }
 
   /** Tries each operation that no other must precede. */

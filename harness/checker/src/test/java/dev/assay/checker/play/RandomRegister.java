@@ -1,4 +1,4 @@
-package dev.assay.checker.stream;
+package dev.assay.checker.play;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.EntryType;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A register that is really played, with delays, so that valid histories are not rare; each written
  * value is new. Some results are then changed.
  */
-final class RandomRegister {
+public final class RandomRegister {
   private final Random random;
   private final Shape shape;
   private final Lines lines;
@@ -30,12 +30,8 @@ final class RandomRegister {
    * @param noise the share of results that are wrong
    * @param deletes the share of writes that are deletes instead
    */
-  record Shape(
-      int operations, int processes, boolean cas, double info, double noise, double deletes) {
-    Shape(int operations, int processes, boolean cas, double info, double noise) {
-      this(operations, processes, cas, info, noise, 0);
-    }
-  }
+  public record Shape(
+      int operations, int processes, boolean cas, double info, double noise, double deletes) {}
 
   private static final class Pending {
     private final int process;
@@ -51,20 +47,20 @@ final class RandomRegister {
     }
   }
 
-  RandomRegister(long seed, Shape shape, Lines lines) {
+  private RandomRegister(long seed, Shape shape, Lines lines) {
     this.random = new Random(seed);
     this.shape = shape;
     this.lines = lines;
     this.nextProcess = shape.processes();
   }
 
-  static List<Entry> history(long seed, Shape shape) {
+  public static List<Entry> history(long seed, Shape shape) {
     Lines lines = new Lines();
     new RandomRegister(seed, shape, lines).play();
     return lines.entries();
   }
 
-  void play() {
+  private void play() {
     for (int process = 0; process < shape.processes(); process++) {
       idle.add(process);
     }

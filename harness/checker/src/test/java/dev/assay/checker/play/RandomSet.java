@@ -1,8 +1,7 @@
-package dev.assay.checker.stream;
+package dev.assay.checker.play;
 
 import dev.assay.checker.history.Entry;
 import dev.assay.checker.history.Nil;
-import dev.assay.checker.play.RandomPlay;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -14,7 +13,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Histories of sets that are right, and of such as are not. */
-final class RandomSet {
+public final class RandomSet {
   /**
    * What they are like.
    *
@@ -25,7 +24,7 @@ final class RandomSet {
    * @param wrongShare how often a set does something wrong; 0 for never
    * @param repeats whether elements are added again
    */
-  record Shape(
+  public record Shape(
       int operations,
       int processes,
       int keys,
@@ -35,7 +34,7 @@ final class RandomSet {
 
   private RandomSet() {}
 
-  static List<Entry> history(long seed, Shape shape) {
+  public static List<Entry> history(long seed, Shape shape) {
     return RandomPlay.of(
         seed,
         new Service(shape, new Random(~seed)),
