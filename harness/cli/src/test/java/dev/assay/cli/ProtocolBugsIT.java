@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The default search on virtual time finds bugs of protocols, which no crash of a node shows. A
@@ -34,19 +34,6 @@ import org.junit.jupiter.params.provider.FieldSource;
 final class ProtocolBugsIT {
   private static final Path EXAMPLES = SourceTree.ofProject().root().resolve("examples");
   private static final String UDP_RAFT = "udp-raft/";
-
-  private static final List<String> BUGS =
-      List.of(
-          UDP_RAFT + "wall-clock",
-          UDP_RAFT + "late-datagram",
-          "paxos/commit-ignores-ballot",
-          "paxos/own-vote-wins",
-          "paxos/read-before-recovery",
-          "chain/catch-up-ignores-epoch",
-          "chain/head-by-length",
-          "chain/tail-reads-before-catch-up",
-          "hashicorp/vote-ignores-last-index",
-          "hashicorp/append-ignores-previous-term");
 
   private static final int SEEDS = 3;
   private static final int MAX_TRIALS = 30;
@@ -85,7 +72,19 @@ final class ProtocolBugsIT {
 
   /** One unlucky seed does not fail the test. How often a search succeeds is for the benchmark. */
   @ParameterizedTest
-  @FieldSource("BUGS")
+  @ValueSource(
+      strings = {
+        UDP_RAFT + "wall-clock",
+        UDP_RAFT + "late-datagram",
+        "paxos/commit-ignores-ballot",
+        "paxos/own-vote-wins",
+        "paxos/read-before-recovery",
+        "chain/catch-up-ignores-epoch",
+        "chain/head-by-length",
+        "chain/tail-reads-before-catch-up",
+        "hashicorp/vote-ignores-last-index",
+        "hashicorp/append-ignores-previous-term"
+      })
   @Timeout(value = 30, unit = TimeUnit.MINUTES)
   void oneOfThreeSeedsFindsTheBug(String bug) throws IOException, InterruptedException {
     List<String> server = server(bug);
