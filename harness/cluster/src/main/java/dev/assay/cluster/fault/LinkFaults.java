@@ -252,6 +252,11 @@ public final class LinkFaults implements FaultFamily {
     List<Probe> probes = trials.connect(trials.of(open(action), LIMIT));
     try {
       List<LinkProxy.Ends> ends = proxy.reset(action.links());
+      if (ends.isEmpty()) {
+        String links = EvidenceText.links(action.links());
+        return Evidence.inapplicableNow("there was no connection on the links (" + links + ")")
+            .with(RESET_CONNECTIONS, 0L);
+      }
       proxy.resetProbes(action.links());
       int seen = 0;
       for (Probe probe : probes) {
@@ -259,7 +264,7 @@ public final class LinkFaults implements FaultFamily {
       }
       boolean gone = Deadline.in(LIMIT).poll(() -> established(ends) == 0);
       return new Evidence(
-          gone && !ends.isEmpty() && seen == probes.size(),
+          gone && seen == probes.size(),
           ("%d connections of the system on the links (%s) were reset (sockets still open: %d); %d"
                   + " of Assay's %d test connections were reset")
               .formatted(

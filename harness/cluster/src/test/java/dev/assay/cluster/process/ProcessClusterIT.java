@@ -332,6 +332,12 @@ final class ProcessClusterIT {
   }
 
   @Test
+  void aResetThatFindsNoConnectionDoesNotApply() {
+    Evidence evidence = inject(links(0, "reset", new Link(FaultAction.CLIENTS, "n1")));
+    assertThat(evidence.wasInapplicable()).as(evidence.proof()).isTrue();
+  }
+
+  @Test
   void closingEndsPausedNodesToo() throws IOException {
     long pid = pid("n1");
     assertThat(inject(nodes(0, "pause", "n1")).proven()).isTrue();
