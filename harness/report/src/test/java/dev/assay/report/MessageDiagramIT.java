@@ -10,7 +10,7 @@ import dev.assay.report.suite.ExplorePage;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SearchSummary.Finding;
 import dev.assay.report.suite.SearchSummary.Reached;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.suite.Symptom;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -59,14 +59,13 @@ public final class MergeCommand extends Subcommand.WithJson {
     printJson(
         new Merged(verdict, merged.reason(), parts, merged.missing(), size, merged.done(), page));
     merged.cases().stream()
-        .filter(group -> !MergedParts.passed(group.lead()))
+        .filter(one -> !one.status().passes())
         .limit(MOST_PRINTED)
-        .forEach(group -> {
-          Part.Case one = group.lead();
+        .forEach(one -> {
           String line = one.status().word() + " " + one.name() + ": " + one.reason();
           text().println(TerminalText.line(line));
           text().println("  again: " + TerminalText.line(one.again()));
-          group.related().stream()
+          one.related().stream()
               .limit(MOST_PRINTED)
               .forEach(each -> text().println("  " + TerminalText.line(each.sentence())));
         });

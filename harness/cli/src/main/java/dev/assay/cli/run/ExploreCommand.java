@@ -30,7 +30,7 @@ import dev.assay.lab.explore.budget.Parallelism;
 import dev.assay.lab.explore.trial.Hostings;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.merge.PartFile;
-import dev.assay.report.suite.Part;
+import dev.assay.report.suite.Case;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.text.TerminalText;
 import java.io.IOException;
@@ -270,9 +270,9 @@ public final class ExploreCommand extends Subcommand.WithNodeData {
   }
 
   /** The case with a link from the part's folder, to its run or else to the search's page. */
-  private static Part.Case linked(Part.Case one, PartFile part, Path page) {
+  private static Case linked(Case one, PartFile part, Path page) {
     String link = part.link(one.report().isEmpty() ? page : page.resolveSibling(one.report()));
-    return new Part.Case(one.name(), one.status(), one.reason(), one.again(), link);
+    return one.listedAs(one.name(), link);
   }
 
   private static Map<String, Object> json(SearchSummary.Finding finding) {

@@ -1,8 +1,9 @@
 package dev.assay.cli.run;
 
 import dev.assay.core.run.OutputException;
+import dev.assay.report.suite.Case;
+import dev.assay.report.suite.Status;
 import dev.assay.report.suite.SuiteTable;
-import dev.assay.report.suite.SuiteTable.Status;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -31,10 +32,10 @@ record GitHubActions(Map<String, String> environment) {
     }
     List<String> errors = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
-    for (SuiteTable.Row row : table.rows()) {
-      String title = row.status().word() + ": " + row.workload() + " on " + row.system();
-      String text = row.reason() + "\nfaults: " + String.join(", ", row.kinds());
-      String again = row.command().isEmpty() ? "" : "\nagain: " + row.command();
+    for (Case row : table.rows()) {
+      String title = row.status().word() + ": " + row.run().title();
+      String text = row.reason() + "\nfaults: " + String.join(", ", row.run().kinds());
+      String again = row.again().isEmpty() ? "" : "\nagain: " + row.again();
       switch (row.status()) {
         case INVALID, ERROR -> errors.add(line("error", title, text + again));
         case UNKNOWN -> warnings.add(line("warning", title, text + again));

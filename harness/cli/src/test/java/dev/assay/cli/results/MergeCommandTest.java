@@ -7,8 +7,9 @@ import dev.assay.cli.output.ExitCode;
 import dev.assay.core.run.PastedCommand;
 import dev.assay.lab.Shard;
 import dev.assay.lab.merge.PartFile;
+import dev.assay.report.suite.Case;
 import dev.assay.report.suite.Part;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.suite.Symptom;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 class MergeCommandTest {
   @TempDir Path folder;
@@ -62,7 +64,7 @@ class MergeCommandTest {
     part(1, "")
         .write(
             3,
-            List.of(new Part.Case("seed 3", Status.INVALID, "<script>alert(1)", "", "")),
+            List.of(new Case("seed 3", Status.INVALID, "<script>alert(1)", "", "")),
             Part.UNFINISHED);
     assertThat(merge()).isEqualTo(ExitCode.INVALID);
     assertThat(folder.resolve("merged.html"))
@@ -75,7 +77,7 @@ class MergeCommandTest {
   void oneBugThatTwoShardsFoundIsOneCaseWithTheEvidenceOfBoth() throws IOException {
     for (int index : List.of(1, 2)) {
       String guarantee = index == 1 ? "durable" : "linearizable";
-      var one = new Part.Case("finding 1", Status.INVALID, "why" + index, "again" + index, "r");
+      var one = new Case("finding 1", Status.INVALID, "why" + index, "again" + index, "r");
       Symptom symptom = new Symptom(guarantee, "", List.of("power-loss"), true, "");
       part(index, "").write(5, List.of(one), Map.of(one.name(), symptom), ExitCode.INVALID);
     }
@@ -89,7 +91,7 @@ class MergeCommandTest {
   @Test
   void theFindingsOfRelease1AreGroupedWithoutKnowingWhetherALossIsLasting() throws IOException {
     for (int index : List.of(1, 2)) {
-      var one = new Part.Case("finding 1", Status.INVALID, "why", "again", "r");
+      var one = new Case("finding 1", Status.INVALID, "why", "again", "r");
       Symptom symptom = new Symptom("durable", "", List.of("power-loss"), true, "");
       PartFile part = part(index, "");
       part.write(5, List.of(one), Map.of(one.name(), symptom), ExitCode.INVALID);
@@ -105,12 +107,35 @@ class MergeCommandTest {
   void aPartOfAnOlderVersionHasNoSymptoms() throws IOException {
     for (int index : List.of(1, 2)) {
       PartFile part = part(index, "");
-      part.write(5, List.of(new Part.Case("seeds", Status.VALID, "", "", "")), ExitCode.VALID);
+      part.write(5, List.of(new Case("seeds", Status.VALID, "", "", "")), ExitCode.VALID);
       Path file = part.folder().resolve(Part.FILE);
       Files.writeString(file, Files.readString(file).replaceAll(",\\s*\"symptoms\".*", ""));
       assertThat(file).content().doesNotContain("symptoms");
     }
     assertThat(merge()).isZero();
+  }
+
+  @Test
+  void aCaseThatWasNotRunIsSkippedAsInASuiteAndTheVerdictShowsAsAnError() {
+    part(1, "").write(5, List.of(), ExitCode.VALID);
+    Case late = new Case("seed 7", Status.NOT_RUN, "late", "", "");
+    part(2, "").write(4, List.of(late), ExitCode.UNKNOWN);
+    assertThat(merge()).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(folder.resolve("junit.xml"))
+        .content()
+        .contains("not run: late", "errors=\"1\"", "skipped=\"1\"", "name=\"verdict\"");
+  }
+
+  @Test
+  void aPartStoresFiveFieldsOfACase() {
+    PartFile part = part(1, "");
+    part.write(5, List.of(new Case("seed 7", Status.VALID, "why", "again", "r")), ExitCode.VALID);
+    assertThat(
+            JsonMapper.shared()
+                .readTree(part.folder().resolve(Part.FILE))
+                .at("/cases/0")
+                .propertyNames())
+        .containsExactlyInAnyOrder("name", "status", "reason", "again", "report");
   }
 
   @Test

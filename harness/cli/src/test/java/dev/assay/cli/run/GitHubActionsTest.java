@@ -3,9 +3,9 @@ package dev.assay.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.checker.verdict.Verdict;
+import dev.assay.report.suite.Case;
+import dev.assay.report.suite.Status;
 import dev.assay.report.suite.SuiteTable;
-import dev.assay.report.suite.SuiteTable.Row;
-import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ final class GitHubActionsTest {
 
   @Test
   void annotationsStayWithinTheGitHubLimit() {
-    Row[] many = new Row[50];
+    Case[] many = new Case[50];
     Arrays.fill(many, row(Status.INVALID, "lost"));
     assertThat(THERE.annotations(table(many))).hasSize(10);
   }
@@ -63,26 +63,14 @@ final class GitHubActionsTest {
     assertThat(Files.readString(file)).isEqualTo("one\ntwo\n");
   }
 
-  private static Row row(Status status, String reason) {
-    return new Row(
-        status,
-        "set on reference, kill",
-        "set",
-        "reference",
-        List.of("kill"),
-        7,
-        false,
-        reason,
-        List.of(),
-        "",
-        "./assay run --seed 7",
-        "",
-        1,
-        1,
-        1);
+  private static Case row(Status status, String reason) {
+    Case.Run run =
+        new Case.Run("set", "reference", List.of("kill"), 7, false, List.of(), "", 1, 1, 1);
+    return new Case(
+        "set on reference, kill", status, reason, "./assay run --seed 7", "", run, List.of());
   }
 
-  private static SuiteTable table(Row... rows) {
+  private static SuiteTable table(Case... rows) {
     return new SuiteTable(
         Verdict.INVALID,
         "So it is.",

@@ -12,7 +12,7 @@ import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.TrialSetup;
 import dev.assay.nemesis.EssentialFaults;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.workloads.BuiltInWorkload;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -17,7 +17,7 @@ import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.TrialSchedule;
 import dev.assay.report.suite.ExplorePage;
 import dev.assay.report.suite.SearchSummary;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.text.TerminalText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -248,6 +248,7 @@ public final class ExploreFiles {
     }
     ResultFiles.writeJson(folder.resolve("explore.json"), table);
     OutputException.unlessWritten(page(), () -> ExplorePage.write(table, page()));
-    OutputException.unlessWritten(folder, () -> table.writeJUnit(folder.resolve("junit.xml")));
+    OutputException.unlessWritten(
+        folder, () -> table.list().writeJUnit(folder.resolve("junit.xml")));
   }
 }

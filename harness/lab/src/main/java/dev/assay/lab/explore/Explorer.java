@@ -25,7 +25,7 @@ import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SearchSummary;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.assay.lab.explore;
 
 import dev.assay.checker.exercise.GapExcuses;
 import dev.assay.lab.explore.trial.Outcome;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.text.Wording;
 import java.util.Optional;
 

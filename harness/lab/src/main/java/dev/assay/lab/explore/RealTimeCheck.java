@@ -26,7 +26,7 @@ import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.TrialSchedule;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SearchSummary.OnRealTime;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

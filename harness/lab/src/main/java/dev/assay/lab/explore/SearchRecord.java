@@ -13,7 +13,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SearchSummary;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -13,7 +13,7 @@ import dev.assay.report.suite.SearchSummary.Related;
 import dev.assay.report.suite.SearchSummary.Stopped;
 import dev.assay.report.suite.SearchSummary.Trial;
 import dev.assay.report.suite.SearchSummary.Undone;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.text.Wording;
 import java.util.List;
 import java.util.stream.Collectors;

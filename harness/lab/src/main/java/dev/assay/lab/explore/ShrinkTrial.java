@@ -13,7 +13,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.shrink.Reduction;
 import dev.assay.report.suite.Activity;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

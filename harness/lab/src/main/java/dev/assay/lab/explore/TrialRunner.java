@@ -32,7 +32,7 @@ import dev.assay.lab.explore.trial.Trace;
 import dev.assay.lab.shrink.ShrinkCandidate;
 import dev.assay.lab.shrink.UnusedFaults;
 import dev.assay.report.suite.Activity;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import dev.assay.engine.UsageException;
 import dev.assay.engine.Versions;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.Shard;
+import dev.assay.report.suite.Case;
 import dev.assay.report.suite.MergedParts;
 import dev.assay.report.suite.Part;
 import dev.assay.report.suite.Symptom;
@@ -99,12 +100,12 @@ public final class PartFile {
     return from.relativize(page.toAbsolutePath().normalize()).toString();
   }
 
-  public void write(long done, List<Part.Case> cases, int exitCode) {
+  public void write(long done, List<Case> cases, int exitCode) {
     write(done, cases, Map.of(), exitCode);
   }
 
   /** {@code symptoms} are those of the cases that are findings, by their names. */
-  public void write(long done, List<Part.Case> cases, Map<String, Symptom> symptoms, int exitCode) {
+  public void write(long done, List<Case> cases, Map<String, Symptom> symptoms, int exitCode) {
     if (!sharded) {
       return;
     }

@@ -1,10 +1,10 @@
 package dev.assay.lab.merge;
 
 import dev.assay.lab.explore.finding.CauseGroup;
-import dev.assay.report.suite.GroupedCase;
+import dev.assay.report.suite.Case;
 import dev.assay.report.suite.MergedParts;
 import dev.assay.report.suite.Part;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.suite.Symptom;
 import dev.assay.report.text.Wording;
 import java.nio.file.Path;
@@ -28,16 +28,16 @@ final class PartMerge {
     return new MergedParts(whole, parts, merge.cases());
   }
 
-  private record Finding(Part.Case one, Symptom symptom) {}
+  private record Finding(Case one, Symptom symptom) {}
 
-  private List<GroupedCase> cases() {
-    List<Part.Case> cases = new ArrayList<>();
+  private List<Case> cases() {
+    List<Case> cases = new ArrayList<>();
     List<Finding> findings = new ArrayList<>();
     Map<Integer, Part> found = new TreeMap<>();
     read.parts()
         .forEach((folder, part) -> {
           found.put(part.index(), part);
-          for (Part.Case one : part.cases()) {
+          for (Case one : part.cases()) {
             Symptom symptom = part.symptoms().get(one.name());
             if (symptom == null) {
               cases.add(seenFrom(folder, one, one.name()));
@@ -47,7 +47,7 @@ final class PartMerge {
               findings.add(new Finding(seenFrom(folder, one, name), symptom));
             }
           }
-          if (part.exitCode() > 0 && part.cases().stream().allMatch(MergedParts::passed)) {
+          if (part.exitCode() > 0 && part.cases().stream().allMatch(one -> one.status().passes())) {
             cases.add(lacking(part.index(), "The part exited with code " + part.exitCode() + "."));
           }
         });
@@ -63,29 +63,31 @@ final class PartMerge {
                       Wording.count(part.planned(), read.whole().unit()));
       cases.add(lacking(index, why));
     }
-    return Stream.concat(grouped(findings), cases.stream().map(GroupedCase::alone))
-        .sorted(Comparator.comparing(each -> each.lead().status()))
+    return Stream.concat(grouped(findings), cases.stream())
+        .sorted(Comparator.comparing(Case::status))
         .toList();
   }
 
-  private static Stream<GroupedCase> grouped(List<Finding> findings) {
+  private static Stream<Case> grouped(List<Finding> findings) {
     return CauseGroup.of(findings, each -> each.one().status(), Finding::symptom).stream()
         .map(group ->
-            new GroupedCase(
-                group.lead().one(),
-                group.others().stream()
-                    .map(each -> new GroupedCase.Member(group.why(each), each.one()))
-                    .toList()));
+            group
+                .lead()
+                .one()
+                .leading(
+                    group.others().stream()
+                        .map(each -> new Case.Related(group.why(each), each.one()))
+                        .toList()));
   }
 
-  private static Part.Case seenFrom(Path folder, Part.Case one, String name) {
+  private static Case seenFrom(Path folder, Case one, String name) {
     String link = one.report().isEmpty() ? "" : "./" + folder + "/" + one.report();
-    return new Part.Case(name, one.status(), one.reason(), one.again(), link);
+    return one.listedAs(name, link);
   }
 
-  private Part.Case lacking(int index, String why) {
+  private Case lacking(int index, String why) {
     String again = read.command() + " --shard " + index + "/" + read.whole().parts();
-    return new Part.Case(
+    return new Case(
         "part " + index + " of " + read.whole().parts(), Status.UNKNOWN, why, again, "");
   }
 }

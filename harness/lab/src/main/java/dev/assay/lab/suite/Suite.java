@@ -18,9 +18,8 @@ import dev.assay.lab.Shard;
 import dev.assay.lab.Trials;
 import dev.assay.lab.Waivers;
 import dev.assay.lab.merge.PartFile;
-import dev.assay.report.page.Page;
+import dev.assay.report.suite.Case;
 import dev.assay.report.suite.Part;
-import dev.assay.report.suite.SuiteJUnit;
 import dev.assay.report.suite.SuiteMarkdown;
 import dev.assay.report.suite.SuitePage;
 import dev.assay.report.suite.SuiteTable;
@@ -195,11 +194,7 @@ public final class Suite {
     if (!part.sharded()) {
       return;
     }
-    List<Part.Case> cases = new ArrayList<>();
-    for (SuiteRun run : runs) {
-      String page = run.checked() == null ? "" : part.link(run.checked().files().report());
-      cases.add(new Part.Case(run.test().name(), run.status(), run.why(), run.again(), page));
-    }
+    List<Case> cases = runs.stream().map(run -> run.asCase(part::link)).toList();
     part.write(runs.stream().filter(run -> run.checked() != null).count(), cases, exitCode);
   }
 
@@ -221,14 +216,14 @@ public final class Suite {
             watch.millis(),
             TimeRange.text(budget.toMillis()),
             command,
-            summary.runs().stream().map(run -> run.row(this::link)).toList(),
+            summary.runs().stream().map(run -> run.asCase(this::link)).toList(),
             summary.kinds(),
             notes,
             Versions.all());
     ResultFiles.writeJson(folder.resolve("suite.json"), json(summary, table));
     ResultFiles.write(folder.resolve("suite.md"), SuiteMarkdown.of(table));
     OutputException.unlessWritten(
-        folder, () -> SuiteJUnit.write(table, folder.resolve("junit.xml")));
+        folder, () -> table.list().writeJUnit(folder.resolve("junit.xml")));
     OutputException.unlessWritten(folder, () -> SuitePage.write(table, page()));
     return table;
   }
@@ -276,7 +271,6 @@ public final class Suite {
 
   /** A relative link, so that the folder of results can be moved. */
   private String link(Path report) {
-    Path relative = folder.toAbsolutePath().relativize(report.toAbsolutePath());
-    return Page.link(relative.toString());
+    return folder.toAbsolutePath().relativize(report.toAbsolutePath()).toString();
   }
 }

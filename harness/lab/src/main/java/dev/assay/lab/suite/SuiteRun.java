@@ -9,8 +9,8 @@ import dev.assay.engine.RunResult;
 import dev.assay.lab.PlannedRun;
 import dev.assay.lab.RunFindings;
 import dev.assay.lab.Waivers.Waiver;
-import dev.assay.report.suite.SuiteTable;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Case;
+import dev.assay.report.suite.Status;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,25 +97,23 @@ public record SuiteRun(
   }
 
   /** {@code link} turns the path of its report into a link. */
-  SuiteTable.Row row(Function<Path, String> link) {
+  Case asCase(Function<Path, String> link) {
     RunSpec spec = planned().spec();
     var waived = waivers.stream().map(each -> each.reason() + " (until " + each.until() + ")");
-    return new SuiteTable.Row(
-        status,
-        test.name(),
-        spec.workload(),
-        spec.system(),
-        kinds(),
-        spec.seed(),
-        test.failedBefore(),
-        reason,
-        judgement().map(RunFindings::violations).orElse(List.of()),
-        waived.collect(Collectors.joining("; ")),
-        again(),
-        checked == null ? "" : link.apply(checked.files().report()),
-        checked == null ? 0 : checked.millis(),
-        checked == null ? 0 : checked.judgement().operationsInAll().ok(),
-        spec.concurrency());
+    Case.Run run =
+        new Case.Run(
+            spec.workload(),
+            spec.system(),
+            kinds(),
+            spec.seed(),
+            test.failedBefore(),
+            judgement().map(RunFindings::violations).orElse(List.of()),
+            waived.collect(Collectors.joining("; ")),
+            checked == null ? 0 : checked.millis(),
+            checked == null ? 0 : checked.judgement().operationsInAll().ok(),
+            spec.concurrency());
+    String report = checked == null ? "" : link.apply(checked.files().report());
+    return new Case(test.name(), status, why(), again(), report, run, List.of());
   }
 
   /** The object that {@code assay run} prints, plus the run's place in the suite. */

@@ -3,7 +3,7 @@ package dev.assay.lab.suite;
 import dev.assay.core.run.TimeRange;
 import dev.assay.lab.Overtime;
 import dev.assay.lab.Trials;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

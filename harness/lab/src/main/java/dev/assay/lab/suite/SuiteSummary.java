@@ -7,8 +7,8 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.lab.Waivers;
 import dev.assay.lab.Waivers.Waiver;
 import dev.assay.nemesis.EssentialFaults;
+import dev.assay.report.suite.Status;
 import dev.assay.report.suite.SuiteTable.Kind;
-import dev.assay.report.suite.SuiteTable.Status;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -29,7 +29,6 @@ import java.util.stream.Stream;
  * @param cancelled whether the user has ended the suite
  */
 public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancelled) {
-  private static final Set<Status> GOOD = Set.of(Status.VALID, Status.WAIVED, Status.LEFT_OUT);
 
   private static final String BROKEN =
       "Fix the error that each broken run names; assay doctor checks this machine.";
@@ -148,7 +147,7 @@ public record SuiteSummary(List<SuiteRun> runs, Waivers waivers, boolean cancell
     if (counts().containsKey(Status.INVALID)) {
       return Verdict.INVALID;
     }
-    boolean good = GOOD.containsAll(counts().keySet());
+    boolean good = runs.stream().allMatch(run -> run.status().passes());
     return good && !runs.isEmpty() && missing().isEmpty() ? Verdict.VALID : Verdict.UNKNOWN;
   }
 

@@ -3,7 +3,7 @@ package dev.assay.lab.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.assay.lab.explore.finding.CauseGroup;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.suite.Symptom;
 import java.util.List;
 import org.junit.jupiter.api.Test;

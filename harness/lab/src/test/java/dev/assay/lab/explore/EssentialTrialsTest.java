@@ -6,7 +6,7 @@ import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.TrialSchedule;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;

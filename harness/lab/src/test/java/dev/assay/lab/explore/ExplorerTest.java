@@ -15,7 +15,7 @@ import dev.assay.lab.explore.trial.Trial;
 import dev.assay.report.results.Build;
 import dev.assay.report.suite.SearchSummary;
 import dev.assay.report.suite.SearchSummary.Finding;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;

@@ -14,7 +14,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Violations;
 import dev.assay.report.suite.SearchSummary;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.Violations;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -29,7 +29,7 @@ import dev.assay.lab.explore.trial.Trace;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.TrialSchedule;
 import dev.assay.report.suite.Activity;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -6,7 +6,7 @@ import dev.assay.checker.verdict.Verdict;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.report.suite.Activity;
 import dev.assay.report.suite.SearchSummary;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

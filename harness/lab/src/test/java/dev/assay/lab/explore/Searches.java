@@ -21,7 +21,7 @@ import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trace;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.report.suite.Activity;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

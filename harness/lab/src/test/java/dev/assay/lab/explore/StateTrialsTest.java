@@ -17,7 +17,7 @@ import dev.assay.lab.explore.trial.StateCut;
 import dev.assay.lab.explore.trial.StateSupport;
 import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -9,7 +9,7 @@ import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.Trial;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -18,7 +18,7 @@ import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.nemesis.Walks;
 import dev.assay.report.suite.Activity;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -15,7 +15,7 @@ import dev.assay.lab.explore.trial.Target;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.TrialSchedule;
 import dev.assay.lab.explore.trial.UnprovenFaults;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

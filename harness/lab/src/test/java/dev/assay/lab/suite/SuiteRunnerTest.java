@@ -11,8 +11,8 @@ import dev.assay.lab.Overtime;
 import dev.assay.lab.PlannedRun;
 import dev.assay.lab.Trials;
 import dev.assay.lab.Waivers;
+import dev.assay.report.suite.Status;
 import dev.assay.report.suite.SuiteTable;
-import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -292,7 +292,7 @@ final class SuiteRunnerTest {
     SuiteRun run =
         Requests.ended(
             Requests.planned("set", 1, "kill"), Requests.valid("kill", "reset"), Waivers.NONE);
-    assertThat(run.row(String::valueOf).kinds()).containsExactly("kill", "reset");
+    assertThat(run.asCase(String::valueOf).run().kinds()).containsExactly("kill", "reset");
     assertThat(new SuiteSummary(List.of(run), Waivers.NONE, false).kinds())
         .extracting(SuiteTable.Kind::word)
         .containsExactly("kill", "reset");

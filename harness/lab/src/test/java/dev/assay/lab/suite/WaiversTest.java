@@ -12,7 +12,7 @@ import dev.assay.core.run.TextFile;
 import dev.assay.lab.PlannedRun;
 import dev.assay.lab.Waivers;
 import dev.assay.lab.Waivers.Waiver;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.workloads.Workloads;
 import java.io.IOException;
 import java.nio.charset.Charset;

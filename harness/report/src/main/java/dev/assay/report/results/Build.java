@@ -1,7 +1,7 @@
 package dev.assay.report.results;
 
 import dev.assay.report.results.RunSummary.Standing;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;

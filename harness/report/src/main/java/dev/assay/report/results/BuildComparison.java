@@ -5,7 +5,7 @@ import dev.assay.report.results.Build.Result;
 import dev.assay.report.results.Comparison.Row;
 import dev.assay.report.results.Comparison.Unit;
 import dev.assay.report.results.TestHistory.State;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import dev.assay.report.page.Page;
 import dev.assay.report.results.Build.Kind;
 import dev.assay.report.results.Build.Result;
 import dev.assay.report.results.RunSummary.Standing;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.suite.Symptom;
 import dev.assay.report.text.Wording;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.results.Build.Result;
 import dev.assay.report.results.RunSummary.Standing;
 import dev.assay.report.results.TestHistory.State;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;

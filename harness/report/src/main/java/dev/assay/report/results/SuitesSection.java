@@ -3,7 +3,7 @@ package dev.assay.report.results;
 import dev.assay.report.page.Page;
 import dev.assay.report.results.Build.Result;
 import dev.assay.report.results.TestHistory.State;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.text.Html;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;

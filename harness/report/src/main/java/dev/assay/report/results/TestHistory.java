@@ -1,7 +1,7 @@
 package dev.assay.report.results;
 
 import dev.assay.report.results.Build.Result;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -11,7 +11,6 @@ import dev.assay.report.suite.SearchSummary.Finding;
 import dev.assay.report.suite.SearchSummary.Point;
 import dev.assay.report.suite.SearchSummary.Related;
 import dev.assay.report.suite.SearchSummary.Trial;
-import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Html;
 import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;

@@ -2,7 +2,6 @@ package dev.assay.report.suite;
 
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.core.run.PastedCommand;
-import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Wording;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +16,7 @@ import java.util.stream.IntStream;
  * @param cases those of all parts with findings grouped, plus one for each missing part; worst
  *     first
  */
-public record MergedParts(Part.Whole whole, Map<Path, Part> parts, List<GroupedCase> cases) {
+public record MergedParts(Part.Whole whole, Map<Path, Part> parts, List<Case> cases) {
   private static final int MOST_NAMED = 20;
 
   /** The numbers of the parts that were not found or have not finished. */
@@ -34,9 +33,10 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts, List<GroupedC
     return parts.values().stream().mapToLong(Part::done).sum();
   }
 
-  /** Whether the case leaves the verdict valid. */
-  public static boolean passed(Part.Case one) {
-    return Set.of(Status.VALID, Status.WAIVED, Status.LEFT_OUT).contains(one.status());
+  public CaseList list() {
+    String title = whole.command().split(" --", 2)[0];
+    return new CaseList(
+        title, whole.unit(), verdict(), reason(), command(), "", 0, Map.of(), cases);
   }
 
   /** The command that repeats all parts on one machine. */
@@ -48,9 +48,8 @@ public record MergedParts(Part.Whole whole, Map<Path, Part> parts, List<GroupedC
   public Verdict verdict() {
     return Verdict.merge(
         cases().stream()
-            .map(GroupedCase::lead)
             .map(one ->
-                passed(one)
+                one.status().passes()
                     ? Verdict.VALID
                     : one.status() == Status.INVALID ? Verdict.INVALID : Verdict.UNKNOWN)
             .toList());

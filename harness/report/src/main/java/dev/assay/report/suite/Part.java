@@ -1,10 +1,7 @@
 package dev.assay.report.suite;
 
-import dev.assay.report.text.JUnitFile.Kind;
-import dev.assay.report.text.JUnitFile.Problem;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The progress of one part of a sharded command, as {@code part.json} holds it.
@@ -47,23 +44,6 @@ public record Part(
    * @param unit what {@code size} counts: {@code seed}, {@code hunt} or {@code run}
    */
   public record Whole(String command, String plan, int parts, long size, String unit) {}
-
-  /**
-   * A row of the merged page and a case of its {@code junit.xml}. {@code again} is the command that
-   * repeats it, {@code report} its page relative to the part's folder; either may be empty.
-   */
-  public record Case(
-      String name, SuiteTable.Status status, String reason, String again, String report) {
-    /** Why it did not pass, for {@code junit.xml}; null if it passed. */
-    @Nullable Problem problem(String text) {
-      return switch (status) {
-        case VALID -> null;
-        case WAIVED, LEFT_OUT -> new Problem(Kind.SKIPPED, "", reason, text);
-        case INVALID -> new Problem(Kind.FAILURE, "", reason, text);
-        case ERROR, UNKNOWN, NOT_RUN -> new Problem(Kind.ERROR, "", reason, text);
-      };
-    }
-  }
 
   public boolean finished() {
     return exitCode >= 0;

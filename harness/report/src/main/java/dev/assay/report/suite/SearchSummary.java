@@ -5,12 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import dev.assay.checker.fault.ActionNames;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.report.suite.SuiteTable.Status;
-import dev.assay.report.text.JUnitFile;
 import dev.assay.report.text.Wording;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -159,9 +154,13 @@ public record SearchSummary(
       return "finding " + number + ": " + name;
     }
 
-    private Part.Case asCase() {
+    private Case asCase() {
       String why = waiver.isEmpty() ? reason : reason + " (waived: " + waiver + ")";
-      return new Part.Case(title(), status, why, again, report);
+      List<Case.Related> others =
+          related.stream()
+              .map(each -> new Case.Related(each.why(), each.finding().asCase()))
+              .toList();
+      return new Case(title(), status, why, again, report).leading(others);
     }
 
     /** This finding, which lists these others. */
@@ -408,15 +407,18 @@ public record SearchSummary(
   }
 
   /** A case for the search itself, unless a finding decides its verdict. */
-  private Stream<Part.Case> ownCase() {
+  private Stream<Case> ownCase() {
     Status status = overall() == Verdict.VALID ? Status.VALID : Status.UNKNOWN;
     return findings.stream().allMatch(each -> each.status() == Status.WAIVED)
-        ? Stream.of(new Part.Case("explore " + system, status, reason, command, ""))
+        ? Stream.of(new Case("explore " + system, status, reason, command, ""))
         : Stream.empty();
   }
 
-  /** The cases of a shard. They are not grouped, because the merge groups those of all shards. */
-  public List<Part.Case> cases() {
+  /**
+   * The cases of a shard. Related findings are listed too, since the merge groups those of all
+   * shards.
+   */
+  public List<Case> cases() {
     return Stream.concat(ownCase(), everyFinding().stream().map(Finding::asCase)).toList();
   }
 
@@ -428,22 +430,18 @@ public record SearchSummary(
   }
 
   /** One case for each probable cause. */
-  public void writeJUnit(Path file) throws IOException {
-    JUnitFile junit = new JUnitFile("assay explore " + system);
-    junit.property("seed", Long.toString(seed));
-    List<GroupedCase> rows = new ArrayList<>(ownCase().map(GroupedCase::alone).toList());
-    for (Finding lead : findings) {
-      List<GroupedCase.Member> related =
-          lead.related().stream()
-              .map(each -> new GroupedCase.Member(each.why(), each.finding().asCase()))
-              .toList();
-      rows.add(new GroupedCase(lead.asCase(), related));
-    }
-    for (GroupedCase row : rows) {
-      JUnitFile.Problem problem = row.problem("");
-      junit.add(
-          new JUnitFile.Case("assay.explore." + system, row.lead().name(), "", problem, reason));
-    }
-    junit.write(file, JUnitFile.seconds(millis() / 1e3), "");
+  public CaseList list() {
+    List<Case> cases = Stream.concat(ownCase(), findings.stream().map(Finding::asCase)).toList();
+    Map<String, String> properties = Map.of("seed", Long.toString(seed));
+    return new CaseList(
+        "explore " + system,
+        "explore." + system,
+        overall(),
+        reason,
+        command,
+        "",
+        millis(),
+        properties,
+        cases);
   }
 }

@@ -1,7 +1,5 @@
 package dev.assay.report.suite;
 
-import dev.assay.report.suite.SuiteTable.Row;
-import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Markdown;
 import dev.assay.report.text.Wording;
 import java.util.List;
@@ -45,18 +43,18 @@ public record SuiteMarkdown(SuiteTable table, Markdown out) {
     }
   }
 
-  private void row(Row row) {
-    String found = row.status() == Status.WAIVED ? "waived: " + row.waiver() : row.reason();
+  private void row(Case row) {
+    String found = (row.status() == Status.WAIVED ? "waived: " : "") + row.why();
     out.row(
         row.status().mark() + " " + row.status().word(),
-        Markdown.text(row.workload() + " on " + row.system()),
-        Markdown.text(row.faults()),
-        Long.toString(row.seed()),
+        Markdown.text(row.run().title()),
+        Markdown.text(row.run().faults()),
+        Long.toString(row.run().seed()),
         Markdown.text(found));
   }
 
   private void explanations() {
-    List<Row> invalid =
+    List<Case> invalid =
         table.rows().stream().filter(row -> row.status() == Status.INVALID).toList();
     invalid.stream().limit(MOST_EXPLAINED).forEach(this::explanation);
     if (invalid.size() > MOST_EXPLAINED) {
@@ -65,11 +63,13 @@ public record SuiteMarkdown(SuiteTable table, Markdown out) {
     }
   }
 
-  private void explanation(Row row) {
+  private void explanation(Case row) {
     out.paragraph(
-        "### " + Markdown.text(row.workload() + ": " + String.join(", ", row.anomalies())));
-    row.violations().forEach(out::explanation);
+        "### "
+            + Markdown.text(
+                row.run().workload() + ": " + String.join(", ", row.run().anomalies())));
+    row.run().violations().forEach(out::explanation);
     out.line("");
-    out.paragraph("To repeat: " + Markdown.code(row.command()));
+    out.paragraph("To repeat: " + Markdown.code(row.again()));
   }
 }

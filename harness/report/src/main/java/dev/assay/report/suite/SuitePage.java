@@ -7,10 +7,7 @@ import dev.assay.report.page.Breadcrumbs;
 import dev.assay.report.page.Page;
 import dev.assay.report.page.VerdictBadge;
 import dev.assay.report.suite.SuiteTable.Kind;
-import dev.assay.report.suite.SuiteTable.Row;
-import dev.assay.report.suite.SuiteTable.Status;
 import dev.assay.report.text.Html;
-import dev.assay.report.text.Names;
 import dev.assay.report.text.Wording;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,22 +17,22 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes {@code suite.html}: the failures by their probable cause, and then all other runs. */
-public record SuitePage(SuiteTable table, Html html) {
+public record SuitePage(SuiteTable table, Path file, Html html) {
   private static final List<String> STYLES = List.of("base", "sections", "suite", "print");
 
   /** Writes the page atomically. */
   public static void write(SuiteTable table, Path file) throws IOException {
     String title = "Suite · " + Wording.title(table.verdict());
-    String body = new SuitePage(table, new Html()).body(Breadcrumbs.above(file));
+    String body = new SuitePage(table, file, new Html()).body();
     new Page(title, STYLES, body).script(Page.COPYING).write(file);
   }
 
-  private String body(Map<String, String> above) {
-    html.masthead("suite, " + table.subject(), above);
+  private String body() {
+    html.masthead("suite, " + table.subject(), Breadcrumbs.above(file));
     html.leaf("a", "Runs", "href", "#runs").leaf("a", "Faults", "href", "#faults");
     html.leaf("a", "How to read this", "href", "#reading").close(2);
     html.open("main");
-    Map<String, List<Row>> causes = causes();
+    Map<String, List<Case>> causes = causes();
     summary(causes.size());
     causes.forEach(this::failures);
     html.open("section", "id", "runs").leaf("h2", causes.isEmpty() ? "Runs" : "The other runs");
@@ -46,14 +43,14 @@ public record SuitePage(SuiteTable table, Html html) {
     return html.close().finished();
   }
 
-  private static boolean failed(Row row) {
-    return row.status() == Status.INVALID && !row.violations().isEmpty();
+  private static boolean failed(Case row) {
+    return row.status() == Status.INVALID && !row.run().violations().isEmpty();
   }
 
-  private Map<String, List<Row>> causes() {
-    Map<String, List<Row>> causes = new LinkedHashMap<>();
-    for (Row row : table.rows().stream().filter(SuitePage::failed).toList()) {
-      Guarantee first = row.violations().getFirst();
+  private Map<String, List<Case>> causes() {
+    Map<String, List<Case>> causes = new LinkedHashMap<>();
+    for (Case row : table.rows().stream().filter(SuitePage::failed).toList()) {
+      Guarantee first = row.run().violations().getFirst();
       String cause = PlainWords.ofCause(first.name(), first.anomaly());
       causes.computeIfAbsent(cause, _ -> new ArrayList<>()).add(row);
     }
@@ -99,51 +96,14 @@ public record SuitePage(SuiteTable table, Html html) {
     };
   }
 
-  private void failures(String cause, List<Row> rows) {
+  private void failures(String cause, List<Case> rows) {
     html.open("section", "class", "cause").leaf("h2", Wording.capitalized(cause));
     runs(rows);
     html.close();
   }
 
-  private void runs(List<Row> rows) {
-    html.open("table", "class", "runs");
-    html.headings("Outcome", "Workload and faults", "Result", "Run");
-    rows.forEach(this::run);
-    html.close(2);
-  }
-
-  private void run(Row row) {
-    html.open("tr").open("td");
-    row.status().badge(html, row.status().word());
-    html.close().open("th", "scope", "row");
-    html.leaf("div", row.workload() + " on " + row.system(), "class", "value");
-    html.leaf("p", row.faults(), "class", "about");
-    if (row.failedBefore()) {
-      html.leaf("p", "This run was invalid in an earlier suite.", "class", "about");
-    }
-    html.close().open("td", "class", "found").leaf("p", result(row));
-    row.anomalies().forEach(anomaly -> html.leaf("span", anomaly, "class", "tag"));
-    if (row.status() != Status.VALID && !row.command().isEmpty()) {
-      html.open("details").leaf("summary", "Repeat this run").repeat("", row.command()).close();
-    }
-    html.close().open("td", "class", "links");
-    if (!row.report().isEmpty()) {
-      html.leaf("a", "report", "href", row.report());
-      html.leaf("span", Wording.lasting(row.millis() * 1_000_000));
-    }
-    html.leaf("span", "seed " + row.seed()).close(2);
-  }
-
-  private static String result(Row row) {
-    Names names = new Names(row.clients());
-    if (row.status() == Status.VALID) {
-      return Wording.count(row.operations(), "operation") + " succeeded.";
-    }
-    if (row.violations().isEmpty()) {
-      return names.times(row.reason());
-    }
-    String waiver = row.waiver().isEmpty() ? "" : " Waived: " + row.waiver();
-    return PlainWords.sentence(PlainWords.of(row.violations().getFirst(), names)) + waiver;
+  private void runs(List<Case> rows) {
+    new CaseTable(file, html).write("Workload and faults", "Run", rows);
   }
 
   private void faults() {

@@ -1,8 +1,7 @@
 package dev.assay.report.suite;
 
-import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
-import dev.assay.report.text.Html;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,7 +28,7 @@ public record SuiteTable(
     long millis,
     String budget,
     String command,
-    List<Row> rows,
+    List<Case> rows,
     List<Kind> kinds,
     List<String> notes,
     Map<String, String> versions) {
@@ -40,92 +39,20 @@ public record SuiteTable(
     versions = new TreeMap<>(versions);
   }
 
-  /** A run's status within the suite, worst first. */
-  public enum Status {
-    INVALID("invalid", "✕", "invalid"),
-    ERROR("error", "!", "invalid"),
-    UNKNOWN("unknown", "?", "unknown"),
-    NOT_RUN("not run", "–", "unknown"),
-    WAIVED("waived", "≈", "waived"),
-    VALID("valid", "✓", "valid"),
-    /** It did not fit into the budget, and the verdict does not need it. */
-    LEFT_OUT("left out", "–", "waived");
-
-    private final String word;
-
-    /** A symbol, so that the status does not depend on colour. */
-    private final String mark;
-
-    /** The CSS class for its colours. */
-    private final String tone;
-
-    Status(String word, String mark, String tone) {
-      this.word = word;
-      this.mark = mark;
-      this.tone = tone;
-    }
-
-    public String word() {
-      return word;
-    }
-
-    public String mark() {
-      return mark;
-    }
-
-    public String tone() {
-      return tone;
-    }
-
-    public Html badge(Html html, String text) {
-      return html.badge(tone, mark, text);
-    }
-  }
-
-  /**
-   * A run of the suite.
-   *
-   * @param name unique within the suite, and independent of its seed
-   * @param kinds the kinds of fault that were requested or proven
-   * @param failedBefore whether it ran first because it was invalid in an earlier suite
-   * @param reason one sentence that explains the status
-   * @param waiver why it is waived, or empty
-   * @param command the command that repeats it
-   * @param report its path relative to the suite's folder; empty if there is none
-   * @param operations the number of successful operations
-   * @param clients their number
-   */
-  public record Row(
-      Status status,
-      String name,
-      String workload,
-      String system,
-      List<String> kinds,
-      long seed,
-      boolean failedBefore,
-      String reason,
-      List<Guarantee> violations,
-      String waiver,
-      String command,
-      String report,
-      long millis,
-      long operations,
-      int clients) {
-    String faults() {
-      return kinds.isEmpty() ? "no faults" : String.join(", ", kinds);
-    }
-
-    /** The anomaly classes seen, such as {@code linearizable: non-linearizable}. */
-    List<String> anomalies() {
-      return violations.stream().map(each -> each.name() + ": " + each.anomaly()).toList();
-    }
-  }
-
   /** A fault kind, the number of finished runs that requested it, and how many proved it. */
   public record Kind(String word, int asked, int proven) {}
 
   long count(Status status) {
     return rows.stream().filter(row -> row.status() == status).count();
+  }
+
+  public CaseList list() {
+    Map<String, String> properties = new LinkedHashMap<>();
+    properties.put("seed", Long.toString(seed));
+    properties.put("faults.notProven", String.join(",", notProven()));
+    versions.forEach((part, version) -> properties.put("version." + part, version));
+    return new CaseList(
+        "suite: " + subject, "suite", verdict, reason, command, began, millis, properties, rows);
   }
 
   /** The kinds that were requested but never proven. */

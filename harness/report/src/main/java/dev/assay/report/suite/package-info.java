@@ -1,4 +1,8 @@
-/** Pages, Markdown and {@code junit.xml} for suites and for searches for seeded bugs. */
+/**
+ * The results of commands with many runs. Suites, searches and merged parts all list them as {@link
+ * dev.assay.report.suite.Case}s, from which one class writes {@code junit.xml} and one the table of
+ * a page.
+ */
 @NullMarked
 package dev.assay.report.suite;
 

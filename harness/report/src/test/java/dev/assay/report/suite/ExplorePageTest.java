@@ -11,7 +11,6 @@ import dev.assay.report.suite.SearchSummary.Finding;
 import dev.assay.report.suite.SearchSummary.Point;
 import dev.assay.report.suite.SearchSummary.Reached;
 import dev.assay.report.suite.SearchSummary.Trial;
-import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

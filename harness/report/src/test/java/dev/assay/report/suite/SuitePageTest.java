@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.checker.verdict.Verdict;
 import dev.assay.report.suite.SuiteTable.Kind;
-import dev.assay.report.suite.SuiteTable.Row;
-import dev.assay.report.suite.SuiteTable.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +78,7 @@ final class SuitePageTest {
 
   @Test
   void markdownIsBounded() {
-    Row[] many = new Row[5000];
+    Case[] many = new Case[5000];
     Arrays.fill(many, row(Status.INVALID, "set", "x".repeat(10_000)));
     assertThat(SuiteMarkdown.of(table(many)))
         .hasSizeLessThan(900_000)
@@ -129,7 +127,8 @@ final class SuitePageTest {
     Element suite = junit(table(row(Status.INVALID, "set", "", story))).getDocumentElement();
     Element failure = (Element) suite.getElementsByTagName("failure").item(0);
     assertThat(failure.getAttribute("message")).isEqualTo(String.join("\n", story));
-    assertThat(failure.getTextContent()).isEqualTo(String.join("\n", story));
+    assertThat(failure.getTextContent())
+        .isEqualTo(String.join("\n", story) + "\nrepeat: ./assay run --seed 7");
   }
 
   @Test
@@ -154,34 +153,28 @@ final class SuitePageTest {
     assertThat(page(table())).contains("Unknown");
   }
 
-  private static Row row(Status status, String workload, String reason) {
+  private static Case row(Status status, String workload, String reason) {
     return row(status, workload, reason, List.of("Element 7 is gone.", reason));
   }
 
-  private static Row row(Status status, String workload, String reason, List<String> story) {
+  private static Case row(Status status, String workload, String reason, List<String> story) {
     List<Guarantee> violations =
         status == Status.INVALID
             ? List.of(Guarantee.invalid("durable", "lost", reason, story, List.of()))
             : List.of();
-    return new Row(
-        status,
+    String waiver = status == Status.WAIVED ? reason : "";
+    return new Case(
         workload + " on reference, kill",
-        workload,
-        "reference",
-        List.of("kill"),
-        7,
-        false,
+        status,
         reason,
-        violations,
-        status == Status.WAIVED ? reason : "",
         "./assay run --seed 7",
         "../set-kill-reference/1/report.html",
-        1_000,
-        10,
-        5);
+        new Case.Run(
+            workload, "reference", List.of("kill"), 7, false, violations, waiver, 1_000, 10, 5),
+        List.of());
   }
 
-  private static SuiteTable table(Row... rows) {
+  private static SuiteTable table(Case... rows) {
     boolean invalid = List.of(rows).stream().anyMatch(row -> row.status() == Status.INVALID);
     return new SuiteTable(
         invalid ? Verdict.INVALID : Verdict.UNKNOWN,
@@ -207,7 +200,7 @@ final class SuitePageTest {
   private Document junit(SuiteTable table)
       throws IOException, ParserConfigurationException, SAXException {
     Path file = folder.resolve("junit.xml");
-    SuiteJUnit.write(table, file);
+    table.list().writeJUnit(file);
     return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile());
   }
 }

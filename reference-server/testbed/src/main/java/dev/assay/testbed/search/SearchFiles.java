@@ -6,10 +6,10 @@ import dev.assay.engine.Backend;
 import dev.assay.engine.Versions;
 import dev.assay.lab.ResultFiles;
 import dev.assay.lab.merge.PartFile;
+import dev.assay.report.suite.Case;
 import dev.assay.report.suite.HuntPage;
 import dev.assay.report.suite.HuntTable;
-import dev.assay.report.suite.Part;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,12 +73,12 @@ public record SearchFiles(
 
   /** Writes one case per target; {@code again} gives the command for that target alone. */
   public void writePart(PartFile part, Function<String, String> again, int exitCode) {
-    List<Part.Case> cases = new ArrayList<>();
+    List<Case> cases = new ArrayList<>();
     for (SearchScore score : scores) {
       String name = score.target().name();
       Status status = Status.valueOf(score.outcome().verdict().name());
       String reason = score.outcome().word() + ", " + score.seeds();
-      cases.add(new Part.Case(name, status, reason, again.apply(name), part.link(page())));
+      cases.add(new Case(name, status, reason, again.apply(name), part.link(page())));
     }
     long done = scores.stream().filter(score -> score.outcome() != SearchOutcome.NOT_DONE).count();
     part.write(done, cases, exitCode);

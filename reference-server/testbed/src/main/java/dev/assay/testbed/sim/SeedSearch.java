@@ -15,8 +15,9 @@ import dev.assay.lab.merge.PartFile;
 import dev.assay.nemesis.FaultFit;
 import dev.assay.nemesis.FaultKinds;
 import dev.assay.nemesis.Stretches;
+import dev.assay.report.suite.Case;
 import dev.assay.report.suite.Part;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.text.TerminalText;
 import dev.assay.simulator.SimCluster;
 import dev.assay.testbed.SimulatorBackend;
@@ -90,7 +91,7 @@ public record SeedSearch(String workload, String bug, Map<String, String> settin
     private final long first;
     private final long count;
     private final Stopwatch watch = new Stopwatch();
-    private final List<Part.Case> failures = new ArrayList<>();
+    private final List<Case> failures = new ArrayList<>();
     private long reported;
     private long done;
     private long failed;
@@ -118,7 +119,7 @@ public record SeedSearch(String workload, String bug, Map<String, String> settin
         if (!seeded.failed()) {
           unknown++;
         } else if (++failed <= MOST_KEPT) {
-          failures.add(new Part.Case(name, Status.INVALID, why, replay(seeded.seed()), ""));
+          failures.add(new Case(name, Status.INVALID, why, replay(seeded.seed()), ""));
           writePart(Part.UNFINISHED);
         }
       }
@@ -130,9 +131,9 @@ public record SeedSearch(String workload, String bug, Map<String, String> settin
     }
 
     public void writePart(int exitCode) {
-      List<Part.Case> cases = new ArrayList<>(failures);
+      List<Case> cases = new ArrayList<>(failures);
       cases.add(
-          new Part.Case(
+          new Case(
               "seeds " + first + " to " + (first + done - 1),
               failed == 0 ? Status.VALID : Status.INVALID,
               "Of these seeds, %d failed and %d had the verdict unknown."

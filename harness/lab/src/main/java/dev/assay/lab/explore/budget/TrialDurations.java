@@ -3,7 +3,7 @@ package dev.assay.lab.explore.budget;
 import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Trial;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.Phases;
 import dev.assay.lab.explore.trial.StateCut;
 import dev.assay.lab.explore.trial.Target;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.text.Wording;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.assay.lab.explore.finding;
 
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.suite.Symptom;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -13,7 +13,7 @@ import dev.assay.lab.explore.trial.Purpose;
 import dev.assay.lab.explore.trial.StateCut;
 import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.Violations;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import dev.assay.report.suite.Symptom;
 import dev.assay.report.text.Wording;
 import java.util.HashSet;

@@ -20,7 +20,7 @@ import dev.assay.lab.explore.trial.Job;
 import dev.assay.lab.explore.trial.Outcome;
 import dev.assay.lab.explore.trial.StateCut;
 import dev.assay.lab.explore.trial.Violations;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

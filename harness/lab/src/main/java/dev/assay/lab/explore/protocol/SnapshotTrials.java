@@ -10,7 +10,7 @@ import dev.assay.lab.explore.trial.Trial;
 import dev.assay.lab.explore.trial.UnprovenFaults;
 import dev.assay.nemesis.Occasion;
 import dev.assay.nemesis.Walks;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -22,7 +22,7 @@ import dev.assay.lab.explore.trial.WorkloadTurns;
 import dev.assay.nemesis.Occasion;
 import dev.assay.nemesis.Odds;
 import dev.assay.nemesis.Walks;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

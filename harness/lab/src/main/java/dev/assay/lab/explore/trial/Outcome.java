@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.assay.checker.judge.Judge;
 import dev.assay.checker.verdict.Guarantee;
 import dev.assay.lab.ViolationClass;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

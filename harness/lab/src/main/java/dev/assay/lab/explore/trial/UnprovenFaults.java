@@ -3,7 +3,7 @@ package dev.assay.lab.explore.trial;
 import dev.assay.checker.exercise.MissedTraffic;
 import dev.assay.checker.fault.FaultKind;
 import dev.assay.report.suite.Activity;
-import dev.assay.report.suite.SuiteTable.Status;
+import dev.assay.report.suite.Status;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
