@@ -68,7 +68,7 @@ class DefaultFaultsTest {
   }
 
   private static RunSpec run(String kind) {
-    return new RunSpec("x", "process", 3, "set", List.of(kind), 3, 0, 1_000, 1, "", Map.of());
+    return RunSpec.of("x").withWorkload("set").withFaults(List.of(kind)).withClients(3, 0, 1_000).withSeed(1);
   }
 
   @Test

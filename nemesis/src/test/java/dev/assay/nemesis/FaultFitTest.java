@@ -39,8 +39,7 @@ class FaultFitTest {
       FaultFit fit, FaultPolicy usual, List<String> words, int nodes, int seconds, long seed) {
     List<String> kinds = FaultKinds.expand(words, nodes, means(usual));
     RunSpec spec =
-        new RunSpec(
-            "x", "process", nodes, "set", kinds, 3, 0, seconds * 1_000L, seed, "", Map.of());
+        RunSpec.of("x").withNodes(nodes).withWorkload("set").withFaults(kinds).withClients(3, 0, seconds * 1_000L).withSeed(seed);
     return fit.applied(spec, words, usual);
   }
 

@@ -152,7 +152,7 @@ class GroupsInARunTest {
   /** Returns the faults that were added to test failover, which may take 500 ms. */
   private List<PlannedFault> run(List<PlannedFault> plan, @Nullable FailoverFaults more) {
     List<String> kinds = plan.stream().map(PlannedFault::kind).distinct().toList();
-    RunSpec spec = new RunSpec("fake", "process", 3, "pings", kinds, 3, 0, 30_000, 1, "", Map.of());
+    RunSpec spec = RunSpec.of("fake").withWorkload("pings").withFaults(kinds).withConcurrency(3).withSeed(1);
     RunParts parts =
         new RunParts(
             spec,

@@ -108,7 +108,7 @@ class PlanInARunTest {
             false,
             FaultPolicy.DEFAULT);
     long millis = limit.toMillis();
-    RunSpec spec = new RunSpec("fake", "sim", 3, "pings", kinds, 4, 0, millis, seed, "", Map.of());
+    RunSpec spec = RunSpec.of("fake").withCluster("sim").withWorkload("pings").withFaults(kinds).withClients(4, 0, millis).withSeed(seed);
     RunParts parts =
         new RunParts(
             spec,

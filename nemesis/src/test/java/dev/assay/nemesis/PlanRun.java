@@ -56,7 +56,7 @@ final class PlanRun {
     cluster.leads("n1", 1);
     cluster.statusMillis = 1;
     RunSpec spec =
-        new RunSpec("fake", "sim", 3, "pings", List.of(), 3, 0, LIMIT_MILLIS, 1, "", Map.of());
+        RunSpec.of("fake").withCluster("sim").withWorkload("pings").withClients(3, 0, LIMIT_MILLIS).withSeed(1);
     var parts =
         new Runner.RunParts(
             spec,

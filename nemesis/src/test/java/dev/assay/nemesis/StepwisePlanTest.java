@@ -45,7 +45,7 @@ class StepwisePlanTest {
     cluster.leads("n2", 1);
     cluster.injectMillis = 1_000;
     cluster.restartMillis = 2_000;
-    RunSpec spec = new RunSpec("fake", "sim", 3, "pings", List.of(), 1, 0, 500, 1, "", Map.of());
+    RunSpec spec = RunSpec.of("fake").withCluster("sim").withWorkload("pings").withClients(1, 0, 500).withSeed(1);
     RunParts parts =
         new RunParts(
             spec,

@@ -122,8 +122,7 @@ final class LeaseRun {
     long millis = limitMillis > 0 ? limitMillis : 300 * leaseMillis;
     var parts =
         new Runner.RunParts(
-            new RunSpec(
-                "fake", "sim", 3, name, List.of(), clients, rate, millis, seed, "", Map.of()),
+            RunSpec.of("fake").withCluster("sim").withWorkload(name).withClients(clients, rate, millis).withSeed(seed),
             List.of(),
             driver,
             new QuietCluster(driver),

@@ -68,7 +68,7 @@ final class VirtualRun {
   void run(BuiltInWorkload workload, double rate, long seed, Client.Factory clients) {
     String name = workload.name();
     RunSpec spec =
-        new RunSpec("fake", "sim", 3, name, List.of(), 10, rate, MAIN_MILLIS, seed, "", Map.of());
+        RunSpec.of("fake").withCluster("sim").withWorkload(name).withClients(10, rate, MAIN_MILLIS).withSeed(seed);
     RunParts parts =
         new RunParts(
             spec,

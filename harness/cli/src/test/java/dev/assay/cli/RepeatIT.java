@@ -29,8 +29,7 @@ class RepeatIT {
   @Test
   void theStoredPlanIsCarriedOut() throws IOException, InterruptedException {
     RunSpec spec =
-        new RunSpec(
-            "reference", "process", 1, "set", List.of("pause"), 2, 20, 6_000, 7, "", Map.of());
+        RunSpec.of("reference").withNodes(1).withWorkload("set").withFaults(List.of("pause")).withClients(2, 20, 6_000).withSeed(7);
     PlannedFault pause =
         new PlannedFault(
             5, "pause", 1_500_000_000L, 1_000_000_000L, Map.of("order", List.of("n1"), "size", 1L));

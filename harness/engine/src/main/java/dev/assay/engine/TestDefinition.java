@@ -147,7 +147,7 @@ public record TestDefinition(
     }
     Workload trimmed =
         workload instanceof BuiltInWorkload ours
-            ? ours.without(spec.variety().without()).with(spec.variety().chosen())
+            ? ours.without(spec.variety().features().without()).with(spec.variety().features().chosen())
             : workload;
     if (trimmed instanceof BuiltInWorkload ours && ours.extras().contains(BuiltInWorkload.LEASES)) {
       trimmed = leasing(ours);
@@ -156,7 +156,7 @@ public record TestDefinition(
         new ArrayList<>(trimmed instanceof BuiltInWorkload ours ? ours.chosen() : List.of());
     // A search recognises its trials of leases by this, whatever their workload is.
     if (claimsLease()
-        && spec.variety().chosen().contains(BuiltInWorkload.LEASES)
+        && spec.variety().features().chosen().contains(BuiltInWorkload.LEASES)
         && !offersLeases()) {
       extras.add(BuiltInWorkload.LEASES);
     }
@@ -186,7 +186,7 @@ public record TestDefinition(
     boolean resident =
         offersLeases()
             ? ((BuiltInWorkload) workload).holdsLeases()
-            : !claims.builtIn() && !spec.variety().without().contains(BuiltInWorkload.LEASES);
+            : !claims.builtIn() && !spec.variety().features().without().contains(BuiltInWorkload.LEASES);
     return resident && state == null ? claims : LeaseClaims.NONE;
   }
 
@@ -207,7 +207,7 @@ public record TestDefinition(
         !claims.builtIn() || ours.chosen().contains(BuiltInWorkload.LEASES) || hitsClients();
     boolean on =
         asked
-            && !spec.variety().without().contains(BuiltInWorkload.LEASES)
+            && !spec.variety().features().without().contains(BuiltInWorkload.LEASES)
             && plan.stretches().isEmpty();
     return ours.leasing(on ? claims : LeaseClaims.NONE, system.claims().recoveryMillis());
   }

@@ -45,7 +45,7 @@ final class DeletesTest {
   /** The stored variety must say the same as the workload. */
   private static boolean deletes(TestDefinition test) {
     List<String> chosen = ((BuiltInWorkload) test.workload()).chosen();
-    assertThat(test.spec().variety().chosen()).isEqualTo(chosen);
+    assertThat(test.spec().variety().features().chosen()).isEqualTo(chosen);
     return chosen.contains(BuiltInWorkload.DELETES);
   }
 

@@ -28,7 +28,7 @@ final class KnownCausesTest {
 
   private static final RunDescription RUN =
       new RunDescription(
-          new RunSpec("zookeeper", "process", 3, "register", List.of(), 1, 0, 1, 1, "", Map.of()),
+          RunSpec.of("zookeeper").withClients(1, 0, 1).withSeed(1),
           List.of(),
           "now",
           Map.of(),

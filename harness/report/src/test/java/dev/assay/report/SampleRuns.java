@@ -24,7 +24,7 @@ public final class SampleRuns {
     Path folder = Files.createDirectories(results.resolve(kind).resolve("seed-" + seed));
     List<String> faults = List.of("kill", "pause");
     RunSpec spec =
-        new RunSpec("reference", "process", 3, workload, faults, 10, 0, 10_000, seed, "", Map.of());
+        RunSpec.of("reference").withWorkload(workload).withFaults(faults).withTimeLimitMillis(10_000).withSeed(seed);
     RunSpecJson.write(
         folder.resolve("run.json"),
         new RunDescription(

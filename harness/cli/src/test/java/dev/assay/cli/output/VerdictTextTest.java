@@ -189,7 +189,7 @@ final class VerdictTextTest {
 
   private static String text(Judgement judgement, String bug, Map<String, String> unavailable) {
     RunSpec spec =
-        new RunSpec("reference", "sim", 3, "set", List.of(), 2, 0, 1_000, 7, bug, Map.of());
+        RunSpec.of("reference").withCluster("sim").withWorkload("set").withClients(2, 0, 1_000).withSeed(7).withBug(bug);
     var description = new RunDescription(spec, List.of(), "", Map.of(), List.of(), unavailable);
     RunResult judged =
         new RunResult(

@@ -1,6 +1,5 @@
 package dev.assay.core.run;
 
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,71 +8,61 @@ import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /**
- * All parameters of a run. Stored with the run so that it can be repeated.
+ * All options of a run, in sections. Stored with the run so that it can be repeated: each component
+ * of {@link RunTarget}, {@link Own} and {@link RunLoad} is a field of {@code run.json}, so a new one
+ * must be {@code Omissible}, and none may be renamed.
  *
- * @param cluster where the nodes run: {@code process}, {@code sim}, ...
- * @param faults the fault kinds, sorted, with groups expanded; empty for none
- * @param concurrency the number of clients
- * @param rate operations per second across all clients; 0 for a closed loop
- * @param timeLimitMillis the length of the main phase
- * @param seed the source of all randomness
- * @param bug a seeded server bug, or empty
- * @param settings the server's settings
  * @param own the user-supplied parts; {@link Own#NONE} if everything is built in
- * @param startDate on virtual time, the wall clock at time 0 as an ISO 8601 instant; else empty
- * @param variety the ranges of latency and sync time, the preemption and the number of keys
+ * @param faults the fault kinds, sorted, with groups expanded; empty for none
+ * @param seed the source of all randomness
  */
 public record RunSpec(
-    String system,
-    String cluster,
-    int nodes,
-    String workload,
-    List<String> faults,
-    int concurrency,
-    double rate,
-    long timeLimitMillis,
-    long seed,
-    String bug,
-    Map<String, String> settings,
+    RunTarget target,
     Own own,
+    RunLoad load,
+    List<String> faults,
     FaultPolicy faultPolicy,
-    String startDate,
+    long seed,
     Variety variety) {
   public RunSpec {
     faults = List.copyOf(faults);
-    settings = new TreeMap<>(settings);
   }
 
-  /** A run without user-supplied parts. */
-  public RunSpec(
+  /** The default run of a system, but without faults. */
+  public static RunSpec of(String system) {
+    var target = new RunTarget(system, "process", 3, "", Map.of(), "");
+    var load = new RunLoad("register", 10, 0, 30_000);
+    return new RunSpec(target, Own.NONE, load, List.of(), FaultPolicy.DEFAULT, 0, Variety.USUAL);
+  }
+
+  /**
+   * The nodes under test.
+   *
+   * @param cluster where they run: {@code process}, {@code sim}, ...
+   * @param bug a seeded server bug, or empty
+   * @param settings the server's settings
+   * @param startDate on virtual time, the wall clock at time 0 as an ISO 8601 instant; else empty
+   */
+  public record RunTarget(
       String system,
       String cluster,
       int nodes,
-      String workload,
-      List<String> faults,
-      int concurrency,
-      double rate,
-      long timeLimitMillis,
-      long seed,
       String bug,
-      Map<String, String> settings) {
-    this(
-        system,
-        cluster,
-        nodes,
-        workload,
-        faults,
-        concurrency,
-        rate,
-        timeLimitMillis,
-        seed,
-        bug,
-        settings,
-        Own.NONE,
-        FaultPolicy.DEFAULT,
-        "",
-        Variety.USUAL);
+      Map<String, String> settings,
+      @Omissible String startDate) {
+    public RunTarget {
+      settings = new TreeMap<>(settings);
+    }
   }
+
+  /**
+   * The work of the clients.
+   *
+   * @param concurrency the number of clients
+   * @param rate operations per second across all clients; 0 for a closed loop
+   * @param timeLimitMillis the length of the main phase
+   */
+  public record RunLoad(String workload, int concurrency, double rate, long timeLimitMillis) {}
 
   /**
    * The user-supplied parts of a run; each is empty if not given.
@@ -92,18 +81,18 @@ public record RunSpec(
    * @param hosts the machines that run the nodes, as {@code --hosts} names them
    */
   public record Own(
-      List<String> endpoints,
-      String client,
-      String plugin,
-      String server,
-      String consistency,
-      Map<String, String> faultCommands,
-      List<String> nodeNames,
-      long faultTimeoutMillis,
-      Map<String, String> connect,
-      String file,
-      String compose,
-      List<String> hosts) {
+      @Omissible List<String> endpoints,
+      @Omissible String client,
+      @Omissible String plugin,
+      @Omissible String server,
+      @Omissible String consistency,
+      @Omissible Map<String, String> faultCommands,
+      @Omissible List<String> nodeNames,
+      @Omissible long faultTimeoutMillis,
+      @Omissible Map<String, String> connect,
+      @Omissible String file,
+      @Omissible String compose,
+      @Omissible List<String> hosts) {
     public static final Own NONE =
         new Own(List.of(), "", "", "", "", Map.of(), List.of(), 0, Map.of(), "", "", List.of());
 
@@ -122,15 +111,19 @@ public record RunSpec(
     }
 
     public Own withPlugin(String jar) {
-      return copyWith(Own.class, this, "plugin", jar);
+      return with(jar, consistency, file, hosts);
     }
 
     public Own withFile(String other) {
-      return copyWith(Own.class, this, "file", other);
+      return with(plugin, consistency, other, hosts);
     }
 
     public Own withHosts(List<String> others) {
-      return copyWith(Own.class, this, "hosts", others);
+      return with(plugin, consistency, file, others);
+    }
+
+    private Own with(String plugin, String consistency, String file, List<String> hosts) {
+      return new Own(endpoints, client, plugin, server, consistency, faultCommands, nodeNames, faultTimeoutMillis, connect, file, compose, hosts);
     }
 
     /** The equivalent command-line options, one word per element. */
@@ -155,99 +148,125 @@ public record RunSpec(
     }
   }
 
+  public String system() {
+    return target.system;
+  }
+
+  public String cluster() {
+    return target.cluster;
+  }
+
+  public int nodes() {
+    return target.nodes;
+  }
+
+  public String bug() {
+    return target.bug;
+  }
+
+  public Map<String, String> settings() {
+    return target.settings;
+  }
+
+  public String startDate() {
+    return target.startDate;
+  }
+
+  public String workload() {
+    return load.workload;
+  }
+
+  public int concurrency() {
+    return load.concurrency;
+  }
+
+  public double rate() {
+    return load.rate;
+  }
+
+  public long timeLimitMillis() {
+    return load.timeLimitMillis;
+  }
+
   /** The node names: {@code n1}, {@code n2}, ... */
   public List<String> nodeNames() {
-    return IntStream.rangeClosed(1, nodes).mapToObj(number -> "n" + number).toList();
-  }
-
-  private RunSpec with(String name, Object other) {
-    return copyWith(RunSpec.class, this, name, other);
-  }
-
-  /** Copies a record, with another value for the named component. */
-  private static <R extends Record> R copyWith(
-      Class<R> type, R original, String name, Object other) {
-    List<Object> values = new ArrayList<>();
-    List<Class<?>> types = new ArrayList<>();
-    try {
-      for (RecordComponent each : type.getRecordComponents()) {
-        types.add(each.getType());
-        values.add(each.getName().equals(name) ? other : each.getAccessor().invoke(original));
-      }
-      return type.getDeclaredConstructor(types.toArray(Class<?>[]::new))
-          .newInstance(values.toArray());
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("cannot change the run specification's field " + name, e);
-    }
+    return IntStream.rangeClosed(1, nodes()).mapToObj(number -> "n" + number).toList();
   }
 
   public RunSpec withSystem(String other) {
-    return with("system", other);
+    return with(new RunTarget(other, cluster(), nodes(), bug(), settings(), startDate()));
   }
 
   public RunSpec withCluster(String other) {
-    return with("cluster", other);
-  }
-
-  public RunSpec withSeed(long other) {
-    return with("seed", other);
-  }
-
-  public RunSpec withStartDate(String other) {
-    return with("startDate", other);
-  }
-
-  public RunSpec withVariety(Variety other) {
-    return with("variety", other);
-  }
-
-  public RunSpec withOwn(Own other) {
-    return with("own", other);
-  }
-
-  public RunSpec withClients(int clients, double perSecond, long millis) {
-    return withConcurrency(clients).withRate(perSecond).withTimeLimitMillis(millis);
+    return with(new RunTarget(system(), other, nodes(), bug(), settings(), startDate()));
   }
 
   public RunSpec withNodes(int other) {
-    return with("nodes", other);
-  }
-
-  public RunSpec withWorkload(String other) {
-    return with("workload", other);
-  }
-
-  public RunSpec withFaults(List<String> other) {
-    return with("faults", other);
-  }
-
-  public RunSpec withFaultPolicy(FaultPolicy other) {
-    return with("faultPolicy", other);
-  }
-
-  public RunSpec withConcurrency(int other) {
-    return with("concurrency", other);
-  }
-
-  /** The same run at another rate, in operations per second; 0 for a closed loop. */
-  public RunSpec withRate(double other) {
-    return with("rate", other);
-  }
-
-  public RunSpec withTimeLimitMillis(long other) {
-    return with("timeLimitMillis", other);
+    return with(new RunTarget(system(), cluster(), other, bug(), settings(), startDate()));
   }
 
   public RunSpec withBug(String other) {
-    return with("bug", other);
+    return with(new RunTarget(system(), cluster(), nodes(), other, settings(), startDate()));
   }
 
   public RunSpec withSettings(Map<String, String> other) {
-    return with("settings", other);
+    return with(new RunTarget(system(), cluster(), nodes(), bug(), other, startDate()));
+  }
+
+  public RunSpec withStartDate(String other) {
+    return with(new RunTarget(system(), cluster(), nodes(), bug(), settings(), other));
+  }
+
+  public RunSpec withWorkload(String other) {
+    return with(new RunLoad(other, concurrency(), rate(), timeLimitMillis()));
+  }
+
+  public RunSpec withClients(int clients, double perSecond, long millis) {
+    return with(new RunLoad(workload(), clients, perSecond, millis));
+  }
+
+  public RunSpec withConcurrency(int other) {
+    return withClients(other, rate(), timeLimitMillis());
+  }
+
+  public RunSpec withRate(double other) {
+    return withClients(concurrency(), other, timeLimitMillis());
+  }
+
+  public RunSpec withTimeLimitMillis(long other) {
+    return withClients(concurrency(), rate(), other);
   }
 
   /** The same run, with transactions checked against another consistency model. */
   public RunSpec withConsistency(String other) {
-    return withOwn(copyWith(Own.class, own, "consistency", other));
+    return withOwn(own.with(own.plugin, other, own.file, own.hosts));
+  }
+
+  public RunSpec withOwn(Own other) {
+    return new RunSpec(target, other, load, faults, faultPolicy, seed, variety);
+  }
+
+  public RunSpec withFaults(List<String> other) {
+    return new RunSpec(target, own, load, other, faultPolicy, seed, variety);
+  }
+
+  public RunSpec withFaultPolicy(FaultPolicy other) {
+    return new RunSpec(target, own, load, faults, other, seed, variety);
+  }
+
+  public RunSpec withSeed(long other) {
+    return new RunSpec(target, own, load, faults, faultPolicy, other, variety);
+  }
+
+  public RunSpec withVariety(Variety other) {
+    return new RunSpec(target, own, load, faults, faultPolicy, seed, other);
+  }
+
+  private RunSpec with(RunTarget other) {
+    return new RunSpec(other, own, load, faults, faultPolicy, seed, variety);
+  }
+
+  private RunSpec with(RunLoad other) {
+    return new RunSpec(target, own, other, faults, faultPolicy, seed, variety);
   }
 }

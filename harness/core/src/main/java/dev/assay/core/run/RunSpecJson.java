@@ -1,5 +1,9 @@
 package dev.assay.core.run;
 
+import tools.jackson.databind.node.ObjectNode;
+import java.util.stream.Stream;
+import dev.assay.core.run.RunSpec.RunLoad;
+import dev.assay.core.run.RunSpec.RunTarget;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
@@ -38,13 +42,6 @@ public final class RunSpecJson {
 
   private RunSpecJson() {}
 
-  /** An optional field, which is omitted when empty. */
-  @Retention(RetentionPolicy.RUNTIME)
-  @JacksonAnnotationsInside
-  @JsonInclude(Include.NON_DEFAULT)
-  @JsonSetter(nulls = Nulls.AS_EMPTY)
-  private @interface Omissible {}
-
   private record Unavailable(String fault, String why) {
     static List<Unavailable> all(Map<String, String> reasons) {
       return reasons.entrySet().stream()
@@ -53,12 +50,8 @@ public final class RunSpecJson {
     }
   }
 
-  /** The fields of the file, in order. */
-  private record RunFile(
-      String system,
-      String cluster,
-      int nodes,
-      String workload,
+  /** The fields about faults, whose names and forms differ from those in a {@link FaultPolicy}. */
+  private record FaultFields(
       List<String> faults,
       List<String> faultWords,
       @JsonSetter(nulls = Nulls.AS_EMPTY) List<Unavailable> faultsUnavailable,
@@ -67,136 +60,40 @@ public final class RunSpecJson {
       @Omissible boolean keepsNoData,
       @Omissible List<String> stretchFaults,
       @Omissible boolean steadyPartitions,
-      @Omissible boolean optionalFaults,
-      int concurrency,
-      double rate,
-      long timeLimitMillis,
+      @Omissible boolean optionalFaults) {
+    static FaultFields of(RunDescription run) {
+      FaultPolicy policy = run.spec().faultPolicy();
+      return new FaultFields(
+          run.spec().faults(),
+          run.faultWords(),
+          Unavailable.all(run.unavailable()),
+          ends(policy.duration()),
+          ends(policy.interval()),
+          !policy.keepsData(),
+          policy.swarm(),
+          policy.steady(),
+          policy.optional());
+    }
+
+    FaultPolicy policy() {
+      return new FaultPolicy(
+          range(faultDurationMillis),
+          range(faultIntervalMillis),
+          !keepsNoData,
+          stretchFaults,
+          steadyPartitions,
+          optionalFaults);
+    }
+  }
+
+  /** The fields that belong to no section. */
+  private record OtherFields(
       long seed,
-      String bug,
-      Map<String, String> settings,
-      @Omissible List<String> endpoints,
-      @Omissible String client,
-      @Omissible String plugin,
-      @Omissible String server,
-      @Omissible String consistency,
-      @Omissible Map<String, String> faultCommands,
-      @Omissible List<String> nodeNames,
-      @Omissible long faultTimeoutMillis,
-      @Omissible Map<String, String> connect,
-      @Omissible String file,
-      @Omissible String compose,
-      @Omissible List<String> hosts,
-      @Omissible String startDate,
       @Omissible Map<String, String> variety,
       String started,
       Map<String, String> versions,
       @Omissible Map<String, String> virtual,
-      List<PlannedFault> plan) {
-
-    static RunFile of(RunDescription run) {
-      return of(run, run.spec());
-    }
-
-    private static RunFile of(RunDescription run, RunSpec spec) {
-      return new RunFile(
-          spec.system(),
-          spec.cluster(),
-          spec.nodes(),
-          spec.workload(),
-          spec.faults(),
-          run.faultWords(),
-          Unavailable.all(run.unavailable()),
-          ends(spec.faultPolicy().duration()),
-          ends(spec.faultPolicy().interval()),
-          !spec.faultPolicy().keepsData(),
-          spec.faultPolicy().swarm(),
-          spec.faultPolicy().steady(),
-          spec.faultPolicy().optional(),
-          spec.concurrency(),
-          spec.rate(),
-          spec.timeLimitMillis(),
-          spec.seed(),
-          spec.bug(),
-          spec.settings(),
-          spec.own().endpoints(),
-          spec.own().client(),
-          spec.own().plugin(),
-          spec.own().server(),
-          spec.own().consistency(),
-          spec.own().faultCommands(),
-          spec.own().nodeNames(),
-          spec.own().faultTimeoutMillis(),
-          spec.own().connect(),
-          spec.own().file(),
-          spec.own().compose(),
-          spec.own().hosts(),
-          spec.startDate(),
-          spec.variety().entries(),
-          run.started(),
-          run.versions(),
-          run.hosted(),
-          run.plan());
-    }
-
-    RunDescription description() {
-      RunSpec spec =
-          new RunSpec(
-              system,
-              cluster,
-              nodes,
-              workload,
-              faults,
-              concurrency,
-              rate,
-              timeLimitMillis,
-              seed,
-              bug,
-              settings,
-              own(),
-              new FaultPolicy(
-                  range(faultDurationMillis),
-                  range(faultIntervalMillis),
-                  !keepsNoData,
-                  stretchFaults,
-                  steadyPartitions,
-                  optionalFaults),
-              "",
-              Variety.USUAL);
-      Map<String, String> unavailable = new TreeMap<>();
-      faultsUnavailable.forEach(each -> unavailable.put(each.fault(), each.why()));
-      plan.forEach(fault -> requirePlain(List.copyOf(fault.parameters().values())));
-      return new RunDescription(
-          dated(spec).withVariety(Variety.USUAL.with(variety)),
-          faultWords,
-          started,
-          versions,
-          plan,
-          unavailable,
-          virtual);
-    }
-
-    private RunSpec.Own own() {
-      return new RunSpec.Own(
-          endpoints,
-          client,
-          plugin,
-          server,
-          consistency,
-          faultCommands,
-          nodeNames,
-          faultTimeoutMillis,
-          connect,
-          file,
-          compose,
-          hosts);
-    }
-
-    private RunSpec dated(RunSpec spec) {
-      return cluster.equals(StartDate.CLUSTER)
-          ? spec.withStartDate(StartDate.of(spec.withStartDate(startDate)).toString())
-          : spec;
-    }
-  }
+      List<PlannedFault> plan) {}
 
   private static List<Long> ends(TimeRange range) {
     return range.given() ? List.of(range.leastMillis(), range.mostMillis()) : List.of();
@@ -207,7 +104,12 @@ public final class RunSpecJson {
   }
 
   public static String toText(RunDescription run) {
-    return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(RunFile.of(run)) + "\n";
+    RunSpec spec = run.spec();
+    var other = new OtherFields(spec.seed(), spec.variety().entries(), run.started(), run.versions(), run.hosted(), run.plan());
+    ObjectNode json = MAPPER.createObjectNode();
+    Stream.of(spec.target(), spec.own(), spec.load(), FaultFields.of(run), other)
+        .forEach(section -> json.setAll(MAPPER.<ObjectNode>valueToTree(section)));
+    return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(json) + "\n";
   }
 
   /** Writes the file, or throws {@code OutputException}. */
@@ -226,7 +128,7 @@ public final class RunSpecJson {
       JsonNode json = MAPPER.readTree(text);
       Arguments.refuse(!json.isObject(), "not a JSON object");
       refuseNul(json);
-      return bound(json);
+      return description(json);
     } catch (JacksonException e) {
       throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
     }
@@ -238,9 +140,25 @@ public final class RunSpecJson {
     json.forEach(RunSpecJson::refuseNul);
   }
 
-  private static RunDescription bound(JsonNode json) {
+  private static RunDescription description(JsonNode json) {
+    RunTarget target = section(json, RunTarget.class);
+    RunSpec.Own own = section(json, RunSpec.Own.class);
+    RunLoad load = section(json, RunLoad.class);
+    FaultFields faults = section(json, FaultFields.class);
+    OtherFields other = section(json, OtherFields.class);
+    Variety variety = Variety.USUAL.with(other.variety);
+    var spec = new RunSpec(target, own, load, faults.faults, faults.policy(), other.seed, variety);
+    String date = spec.cluster().equals(StartDate.CLUSTER) ? StartDate.of(spec).toString() : "";
+    Map<String, String> unavailable = new TreeMap<>();
+    faults.faultsUnavailable.forEach(each -> unavailable.put(each.fault(), each.why()));
+    other.plan.forEach(fault -> requirePlain(List.copyOf(fault.parameters().values())));
+    return new RunDescription(spec.withStartDate(date), faults.faultWords, other.started, other.versions, other.plan, unavailable, other.virtual);
+  }
+
+  /** Reads the fields of one section, which stand beside those of all others. */
+  private static <T> T section(JsonNode json, Class<T> type) {
     try {
-      return MAPPER.treeToValue(json, RunFile.class).description();
+      return MAPPER.treeToValue(json, type);
     } catch (JacksonException e) {
       JsonNode value = json;
       String name = "";

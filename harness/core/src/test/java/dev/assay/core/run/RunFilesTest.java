@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RunFilesTest {
   private static final Instant STARTED = Instant.parse("2026-03-04T05:06:07.890Z");
   private static final RunSpec SPEC =
-      new RunSpec("reference", "process", 3, "register", List.of(), 10, 0, 30_000, 7, "", Map.of());
+      RunSpec.of("reference").withSeed(7);
 
   @TempDir private Path results;
 

@@ -14,18 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RunSpecJsonTest {
   private static final RunDescription RUN =
       new RunDescription(
-          new RunSpec(
-              "reference",
-              "process",
-              5,
-              "register",
-              List.of("kill", "partition"),
-              20,
-              12.5,
-              30_000,
-              Long.MIN_VALUE,
-              "lost-write",
-              Map.of("broadcast", "zab")),
+          RunSpec.of("reference").withNodes(5).withFaults(List.of("kill", "partition")).withClients(20, 12.5, 30_000).withSeed(Long.MIN_VALUE).withBug("lost-write").withSettings(Map.of("broadcast", "zab")),
           List.of("mixed"),
           "2026-03-04T05:06:07Z",
           Map.of("assay", "0.1.0"),
@@ -76,22 +65,7 @@ class RunSpecJsonTest {
             "",
             List.of());
     RunSpec mine =
-        new RunSpec(
-            "own",
-            "endpoints",
-            2,
-            "register",
-            List.of(),
-            3,
-            0,
-            100,
-            7,
-            "",
-            Map.of(),
-            own,
-            FaultPolicy.DEFAULT,
-            "",
-            Variety.USUAL);
+        RunSpec.of("own").withCluster("endpoints").withNodes(2).withClients(3, 0, 100).withSeed(7).withOwn(own);
     RunDescription run =
         new RunDescription(mine, List.of("none"), RUN.started(), Map.of(), List.of(), Map.of());
     assertThat(RunSpecJson.parse(RunSpecJson.toText(run))).isEqualTo(run);

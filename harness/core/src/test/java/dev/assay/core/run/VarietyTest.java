@@ -1,5 +1,6 @@
 package dev.assay.core.run;
 
+import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,15 +19,15 @@ final class VarietyTest {
   @Test
   void theDrawsReachBothTails() {
     assertThat(DRAWN)
-        .anyMatch(it -> it.sync().least() > 5 * it.latency().most())
-        .anyMatch(it -> it.latency().least() > 3 * it.sync().most())
+        .anyMatch(it -> it.timing().sync().least() > 5 * it.timing().latency().most())
+        .anyMatch(it -> it.timing().latency().least() > 3 * it.timing().sync().most())
         .extracting(Variety::keys)
         .contains(0, 1, 2, 16);
   }
 
   @Test
   void anElectionAlwaysFitsIntoAShortTimeout() {
-    assertThat(DRAWN).allMatch(it -> 4 * it.latency().most() + 12 * it.sync().most() < 60_000);
+    assertThat(DRAWN).extracting(Variety::timing).allMatch(it -> 4 * it.latency().most() + 12 * it.sync().most() < 60_000);
   }
 
   @Test
@@ -37,6 +38,27 @@ final class VarietyTest {
       assertThat(json.readValue(json.writeValueAsString(each), Variety.class)).isEqualTo(each);
     }
     assertThat(Variety.USUAL.lines()).isEmpty();
+  }
+
+  @Test
+  void readsTheJournalsOfEarlierReleases() {
+    String first =
+        """
+        {"latency": {"least": 70, "most": 90}, "sync": {"least": 200, "most": 1000},
+         "preemption": 3, "keys": 2\
+        """;
+    String later =
+        """
+        , "without": ["cas"], "tuning": {"snap": "7"}, "valueBytes": 99, "extras": ["deletes"],
+        "classArchive": true}
+        """;
+    JsonMapper json = new JsonMapper();
+    String shared = "latencyMicros=70-90, preemption=3, keys=2";
+    assertThat(json.readValue(first + "}", Variety.class).text()).isEqualTo(shared);
+    assertThat(json.readValue(first + later, Variety.class).text())
+        .isEqualTo(shared + ", with=deletes, without=cas, tuning=snap:7, valueBytes=99, classArchive=true");
+    assertThat(json.<JsonNode>valueToTree(json.readValue(first + later, Variety.class)))
+        .isEqualTo(json.readTree(first + later));
   }
 
   @ParameterizedTest

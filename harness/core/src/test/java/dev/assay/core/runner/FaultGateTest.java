@@ -31,7 +31,7 @@ final class FaultGateTest {
   @Test
   void aPacedFaultWaitsTenSecondsFromTheFirstCallForAnAnswer() {
     RunSpec spec =
-        new RunSpec("fake", "sim", 3, "set", List.of("kill"), 1, 1, 60_000, 1, "", Map.of())
+        RunSpec.of("fake").withCluster("sim").withWorkload("set").withFaults(List.of("kill")).withClients(1, 1, 60_000).withSeed(1)
             .withFaultPolicy(new FaultPolicy(new TimeRange(100, 100), TimeRange.NONE, true));
     Journal journal = new Journal(world.driver, world.history::add);
     FaultGate gate =

@@ -335,8 +335,7 @@ final class World {
   Runner runner(RunnerSettings settings, HistorySink sink) {
     long limit = settings.timeLimitNanos() / MILLI;
     RunSpec spec =
-        new RunSpec(
-            "fake", "sim", 3, "register", List.of("kill"), 10, rate, limit, seed, "", Map.of());
+        RunSpec.of("fake").withCluster("sim").withFaults(List.of("kill")).withClients(10, rate, limit).withSeed(seed);
     Client.Factory factory =
         (process, _) -> {
           if (factoryThrows) {

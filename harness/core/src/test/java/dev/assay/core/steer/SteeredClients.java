@@ -67,7 +67,7 @@ final class SteeredClients {
 
   /** Without keys, the workload is one whose clients hold sessions. */
   SteeredClients(boolean keyed) {
-    var spec = new RunSpec("fake", "sim", 3, "keys", List.of(), SLOTS, RATE, 1, 1, "", Map.of());
+    var spec = RunSpec.of("fake").withCluster("sim").withWorkload("keys").withClients(SLOTS, RATE, 1).withSeed(1);
     var workload = new Keys(keyed);
     var elections = new Elections(view, nodes, () -> {});
     steering = new ClientSteering(spec, workload, workload.from(0), view, elections);

@@ -268,7 +268,7 @@ final class VirtualBackend extends RealBackend {
         planned(test),
         seed(test),
         StartDate.of(test.spec()),
-        test.spec().variety(),
+        test.spec().variety().timing(),
         environment == null ? Layout.environment() : environment,
         namedPaths(test),
         systemFile(test.spec().own()),

@@ -23,19 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunRequest {
 
   /** The default run, but without faults. */
-  public static final RunSpec DEFAULTS =
-      new RunSpec(
-          RepeatCommand.DEFAULT_SYSTEM,
-          "process",
-          3,
-          "register",
-          List.of(),
-          10,
-          0,
-          30_000,
-          0,
-          "",
-          Map.of());
+  public static final RunSpec DEFAULTS = RunSpec.of(RepeatCommand.DEFAULT_SYSTEM);
 
   public @Nullable String system;
   public @Nullable String cluster;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Stretches and schedules, on a system that fails whenever a plan has certain faults. */
 class PassesTest {
   private static final RunSpec SPEC =
-      new RunSpec("reference", "process", 3, "set", List.of(), 10, 0, 30_000, 7, "", Map.of());
+      RunSpec.of("reference").withWorkload("set").withSeed(7);
   private static final long MILLI = 1_000_000;
 
   private final List<ShrinkCandidate> tried = new CopyOnWriteArrayList<>();

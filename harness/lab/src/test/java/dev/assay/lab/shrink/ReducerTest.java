@@ -32,7 +32,7 @@ class ReducerTest {
 
   private static ShrinkCandidate original() {
     RunSpec spec =
-        new RunSpec("reference", "process", 3, "set", List.of(), 10, 0, 30_000, 7, "", Map.of());
+        RunSpec.of("reference").withWorkload("set").withSeed(7);
     return new ShrinkCandidate(
         spec,
         List.of(

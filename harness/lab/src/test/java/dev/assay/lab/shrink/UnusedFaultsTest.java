@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class UnusedFaultsTest {
   private static final RunSpec SPEC =
-      new RunSpec("reference", "virtual", 3, "set", List.of(), 6, 0, 30_000, 7, "", Map.of());
+      RunSpec.of("reference").withCluster("virtual").withWorkload("set").withConcurrency(6).withSeed(7);
 
   private static final String STRETCHES =
       "kill 0 10 stretch=1 roles=leader; pause 20 10 stretch=2 roles=leader await=writes:1;"

@@ -52,8 +52,7 @@ final class Requests {
 
   static PlannedRun planned(String workload, long seed, String... faults) {
     RunSpec spec =
-        new RunSpec(
-            "reference", "process", 3, workload, List.of(faults), 8, 0, 8_000, seed, "", Map.of());
+        RunSpec.of("reference").withWorkload(workload).withFaults(List.of(faults)).withClients(8, 0, 8_000).withSeed(seed);
     return new PlannedRun(spec, List.of(faults));
   }
 

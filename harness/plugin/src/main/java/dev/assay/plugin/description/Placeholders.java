@@ -1,5 +1,6 @@
 package dev.assay.plugin.description;
 
+import dev.assay.core.run.Features;
 import dev.assay.checker.KnownNames;
 import dev.assay.core.run.Arguments;
 import dev.assay.core.run.Variety;
@@ -86,7 +87,7 @@ final class Placeholders {
       Setting setting = settings.get(key);
       entry.require(setting != null, "not a setting: declare it under the key 'settings'");
       entry.require(
-          !values.isEmpty() && values.stream().allMatch(it -> it.matches(Variety.WORD)),
+          !values.isEmpty() && values.stream().allMatch(it -> it.matches(Features.WORD)),
           "expected a list of values that consist of letters, digits, dots and dashes");
       entry.require(
           setting == null || !setting.closed || setting.values.containsAll(values),

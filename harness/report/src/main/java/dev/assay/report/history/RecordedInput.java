@@ -62,7 +62,7 @@ public final class RecordedInput {
       notes.put(TIMES, "counted from the history's first timestamp, " + Wording.at(first));
     }
     RunSpec spec =
-        new RunSpec(name, CLUSTER, 0, checkedAs, List.of(), rows(history), 0, 0, 0, "", notes);
+        RunSpec.of(name).withCluster(CLUSTER).withNodes(0).withWorkload(checkedAs).withClients(rows(history), 0, 0).withSettings(notes);
     return new ReportInput(
         spec,
         shown,

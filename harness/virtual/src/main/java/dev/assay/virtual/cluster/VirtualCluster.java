@@ -21,7 +21,7 @@ import dev.assay.core.fault.FaultAction;
 import dev.assay.core.run.OutputException;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.Seed;
-import dev.assay.core.run.Variety;
+import dev.assay.core.run.Timing;
 import dev.assay.core.spi.Cluster.NodeEvent;
 import dev.assay.core.system.Bounds;
 import dev.assay.core.system.Topology;
@@ -79,7 +79,7 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
       Set<ActionKind> planned,
       Seed seed,
       Instant startDate,
-      Variety variety,
+      Timing timing,
       Map<String, String> environment,
       List<String> named,
       Optional<Path> description,
@@ -105,7 +105,7 @@ public final class VirtualCluster extends StartedCluster<VirtualNode> {
             setting.seed.fork("kernel"),
             machine.began(),
             setting.startDate,
-            setting.variety);
+            setting.timing);
     this.disks =
         NodeDisks.direct(setting.planned, planned.stream().map(PlannedNode::plan).toList(), direct);
     try {

@@ -195,7 +195,7 @@ final class FileCalls {
   /** Whether the time that any sync takes has passed. */
   static boolean hasWaited(Call call) {
     if (call.first) {
-      call.timeout(call.kernel.variety.sync().nanos(call.guest.choices()));
+      call.timeout(call.kernel.timing.sync().nanos(call.guest.choices()));
     }
     return call.expired();
   }

@@ -2,7 +2,7 @@ package dev.assay.virtual.kernel;
 
 import dev.assay.cluster.disk.DirectDisk;
 import dev.assay.core.run.Seed;
-import dev.assay.core.run.Variety;
+import dev.assay.core.run.Timing;
 import dev.assay.core.system.Bounds;
 import dev.assay.virtual.linux.ClockPage;
 import dev.assay.virtual.linux.Namespaces;
@@ -51,7 +51,7 @@ public final class Kernel implements AutoCloseable {
   final Templates templates = new Templates();
   final Fingerprint fingerprint;
   final RootFolder root;
-  final Variety variety;
+  final Timing timing;
 
   /** The real time at which the run began. */
   final Instant began;
@@ -84,8 +84,8 @@ public final class Kernel implements AutoCloseable {
       Seed seed,
       Instant began,
       Instant startDate,
-      Variety variety) {
-    this.variety = variety;
+      Timing timing) {
+    this.timing = timing;
     this.timeline = timeline;
     this.fibers = fibers;
     this.root = root;
@@ -99,7 +99,7 @@ public final class Kernel implements AutoCloseable {
     this.gaps = new Gaps(timeline);
     network.onSend(observation::sends);
     // Clients and probes keep their pace, on which the steering of faults relies.
-    network.latency(link -> isNode(link.from()) && isNode(link.to()), variety.latency());
+    network.latency(link -> isNode(link.from()) && isNode(link.to()), timing.latency());
   }
 
   /** Prepares the namespaces for the guests of these names. */
@@ -239,7 +239,7 @@ public final class Kernel implements AutoCloseable {
       if (!defers && !runToCall(thread)) {
         return;
       }
-      if (defers || guest.choices().nextInt(variety.preemption()) == 0 || observation.isStalled()) {
+      if (defers || guest.choices().nextInt(timing.preemption()) == 0 || observation.isStalled()) {
         guest.ready.add(thread);
         return;
       }

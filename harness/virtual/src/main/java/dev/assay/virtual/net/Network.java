@@ -2,7 +2,7 @@ package dev.assay.virtual.net;
 
 import dev.assay.core.fault.FaultAction.Link;
 import dev.assay.core.run.Seed;
-import dev.assay.core.run.Variety;
+import dev.assay.core.run.Timing;
 import dev.assay.core.spi.Driver;
 import java.util.Collections;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ public final class Network {
   private final Map<Integer, NetHost> hosts = new TreeMap<>();
   private final Map<Link, Wire> wires = new LinkedHashMap<>();
   private ToLongFunction<Link> lags = _ -> 0;
-  private Function<Link, Variety.Micros> latencies = _ -> Variety.USUAL.latency();
+  private Function<Link, Timing.Micros> latencies = _ -> Timing.USUAL.latency();
   private long bytes;
   Sender sender = (_, _, _) -> Wire.UNSEEN;
 
@@ -68,11 +68,11 @@ public final class Network {
   }
 
   /** Sets the latency of the links that pass a test. The others have the usual one. */
-  public void latency(Predicate<Link> links, Variety.Micros range) {
-    latencies = link -> links.test(link) ? range : Variety.USUAL.latency();
+  public void latency(Predicate<Link> links, Timing.Micros range) {
+    latencies = link -> links.test(link) ? range : Timing.USUAL.latency();
   }
 
-  Variety.Micros latency(Link link) {
+  Timing.Micros latency(Link link) {
     return latencies.apply(link);
   }
 

@@ -9,7 +9,7 @@ import dev.assay.cluster.linux.Program;
 import dev.assay.core.fault.ActionKind;
 import dev.assay.core.run.RunFiles;
 import dev.assay.core.run.Seed;
-import dev.assay.core.run.Variety;
+import dev.assay.core.run.Timing;
 import dev.assay.core.spi.SystemUnderTest.Command;
 import dev.assay.core.spi.SystemUnderTest.NodePlan;
 import dev.assay.core.system.Bounds;
@@ -138,7 +138,7 @@ final class Hosting {
         new Seed(seed),
         machine.began(),
         date,
-        Variety.USUAL);
+        Timing.USUAL);
   }
 
   private record Shell(

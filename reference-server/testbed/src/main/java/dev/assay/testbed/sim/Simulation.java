@@ -211,7 +211,7 @@ public final class Simulation implements Stage {
         RingRuns.of(spec.settings())
             .map(ring -> ring.workload(spec))
             .orElseGet(() -> Workloads.named(spec.workload()))
-            .with(spec.variety().chosen())
+            .with(spec.variety().features().chosen())
             .leasing(lease, recovery);
     Client.Factory clients = (_, node) -> workload.client(sessions.open(node), "run");
     long grace = spec.faultPolicy().swarm().isEmpty() && !lease.isClaimed() ? 0 : GRACE_MILLIS;

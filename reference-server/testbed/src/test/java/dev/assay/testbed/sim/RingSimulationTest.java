@@ -18,8 +18,7 @@ final class RingSimulationTest {
   private static final Map<String, String> RING = RingRuns.with(Map.of(), 3);
 
   private static RunSpec spec(String workload, String... faults) {
-    return new RunSpec(
-        "reference", "sim", 3, workload, List.of(faults), 6, 60, 10_000, 1, "", RING);
+    return RunSpec.of("reference").withCluster("sim").withWorkload(workload).withFaults(List.of(faults)).withClients(6, 60, 10_000).withSeed(1).withSettings(RING);
   }
 
   @ParameterizedTest

@@ -83,18 +83,7 @@ class SimulationTest {
   void aRollingUpgradeIsInvisibleToClients() {
     for (long seed = 1; seed <= 10; seed++) {
       RunSpec spec =
-          new RunSpec(
-              "reference",
-              "sim",
-              3,
-              "set",
-              List.of("kill-leader", "partition-one", "rolling-restart", "upgrade"),
-              5,
-              100,
-              20_000,
-              seed,
-              "",
-              Map.of());
+          RunSpec.of("reference").withCluster("sim").withWorkload("set").withFaults(List.of("kill-leader", "partition-one", "rolling-restart", "upgrade")).withClients(5, 100, 20_000).withSeed(seed);
       Simulation.Result result = Simulation.run(spec);
       assertThat(SimulationBatch.seeded(result).anomaly()).as("seed %d", seed).isEmpty();
       assertThat(result.judgement().kindsProven()).contains("upgrade", "rolling-restart");
@@ -112,18 +101,7 @@ class SimulationTest {
             + "isolate-clients,kill-all,kill-leader,partition,partition-bridge,partition-leader,"
             + "partition-one,partition-oneway,pause-leader,power-loss,reset,restart";
     RunSpec spec =
-        new RunSpec(
-            "reference",
-            "sim",
-            5,
-            "register",
-            List.of(faults.split(",")),
-            5,
-            100,
-            45_000,
-            888,
-            "",
-            Map.of(
+        RunSpec.of("reference").withCluster("sim").withNodes(5).withFaults(List.of(faults.split(","))).withClients(5, 100, 45_000).withSeed(888).withSettings(Map.of(
                 "faultMillis", "30000",
                 "latencyMicros", "2000",
                 "segmentBytes", "40000",

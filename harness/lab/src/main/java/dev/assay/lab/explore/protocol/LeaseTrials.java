@@ -106,7 +106,7 @@ public final class LeaseTrials implements Generator {
     Variety drawn = target.isDeterministic() ? Variety.draw(random) : Variety.USUAL;
     Trial trial = Trial.of(workload).with(new TrialSetup(null, clients, rate, drawn, null));
     Variety varied = Objects.requireNonNull(target.varied(trial, random).shape().variety());
-    List<String> extras = new ArrayList<>(varied.extras());
+    List<String> extras = new ArrayList<>(varied.features().extras());
     extras.add(BuiltInWorkload.LEASES);
     return trial.with(new TrialSetup(null, clients, rate, varied.withExtras(extras), null));
   }

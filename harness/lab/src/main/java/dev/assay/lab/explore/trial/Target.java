@@ -270,8 +270,7 @@ public record Target(
     boolean complete = !features.isEmpty() && random.nextInt(COMPLETE) == 0;
     Variety variety =
         Objects.requireNonNullElse(shape.variety(), Variety.USUAL)
-            .drawing(complete ? List.of() : features, settings, random)
-            .drawingExtras(extras, random);
+            .drawing(settings, complete ? List.of() : features, extras, random);
     return trial.with(
         new TrialSetup(shape.nodes(), shape.clients(), shape.rate(), variety, shape.seed()));
   }

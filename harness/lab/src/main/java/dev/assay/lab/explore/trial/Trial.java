@@ -71,7 +71,7 @@ public record Trial(
   /** Whether it tests leases. Most of its time is then idle, and it looks for no crash points. */
   public boolean testsLeases() {
     Variety variety = shape.variety();
-    return variety != null && variety.chosen().contains(BuiltInWorkload.LEASES);
+    return variety != null && variety.features().chosen().contains(BuiltInWorkload.LEASES);
   }
 
   public Trial withWorkload(String other) {
